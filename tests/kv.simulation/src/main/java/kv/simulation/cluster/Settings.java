@@ -37,9 +37,12 @@ public record Settings(int members, int seconds, int spares, boolean restored,
         return new MemoryPlan(2L << 30, smallMemory ? 2L << 20 : 1L << 30, 1);
     }
 
-    /// Returns the same settings with a planted bug. That of a replay needs little memory.
+    /// Returns the same settings with a planted bug. That of a replay needs little memory, and that
+    /// of a deposed leader needs one that stays alive.
     public Settings with(Bug bug) {
-        return new Settings(members, seconds, spares, false, bug::plant, faults, false, backup,
+        List<FaultInjector.Kind> needed = bug == Bug.STALE_LEADER_REVOKES
+                ? List.of(FaultInjector.Kind.MOVE_LEADER) : faults;
+        return new Settings(members, seconds, spares, false, bug::plant, needed, false, backup,
                 smallMemory || bug == Bug.REPLAY_OVERTAKES_COMPACTION, replicas);
     }
 

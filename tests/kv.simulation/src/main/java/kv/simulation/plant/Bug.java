@@ -1,12 +1,11 @@
 package kv.simulation.plant;
 
 import java.util.List;
-import java.util.function.Consumer;
 import kv.api.service.Services;
 import kv.member.Member;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.consensus.RaftOutputs;
-import kv.member.consensus.command.PendingProposal;
+import kv.member.loop.Loop;
 import kv.raft.model.Message;
 import kv.simulation.disk.SimulatedDisk;
 
@@ -125,15 +124,14 @@ public enum Bug {
         }
     },
 
-    /// Proposals that are valid only in their leader's term are delayed and applied in later terms
-    /// too, so a deposed leader revokes leases.
+    /// A deposed leader revokes the leases that its own timers let expire.
     STALE_LEADER_REVOKES {
         @Override
         public PlantedBug plant() {
             return new PlantedBug() {
                 @Override
-                public Consumer<PendingProposal> proposals(Consumer<PendingProposal> real) {
-                    return new DelayedProposals(real);
+                public Loop leases(Member member) {
+                    return new DeposedLeaderExpiry(member);
                 }
             };
         }

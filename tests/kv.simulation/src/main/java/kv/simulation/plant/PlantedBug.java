@@ -1,11 +1,9 @@
 package kv.simulation.plant;
 
 import java.util.List;
-import java.util.function.Consumer;
 import kv.api.service.Services;
 import kv.member.Member;
 import kv.member.consensus.RaftOutputs;
-import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Loop;
 import kv.simulation.disk.SimulatedDisk;
 
@@ -18,11 +16,6 @@ public interface PlantedBug {
 
     /// Wraps the outputs of the Raft core, once for each start of a member.
     default RaftOutputs outputs(RaftOutputs real) {
-        return real;
-    }
-
-    /// Wraps the receiver of proposals.
-    default Consumer<PendingProposal> proposals(Consumer<PendingProposal> real) {
         return real;
     }
 

@@ -12,7 +12,7 @@ import kv.simulation.checker.MemberObserver;
 ///
 /// @param checkers the checkers
 /// @param plant the planted bug
-/// @param leases sees the proposals before the bug changes them
+/// @param leases sees the proposals
 public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant,
         LeaseTimeChecker leases) implements ConsensusInterceptor {
 
@@ -24,6 +24,6 @@ public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant,
     @Override
     public Consumer<PendingProposal> proposals(Consumer<PendingProposal> real) {
         Consumer<PendingProposal> checked = leases::proposed;
-        return checked.andThen(plant.proposals(real));
+        return checked.andThen(real);
     }
 }

@@ -18,7 +18,7 @@
 /// | `OLD_TERM_COMMITTED` | 1 | commits by counting |
 /// | `READ_WITHOUT_INDEX` | 1 | linearizability |
 /// | `STALE_SNAPSHOT` | 1 | same log, same data |
-/// | `STALE_LEADER_REVOKES` | 17 | lease time: a lease ends early |
+/// | `STALE_LEADER_REVOKES` | 1 | lease time: a lease ends early |
 /// | `RENEWAL_BEHIND_APPLY` | 3 | renewal in time |
 /// | `EXPIRY_BEHIND_APPLY` | 7 | prompt expiry |
 /// | `REVOCATION_UNSEEN` | 5 | renewal after revocation |
