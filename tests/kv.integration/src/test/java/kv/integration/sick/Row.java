@@ -36,8 +36,9 @@ record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<St
 
     /// Whether the row fails only in ways that other clusters on the same processors can cause.
     boolean mayLackProcessors() {
-        return !faults().isEmpty() && errors.isEmpty()
-                && kvd.filter(cost -> cost.lostLeases() + cost.exits() == 0).isPresent();
+        return !faults().isEmpty()
+                && errors.stream().allMatch(error -> error.contains(Trial.EARLY_ELECTION))
+                && kvd.filter(cost -> cost.lostLeases() + cost.exits() > 0).isEmpty();
     }
 
     private List<String> worse() {

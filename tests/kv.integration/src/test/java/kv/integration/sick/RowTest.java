@@ -62,6 +62,15 @@ class RowTest {
     }
 
     @Test
+    void aTrialThatFailsIsRepeatedOnlyAfterAnElectionBeforeItsCondition() {
+        Condition any = SickPartsIT.conditions().getFirst();
+        assertTrue(new Row(any, Optional.empty(), Optional.empty(),
+                List.of("kvd: " + Trial.EARLY_ELECTION)).mayLackProcessors());
+        assertFalse(new Row(any, Optional.empty(), Optional.empty(),
+                List.of("kvd: exit code 3")).mayLackProcessors());
+    }
+
+    @Test
     void theManualListsExactlyTheLargerAllowances() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md"));
         String section = page.split("### Sick parts")[1].split("\n#")[0];

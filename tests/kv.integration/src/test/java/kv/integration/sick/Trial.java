@@ -24,6 +24,8 @@ import kv.harness.Rpc;
 /// One condition on one program, in a new cluster. Used by one thread.
 final class Trial implements AutoCloseable {
 
+    static final String EARLY_ELECTION = "m1 has lost the leadership before the condition";
+
     /// Many members that start at once would take the processors from the clusters that count.
     private static final Semaphore STARTS = new Semaphore(2, true);
 
@@ -50,7 +52,7 @@ final class Trial implements AutoCloseable {
             clients.add(new Client(member));
         }
         long term = term();
-        assertTrue(voters.getFirst().leads(), "m1 has lost the leadership before the condition");
+        assertTrue(voters.getFirst().leads(), EARLY_ELECTION);
         long began = System.nanoTime();
         clients.forEach(Client::beginWriting);
         sickness.afflict(cluster, condition.place().sick(voters));
