@@ -233,6 +233,7 @@ launch() {
         darwin*) export LC_ALL=en_US.UTF-8 ;; # older versions of macOS lack C.UTF-8
         *) export LC_ALL=C.UTF-8 ;;
     esac
+    unset LANGUAGE # GNU's C library prefers it to LC_ALL
     # A process has the name of the file that was run. libexec has links to Java for this.
     java=$home/libexec/${KVD_PROCESS_NAME-}
     [ -f "$java" ] || java=$home/bin/java

@@ -5,4 +5,6 @@ module rocksdbjni {
 
     exports org.rocksdb;
     exports org.rocksdb.util;
+
+    opens org.rocksdb to kv.plugin.storage.rocksdb; // see CleaningOptions
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// Something that the system has denied to the process. It says nothing about the stored data.
 ///
 /// Java and the libraries of storage engines do not provide the error number, so a shortage is
-/// recognised by the system's text for it.
+/// recognised by the system's text for it, in any language: see [SystemErrors].
 public enum Shortage {
     /// Descriptors, of the process or of the system.
     FILES("too many open files",
@@ -41,7 +41,7 @@ public enum Shortage {
             all.append(cause).append('\n');
             cause = cause.getCause();
         }
-        String text = all.toString().toLowerCase(Locale.ROOT);
+        String text = SystemErrors.inEnglish(all.toString()).toLowerCase(Locale.ROOT);
         return Arrays.stream(values()).filter(one -> one.texts.matcher(text).find()).findFirst();
     }
 

@@ -7,8 +7,9 @@ import java.util.Map;
 /// user's locale, and not in that of Java, which the launcher of kvsh sets. Stateless.
 public final class UserProgram {
 
-    /// The variable in which the launcher keeps the user's `LC_ALL`.
-    private static final String KEPT = "KVSH_LC_ALL";
+    /// The launcher keeps the user's values of these variables, under names with [#KEPT] in front.
+    private static final List<String> LOCALE = List.of("LC_ALL", "LANGUAGE");
+    private static final String KEPT = "KVSH_";
 
     private UserProgram() {
     }
@@ -23,9 +24,11 @@ public final class UserProgram {
     }
 
     static void restoreLocale(Map<String, String> environment) {
-        String locale = environment.remove(KEPT);
-        if (locale != null) {
-            environment.put("LC_ALL", locale); // an empty value is the same as none
+        for (String variable : LOCALE) {
+            String value = environment.remove(KEPT + variable);
+            if (value != null) {
+                environment.put(variable, value); // an empty value is the same as none
+            }
         }
     }
 }

@@ -20,6 +20,7 @@ class UserProgramTest {
                 restored(Map.of("LC_ALL", "C.UTF-8", "KVSH_LC_ALL", "de_DE.UTF-8")));
         assertEquals(Map.of("LC_ALL", ""),
                 restored(Map.of("LC_ALL", "C.UTF-8", "KVSH_LC_ALL", "")));
+        assertEquals(Map.of("LANGUAGE", "de"), restored(Map.of("KVSH_LANGUAGE", "de")));
         assertEquals(Map.of("LC_ALL", "fr_FR"), restored(Map.of("LC_ALL", "fr_FR")));
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import kv.harness.Command;
@@ -161,6 +162,15 @@ class ImageIT {
                     "\"$0\" version --cacert \"$(printf 'gr\\303\\274n')\"",
                     Image.BUILT.resolve("bin/kvsh")));
         }
+    }
+
+    @Test
+    void keepsTheMessagesOfTheSystemInEnglish(@TempDir Path folder) throws Exception {
+        Path file = Files.createFile(folder.resolve("file"));
+        String output = String.join("\n", lines(Map.of("LANGUAGE", "de"), "sh", "-c",
+                "\"$0\" --config-file \"$1/below\" 2>&1 || true",
+                Image.BUILT.resolve("bin/kvd"), file)).toLowerCase(Locale.ROOT);
+        assertTrue(output.contains("not a directory"), output);
     }
 
     @Test

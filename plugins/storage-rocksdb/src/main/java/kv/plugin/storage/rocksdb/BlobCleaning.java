@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import kv.plugin.storage.rocksdb.FileMap.Blobs;
 import kv.plugin.storage.rocksdb.FileMap.TableFile;
-import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 
 /// Frees the space of deleted values in blob files that also have live ones, by moving those to new
@@ -105,8 +104,7 @@ record BlobCleaning(
     /// Takes a step, if there is one that fits. RocksDB's own compactions pause meanwhile, because
     /// they would take its tables away, and move values too.
     ///
-    /// @return false if it has rewritten tables but moved no value, so that another would not help.
-    ///     RocksDB reads the share as 0 in a process whose locale has a decimal comma.
+    /// @return false if it has rewritten tables but moved no value, so that another would not help
     boolean step(long newest) throws RocksDBException {
         boolean stuck = false;
         set(true, 0);
@@ -125,9 +123,6 @@ record BlobCleaning(
     }
 
     private void set(boolean paused, double oldestShare) throws RocksDBException {
-        files.db().setOptions(files.family(), MutableColumnFamilyOptions.builder()
-                .setDisableAutoCompactions(paused)
-                .setEnableBlobGarbageCollection(oldestShare > 0)
-                .setBlobGarbageCollectionAgeCutoff(oldestShare).build());
+        files.db().setOptions(files.family(), CleaningOptions.of(paused, oldestShare));
     }
 }

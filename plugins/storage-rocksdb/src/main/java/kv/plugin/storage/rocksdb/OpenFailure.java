@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import kv.api.process.Shortage;
+import kv.api.process.SystemErrors;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /// Creates error messages for a directory that cannot be opened.
 final class OpenFailure {
@@ -25,8 +27,8 @@ final class OpenFailure {
     /// Whether an error says that a file is missing or not what was written. RocksDB also reports
     /// corruption if it cannot open a file that the manifest names.
     static boolean isDamage(RocksDBException e) {
-        String lower = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
-        if (Shortage.in(e).isPresent() || isLocked(lower)
+        String lower = reason(e).toLowerCase(Locale.ROOT);
+        if (Shortage.in(e).isPresent() || isFull(e) || isLocked(lower)
                 || lower.contains("input/output error")) {
             return false;
         }
@@ -38,6 +40,16 @@ final class OpenFailure {
         };
     }
 
+    /// The message, with the system's text in English. Only a full disk has a code of its own.
+    static String reason(RocksDBException e) {
+        return SystemErrors.inEnglish(String.valueOf(e.getMessage()))
+                + (isFull(e) && Shortage.in(e).isEmpty() ? " (No space left on device)" : "");
+    }
+
+    private static boolean isFull(RocksDBException e) {
+        return e.getStatus() != null && e.getStatus().getSubCode() == Status.SubCode.NoSpace;
+    }
+
     /// Testing for "lock" alone would not be enough: messages about damage contain "block", and
     /// those about missing permissions contain the file name "LOCK".
     private static boolean isLocked(String lower) {
@@ -45,7 +57,7 @@ final class OpenFailure {
     }
 
     static String explain(Path directory, RocksDBException e) {
-        String reason = e.getMessage();
+        String reason = reason(e);
         String lower = reason.toLowerCase(Locale.ROOT);
         if (isLocked(lower)) {
             return "the RocksDB database in " + directory + " is in use: another process holds "

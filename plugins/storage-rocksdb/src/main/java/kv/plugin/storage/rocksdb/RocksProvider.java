@@ -28,6 +28,27 @@ import org.rocksdb.RocksDBException;
 public final class RocksProvider implements StorageProvider {
 
     private static final String CURRENT = "CURRENT";
+    private static final int MAJOR_VERSION = 11;
+    private static final int MINOR_VERSION = 8;
+
+    /// Loads the library once. After a failure, RocksDB would answer each further attempt with a
+    /// timeout, which hides the cause.
+    private static final class NativeLibrary {
+
+        static final Optional<LinkageError> FAILURE = load();
+
+        private static Optional<LinkageError> load() {
+            try {
+                RocksDB.loadLibrary();
+                return Optional.empty();
+            } catch (UnsatisfiedLinkError e) {
+                return Optional.of(e);
+            } catch (RuntimeException e) {
+                return Optional.of(new UnsatisfiedLinkError(e.getCause() == null
+                        ? e.getMessage() : e.getMessage() + ": " + e.getCause()));
+            }
+        }
+    }
 
     @Override
     public String name() {
@@ -132,13 +153,22 @@ public final class RocksProvider implements StorageProvider {
     }
 
     static void loadLibrary() {
-        try {
-            RocksDB.loadLibrary();
-        } catch (RuntimeException | UnsatisfiedLinkError e) {
+        NativeLibrary.FAILURE.ifPresent(cause -> {
             throw new StorageException(
                     "RocksDB's native library for this platform cannot be loaded ("
-                            + e.getMessage() + "); choose another --storage-engine",
-                    e);
+                            + cause.getMessage() + "); choose another --storage-engine",
+                    cause);
+        });
+        RocksDB.Version found = RocksDB.rocksdbVersion();
+        requireVersion(found.getMajor(), found.getMinor());
+    }
+
+    /// A program may bring an older RocksDB, which would take files of a newer format for damaged.
+    static void requireVersion(int major, int minor) {
+        if (major < MAJOR_VERSION || major == MAJOR_VERSION && minor < MINOR_VERSION) {
+            String reason = "the jar rocksdbjni has RocksDB " + major + "." + minor
+                    + ", but kvd needs " + MAJOR_VERSION + "." + MINOR_VERSION;
+            throw new StorageException(reason, new LinkageError(reason));
         }
     }
 }

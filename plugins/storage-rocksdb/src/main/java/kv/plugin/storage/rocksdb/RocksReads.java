@@ -119,7 +119,7 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
     StorageException broken(RocksDBException e) {
         String failed = "RocksDB in " + db.getName() + " failed: ";
         return OpenFailure.isDamage(e) ? new DamagedStorage(failed + files().explain(e), e)
-                : new StorageException(failed + e.getMessage(), e);
+                : new StorageException(failed + OpenFailure.reason(e), e);
     }
 
     private void visit(Table table, byte[] from, ReadOptions options, RowVisitor visitor) {

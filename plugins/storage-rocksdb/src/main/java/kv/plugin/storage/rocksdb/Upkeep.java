@@ -240,8 +240,8 @@ final class Upkeep {
                 require(step.get().bytes());
                 if (!cleaning.step(last)) {
                     throw new StorageException("RocksDB in " + files.db().getName() + " was not"
-                            + " defragmented completely, and continues: it moves no large values;"
-                            + " start the program with LC_ALL=C.UTF-8", null);
+                            + " defragmented completely, and continues: it moves no large values",
+                            null);
                 }
                 awaitFlushed();
             }

@@ -1,0 +1,51 @@
+package kv.api.process;
+
+import java.net.URL;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Recognises the errors that a server meets in a program whose libraries do not fit it. They say
+/// nothing about the stored data or the peers. Stateless.
+public final class LibraryConflict {
+
+    /// What has failed.
+    public static final String SUMMARY = "a library does not fit kvd";
+
+    /// The two ways out.
+    public static final String NEXT_STEP = "depend on kv.bundle, which has libraries of its own,"
+            + " or set the versions that docs/java.md lists for kvd-embedded.";
+
+    /// Causes may form a circle.
+    private static final int MAX_CAUSES = 16;
+
+    private LibraryConflict() {
+    }
+
+    /// The innermost cause of a failure, if a class or a native library could not be linked. The
+    /// outer ones often name only the class that was being initialized.
+    public static Optional<Throwable> in(Throwable failure) {
+        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES).toList();
+        return causes.stream().anyMatch(LinkageError.class::isInstance)
+                && Shortage.in(failure).isEmpty()
+                ? Optional.of(causes.getLast()) : Optional.empty();
+    }
+
+    /// The next step after a cause that [#in(Throwable)] has found.
+    public static String nextStep(Throwable cause) {
+        if (cause instanceof UnsatisfiedLinkError) {
+            return "check that kvd supports this platform, and that programs may run from the"
+                    + " folder java.io.tmpdir.";
+        }
+        return sharesLibraries() ? NEXT_STEP
+                : "check that each plugin has its libraries, and was built for this release.";
+    }
+
+    /// In the image and in `kv.bundle`, kvd has chosen its libraries itself.
+    private static boolean sharesLibraries() {
+        URL own = LibraryConflict.class.getResource("LibraryConflict.class");
+        return own == null || !List.of("jrt", "kvd").contains(own.getProtocol());
+    }
+}

@@ -1,0 +1,97 @@
+package kv.api.process;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Translates the system's texts for errors into English. Any thread.
+///
+/// Java and the libraries of storage engines do not provide the number of an error, only its text
+/// in the language of the process. So this asks the C library for the text of each number that kvd
+/// needs to recognise. Of kvd's platforms, only Linux translates them.
+public final class SystemErrors {
+
+    private static final Map<Integer, String> ENGLISH = Map.ofEntries(
+            Map.entry(1, "Operation not permitted"),
+            Map.entry(2, "No such file or directory"),
+            Map.entry(5, "Input/output error"),
+            Map.entry(12, "Cannot allocate memory"),
+            Map.entry(13, "Permission denied"),
+            Map.entry(23, "Too many open files in system"),
+            Map.entry(24, "Too many open files"),
+            Map.entry(28, "No space left on device"),
+            Map.entry(30, "Read-only file system"),
+            Map.entry(98, "Address already in use"),
+            Map.entry(122, "Disk quota exceeded"));
+
+    /// The English text for each text of this process; empty if it speaks English.
+    private static final Map<String, String> TRANSLATIONS =
+            System.getProperty("os.name").equals("Linux") && !isEnglish(System.getenv())
+                    ? askLibrary() : Map.of();
+
+    private SystemErrors() {
+    }
+
+    /// Reads the texts now. That needs memory and descriptors, which may be what an error lacks.
+    public static void load() {
+        // The first call initializes the class.
+    }
+
+    /// Returns a message with each of the system's texts in English.
+    public static String inEnglish(String message) {
+        String english = message;
+        for (Map.Entry<String, String> text : TRANSLATIONS.entrySet()) {
+            english = english.replace(text.getKey(), text.getValue());
+        }
+        return english;
+    }
+
+    /// Whether the variables select no other language. Then no native code is called, of which Java
+    /// would warn.
+    static boolean isEnglish(Map<String, String> environment) {
+        String locale = Stream.of("LC_ALL", "LC_MESSAGES", "LANG").map(environment::get)
+                .filter(Objects::nonNull).filter(value -> !value.isEmpty()).findFirst().orElse("");
+        return Stream.of((locale + ":" + environment.getOrDefault("LANGUAGE", "")).split(":"))
+                .allMatch(name -> name.matches("|(C|POSIX|en)([_.@].*)?"));
+    }
+
+    @SuppressWarnings("restricted")
+    private static Map<String, String> askLibrary() {
+        try {
+            Linker linker = Linker.nativeLinker();
+            MethodHandle strerror = linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow("strerror"),
+                    FunctionDescriptor.of(ADDRESS, JAVA_INT));
+            Map<String, String> translations = new HashMap<>();
+            for (Map.Entry<Integer, String> error : ENGLISH.entrySet()) {
+                var text = (MemorySegment) strerror.invokeExact((int) error.getKey());
+                translations.put(decode(text.reinterpret(Long.MAX_VALUE)), error.getValue());
+            }
+            return Map.copyOf(translations);
+        } catch (Throwable denied) {
+            System.getLogger(SystemErrors.class.getName()).log(System.Logger.Level.WARNING,
+                    "a full disk and a lack of rights are recognised only in English: " + denied);
+            return Map.of();
+        }
+    }
+
+    /// `MemorySegment.getString` takes only the standard character sets.
+    private static String decode(MemorySegment text) {
+        long length = 0;
+        while (text.get(JAVA_BYTE, length) != 0) {
+            length++;
+        }
+        return new String(text.asSlice(0, length).toArray(JAVA_BYTE),
+                Charset.forName(System.getProperty("native.encoding")));
+    }
+}
