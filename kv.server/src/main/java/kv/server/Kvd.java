@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import kv.api.process.SystemErrors;
 import kv.api.service.Services;
 import kv.api.spi.transport.TransportProvider;
 import kv.member.RunningMember;
 import kv.member.config.RefusedStart;
 import kv.server.assembly.Host;
+import kv.server.assembly.LibraryCheck;
 import kv.server.assembly.Startup;
 
 /// A server in this JVM: a member with its ports, or an HTTP proxy if the flags ask for one.
@@ -144,6 +146,12 @@ public final class Kvd implements AutoCloseable {
         /// @throws IllegalArgumentException if a flag is unknown, or its value has the wrong syntax
         /// @throws StartException if the start is refused; nothing is left running
         public Kvd start() {
+            try {
+                LibraryCheck.run();
+            } catch (RefusedStart refusal) {
+                throw new StartException(refusal);
+            }
+            SystemErrors.load();
             return start(Host.NONE);
         }
 

@@ -3,7 +3,9 @@ package kv.server.assembly;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.URI;
+import kv.api.process.LibraryConflict;
 import kv.api.process.Shortage;
+import kv.api.process.SystemErrors;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.UnlistedMember;
 import kv.member.config.RefusedStart;
@@ -36,10 +38,12 @@ final class StartFailure {
     /// author needs the stack.
     private static RefusedStart ofPlugin(PluginFailure plugin, Throwable failure) {
         RefusedStart plain = convert(failure);
-        if (plain.getMessage().equals(UNEXPECTED)) {
+        boolean conflict = plain.getMessage().equals(LibraryConflict.SUMMARY);
+        if (conflict || plain.getMessage().equals(UNEXPECTED)) {
             LOG.failure("the " + plugin.getMessage() + " has failed", failure);
             return RefusedStart.because("a plugin has failed", plugin.getMessage() + ": " + failure)
-                    .advise("check its settings, or start without it by --disable-plugin");
+                    .advise(conflict && !plugin.installed() ? plain.nextStep().orElseThrow()
+                            : "check its settings, or start without it by --disable-plugin");
         }
         return !plugin.installed() ? plain : RefusedStart
                 .because(plain.getMessage(), plugin.getMessage() + ": " + plain.reason())
@@ -64,7 +68,11 @@ final class StartFailure {
                     .because(files.getMessage(), String.valueOf(files.getCause()))
                     .advise(unlessShortage(files, "check that user "
                             + System.getProperty("user.name") + " can read and write there"));
-            default -> RefusedStart.because(UNEXPECTED, failure).advise(WaysOut.after(failure));
+            default -> LibraryConflict.in(failure)
+                    .map(cause -> RefusedStart.because(LibraryConflict.SUMMARY,
+                            new LinkageError(cause.toString(), failure)))
+                    .orElseGet(() -> RefusedStart.because(UNEXPECTED, failure))
+                    .advise(WaysOut.after(failure));
         };
     }
 
@@ -83,7 +91,7 @@ final class StartFailure {
     /// @param flag the flag that contains the address
     static RefusedStart listening(String flag, URI url, Exception failure) {
         boolean inUse = failure instanceof BindException
-                && String.valueOf(failure.getMessage()).contains("in use");
+                && SystemErrors.inEnglish(String.valueOf(failure.getMessage())).contains("in use");
         int port = Url.of(url).port();
         if (port > LAST_PORT) {
             return RefusedStart.because("cannot listen on " + url,

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
+import kv.api.process.LibraryConflict;
+import kv.api.spi.storage.DamagedStorage;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 import kv.server.plugin.PluginCatalog;
@@ -21,6 +23,20 @@ class StartFailureTest {
         assertEquals("cannot open the storage engine", refusal.getMessage());
         assertTrue(refusal.reason().contains("AccessDeniedException: /data/member"));
         assertTrue(refusal.nextStep().isPresent());
+    }
+
+    @Test
+    void blamesALibraryAndNotTheDataForAnErrorOfLinkage() {
+        var error = new ExceptionInInitializerError(new IllegalStateException("gencode 4.26.0"));
+        RefusedStart refusal = StartFailure.of(error);
+        assertEquals("a library does not fit kvd", refusal.getMessage());
+        assertTrue(refusal.reason().contains("gencode 4.26.0"), refusal.reason());
+        for (Throwable failure : List.of(error, new DamagedStorage("a file is damaged", error))) {
+            assertEquals(LibraryConflict.NEXT_STEP,
+                    StartFailure.of(failure).nextStep().orElseThrow());
+        }
+        assertTrue(StartFailure.of(new UnsatisfiedLinkError("failed to map segment")).nextStep()
+                .orElseThrow().contains("java.io.tmpdir"));
     }
 
     @Test

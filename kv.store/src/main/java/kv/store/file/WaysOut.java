@@ -3,6 +3,7 @@ package kv.store.file;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kv.api.process.LibraryConflict;
 import kv.api.process.Shortage;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
@@ -38,7 +39,7 @@ public final class WaysOut {
 
     /// Whether a storage engine has reported damage, in this failure or one of its causes.
     public static boolean isDamagedEngine(Throwable failure) {
-        return Shortage.in(failure).isEmpty()
+        return Shortage.in(failure).isEmpty() && LibraryConflict.in(failure).isEmpty()
                 && Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
                         .anyMatch(WaysOut::reportsDamage);
     }
@@ -52,6 +53,8 @@ public final class WaysOut {
     /// The next step after a failure that does not name one itself.
     public static String after(Throwable failure) {
         return isDamagedEngine(failure) ? DAMAGED_ENGINE
-                : Shortage.in(failure).map(Shortage::nextStep).orElse(UNKNOWN);
+                : Shortage.in(failure).map(Shortage::nextStep)
+                        .or(() -> LibraryConflict.in(failure).map(LibraryConflict::nextStep))
+                        .orElse(UNKNOWN);
     }
 }

@@ -48,6 +48,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
     private long heardNs;
     private ScheduledFuture<?> watch;
     private String end = CLOSED;
+    private Throwable failure;
 
     IncomingStream(PeerContext peer, StreamKind kind, URI url) {
         this.peer = peer;
@@ -198,12 +199,14 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
         // A peer checks the address after the handshake, and then sends no alert.
         boolean refused = status == 0 && end.equals(CLOSED) && TlsConnections.secure(ctx.channel());
         peer.status().deactivate(kind.label(), !refused ? end : end + " without a response: does"
-                + " this member's certificate name its address (Subject Alternative Name)?");
+                + " this member's certificate name its address (Subject Alternative Name)?",
+                failure);
         ctx.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        failure = cause;
         // With TLS 1.3, a refusal of our certificate arrives only after our side of the handshake.
         close(TlsFailures.reason(cause).orElse(String.valueOf(cause.getMessage())));
     }

@@ -3,6 +3,7 @@ package kv.transport.peer.link;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import kv.api.process.LibraryConflict;
 import kv.transport.peer.PeerLinks;
 
 /// Whether a peer is reachable, and since when. Any thread.
@@ -21,6 +22,7 @@ final class PeerStatus {
     /// When the peer was last reported, or first known, and the reason in that report.
     private long reportedNs;
     private String reported = "";
+    private boolean conflictReported;
 
     /// @param lost called when the peer becomes unreachable
     PeerStatus(long id, Runnable lost) {
@@ -62,6 +64,27 @@ final class PeerStatus {
         reportedNs = nowNs.getAsLong();
         reported = reason;
         lost.run();
+    }
+
+    /// Called when a connection or message has failed, perhaps with an exception. If a library of
+    /// this process has caused that, the log does not blame the peer.
+    ///
+    /// @param failure may be null
+    synchronized void deactivate(String way, String reason, Throwable failure) {
+        Throwable conflict = failure == null ? null : LibraryConflict.in(failure).orElse(null);
+        if (conflict == null) {
+            deactivate(way, reason);
+            return;
+        }
+        if (!conflictReported) {
+            conflictReported = true;
+            LOG.log(System.Logger.Level.ERROR, LibraryConflict.SUMMARY + ": " + conflict
+                    + ". Next: " + LibraryConflict.nextStep(conflict), failure);
+        }
+        if (active()) {
+            activeSinceNs = PeerLinks.NEVER;
+            lost.run();
+        }
     }
 
     /// Limits the warnings about an unreachable peer, which is tried many times a second.

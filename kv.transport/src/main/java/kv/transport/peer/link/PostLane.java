@@ -81,7 +81,7 @@ final class PostLane {
         peer.urls().unreachable(url);
         peer.status().deactivate("pipeline", failure == null
                 ? answer.status() + " " + answer.text()
-                : Objects.toString(cause(failure).getMessage(), "no response in time"));
+                : Objects.toString(cause(failure).getMessage(), "no response in time"), failure);
         peer.lost(message);
         if (answer != null && answer.status() == FORBIDDEN) {
             peer.links().events().expelled();

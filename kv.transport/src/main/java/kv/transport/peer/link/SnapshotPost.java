@@ -84,11 +84,13 @@ final class SnapshotPost {
         long startNs = System.nanoTime();
         URI url = peer.urls().pick();
         String failure = "broken off";
+        Throwable cause = null;
         try {
             send(url);
             failure = "";
-        } catch (IOException | ExecutionException failed) {
+        } catch (IOException | ExecutionException | LinkageError failed) {
             failure = String.valueOf(failed.getMessage());
+            cause = failed;
         } catch (TimeoutException _) {
             failure = "the receiver has not confirmed the snapshot in time";
         } catch (InterruptedException interrupted) {
@@ -99,13 +101,13 @@ final class SnapshotPost {
             }
             failure = String.valueOf(closed.getMessage());
         } finally {
-            end(url, failure, System.nanoTime() - startNs);
+            end(url, failure, cause, System.nanoTime() - startNs);
         }
     }
 
     /// Reports a failure with a delay of one second. The leader sends the snapshot again as soon as
     /// it learns of the failure, so the delay limits the number of attempts.
-    private void end(URI url, String failure, long tookNs) {
+    private void end(URI url, String failure, Throwable cause, long tookNs) {
         if (failure.isEmpty()) {
             counts.succeeded(tookNs);
             peer.status().activate();
@@ -115,7 +117,7 @@ final class SnapshotPost {
         }
         counts.failed();
         peer.urls().unreachable(url);
-        peer.status().deactivate("snapshot", failure);
+        peer.status().deactivate("snapshot", failure, cause);
         peer.home().schedule(() -> {
             onEnd.run();
             snapshot.end(false, failure);

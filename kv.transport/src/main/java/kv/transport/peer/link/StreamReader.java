@@ -73,16 +73,20 @@ final class StreamReader {
             return;
         }
         URI url = peer.urls().pick();
-        var codec = new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES);
-        peer.links().dialer().dial(url, codec, new IncomingStream(peer, kind, url))
-                .whenCompleteAsync((made, failure) -> dialed(url, made, failure), peer.home());
+        try {
+            var codec = new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES);
+            peer.links().dialer().dial(url, codec, new IncomingStream(peer, kind, url))
+                    .whenCompleteAsync((made, failure) -> dialed(url, made, failure), peer.home());
+        } catch (LinkageError e) {
+            dialed(url, null, e);
+        }
     }
 
     private void dialed(URI url, Channel made, Throwable failure) {
         if (failure != null) {
             peer.urls().unreachable(url);
             peer.status().deactivate(kind.label(),
-                    TlsFailures.reason(failure).orElse(failure.getMessage()));
+                    TlsFailures.reason(failure).orElse(failure.getMessage()), failure);
             if (failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException)
                     && !peer.links().dialer().usesProxy(url)) {
                 refused.run();

@@ -1,9 +1,15 @@
 package kv.transport.peer.link;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import kv.api.process.LibraryConflict;
 import org.junit.jupiter.api.Test;
 
 class PeerStatusTest {
@@ -15,6 +21,25 @@ class PeerStatusTest {
     private boolean warnsAt(long second, String reason) {
         seconds = second;
         return status.isNews(reason);
+    }
+
+    @Test
+    void blamesALibraryAndNotThePeerForAnErrorOfLinkage() {
+        List<String> logged = new ArrayList<>();
+        Logger log = Logger.getLogger(PeerStatus.class.getName());
+        status.activate();
+        log.setFilter(record -> !logged.add(record.getMessage()));
+        try {
+            var failure = new IOException(new NoSuchMethodError("DecoderException.<init>"));
+            status.deactivate("streamMsg", "broken", failure);
+            seconds = 100;
+            status.deactivate("pipeline", "broken", failure);
+        } finally {
+            log.setFilter(null);
+        }
+        assertFalse(status.active());
+        assertEquals(List.of("a library does not fit kvd: java.lang.NoSuchMethodError:"
+                + " DecoderException.<init>. Next: " + LibraryConflict.NEXT_STEP), logged);
     }
 
     @Test
