@@ -46,6 +46,7 @@
     <module>kv.member</module>
     <module>kv.server</module>
     <module>kits/embedded</module>
+    <module>kits/kv.bundle</module>
     <module>kits/kv.junit</module>
     <module>kv.daemon</module>
     <module>kv.client</module>
@@ -97,9 +98,14 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The documentation checks of javac; modules can override them. -->
     <kvd.doclint>-Xdoclint:all,-missing</kvd.doclint>
+    <!-- The licence texts in the jars of libraries, which the image and kv.bundle pass on. -->
+    <licences.includes>**/LICEN*,**/NOTICE*,**/COPYING*</licences.includes>
+    <licences.excludes>**/*.class,**/LICENSE-EDL*,**/licenses/**</licences.excludes>
 
     <grpc.version>1.86.0</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <!-- Generated classes refuse an older library, and a program may choose its own. -->
+    <protoc.version>4.26.0</protoc.version>
     <netty.version>4.2.22.Final</netty.version>
     <!-- The one in Netty's BOM. -->
     <tcnative.version>2.0.86.Final</tcnative.version>
@@ -230,6 +236,7 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.bundle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.tck</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.protocol.grpc</artifactId><version>${project.version}</version></dependency>

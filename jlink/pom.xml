@@ -156,8 +156,8 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>kvd,${aws.groups}</excludeGroupIds>
-              <includes>**/LICEN*,**/NOTICE*,**/COPYING*</includes>
-              <excludes>**/*.class,**/LICENSE-EDL*,**/licenses/**</excludes>
+              <includes>${licences.includes}</includes>
+              <excludes>${licences.excludes}</excludes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.directory}/licences</outputDirectory>

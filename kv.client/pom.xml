@@ -43,6 +43,14 @@
 
   <!-- Kubernetes' descriptors become a resource. The classes that contain them are not needed. -->
   <build>
+    <resources>
+      <!-- The licence of the library whose descriptors the jar contains. -->
+      <resource>
+        <directory>../jlink/src/licences</directory>
+        <includes><include>Apache-2.0.txt</include></includes>
+        <targetPath>META-INF/legal/kubernetes-client-java-proto</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

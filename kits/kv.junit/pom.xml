@@ -15,19 +15,18 @@
   <name>kv.junit: a cluster in a JUnit test</name>
 
   <properties>
-    <excludePackageNames>kv.junit.bridge:kv.junit.inside</excludePackageNames>
-    <nested>${project.build.outputDirectory}/META-INF/kvd</nested>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
-  <!--
-    All are provided, so that none reaches the class path of a user. Netty's native library is left
-    out: Java's own sockets are fast enough for a test.
-  -->
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>
-      <artifactId>kvd-embedded</artifactId>
-      <type>pom</type>
+      <artifactId>kv.bundle</artifactId>
+    </dependency>
+    <!-- For the compiler. At run time, kv.bundle has these two; its POM explains the exclusion. -->
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.server</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
@@ -42,17 +41,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>kvd</groupId>
-      <artifactId>kv.plugin.storage.rocksdb</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Without a provider, SLF4J prints a warning when dnsjava is loaded. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-jdk14</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
@@ -65,78 +53,14 @@
   </dependencies>
 
   <build>
-    <pluginManagement>
-      <plugins>
-        <!-- Javadoc on the class path: its plugin refuses a POM on the module path. -->
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-javadoc-plugin</artifactId>
-          <version>${javadoc-plugin.version}</version>
-          <configuration>
-            <skip>false</skip>
-            <legacyMode>true</legacyMode>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <!-- Jars of older versions must be removed. -->
-          <execution>
-            <id>old-jars</id>
-            <phase>prepare-package</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset><directory>${nested}</directory></fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Puts kvd's jars into this jar, with a list of them. So the tests run after packaging. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>nested-jars</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <includeTypes>jar</includeTypes>
-              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.jspecify,org.rocksdb</excludeGroupIds>
-              <outputDirectory>${nested}</outputDirectory>
-              <outputFile>${nested}/index.txt</outputFile>
-              <prefix>.</prefix>
-              <pathSeparator>,</pathSeparator>
-              <fileSeparator>/</fileSeparator>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>kv.junit</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
+      <!-- The tests need the packaged jar of kv.bundle. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <useModulePath>false</useModulePath>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -43,41 +43,13 @@ for path in README.md CHANGELOG.md SECURITY.md docs bench/README.md jlink/deploy
 done
 ln -sfn share/doc/kvd/docs "$image/docs"
 
-# Licence texts: those in the jar, and those that licences.txt lists for the artifact.
+# Licence texts. Those of two libraries come from other jars than the ones that are linked.
 mkdir -p "$target/licences/aws-sdk-jar"
 cp "$target"/native/aws/META-INF/* "$target/licences/aws-sdk-jar/"
 mkdir -p "$target/licences/netty-tcnative-classes-jar"
 cp "$target"/native/META-INF/NOTICE.txt "$target"/native/META-INF/license/*boringssl* \
     "$target/licences/netty-tcnative-classes-jar/"
-missing=
-for jar in "$target"/mods/*.jar; do
-    artifact=$(basename "$jar" .jar)
-    case $artifact in kv.*) continue ;; esac
-    to=$image/legal/$artifact
-    mkdir -p "$to"
-    name=$(printf '%s\n' "$artifact" | sed 's/-[0-9][0-9.]*.*$//')
-    from=$target/licences/$name-jar
-    if [ -d "$from" ]; then
-        find "$from" -type f -exec cp {} "$to/" \;
-    fi
-    texts=$(sed -e 's/#.*//' "$base/src/licences/licences.txt" \
-        | while read -r pattern files; do
-            # shellcheck disable=SC2254
-            case $name in $pattern) printf '%s\n' "$files"; break ;; esac
-        done)
-    for text in $texts; do
-        cp "$base/src/licences/$text" "$to/"
-    done
-    if [ -z "$(ls -A "$to")" ]; then
-        missing="$missing $artifact"
-        rmdir "$to"
-    fi
-done
+sh "$base/src/build/licences.sh" "$target/mods" "$target/licences" "$image/legal"
 # kv.client contains the protobuf descriptors of this library, without its classes.
 mkdir "$image/legal/kubernetes-client-java-proto"
 cp "$base/src/licences/Apache-2.0.txt" "$image/legal/kubernetes-client-java-proto/"
-if [ -n "$missing" ]; then
-    echo "no licence text for:$missing" >&2
-    echo "add a line to jlink/src/licences/licences.txt" >&2
-    exit 1
-fi

@@ -211,9 +211,9 @@ public final class KvdCluster implements AutoCloseable,
             return this;
         }
 
-        /// Stores data in RocksDB and not on the heap. The test needs `org.rocksdb:rocksdbjni`.
+        /// Stores data in RocksDB and not on the heap.
         public Builder rocksDb() {
-            return plugin(PrivateLoader.ROCKSDB).flag("storage-engine", "rocksdb");
+            return flag("storage-engine", "rocksdb");
         }
 
         /// Gives the members a plugin from the test's class path. They load their own copy of it.

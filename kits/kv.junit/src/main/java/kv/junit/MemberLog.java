@@ -16,6 +16,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import kv.bundle.loader.BundleLoader;
 
 /// The newest log records of one member. All members use the same loggers, so a record belongs to
 /// the member whose start has created the thread that logs it. Any thread.
@@ -49,11 +50,13 @@ final class MemberLog {
             }
         }
 
-        /// Timers run on the JDK's common pool, whose threads belong to no member.
+        /// Timers run on the JDK's common pool, whose threads belong to no member. The threads of
+        /// the program's own servers have the bundle as their context loader.
         private static boolean calledByMember() {
-            return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                    .walk(frames -> frames.map(frame -> frame.getDeclaringClass().getClassLoader())
-                            .anyMatch(PrivateLoader.class::isInstance));
+            return !(Thread.currentThread().getContextClassLoader() instanceof BundleLoader)
+                    && StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(
+                            frames -> frames.anyMatch(frame -> frame.getDeclaringClass()
+                                    .getClassLoader() instanceof BundleLoader));
         }
 
         @Override

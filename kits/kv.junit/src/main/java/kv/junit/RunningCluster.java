@@ -37,7 +37,7 @@ final class RunningCluster {
 
     private RunningCluster(Settings settings) throws IOException {
         this.settings = settings;
-        servers = PrivateLoader.with(settings.classes()).newServers();
+        servers = ClusterLoader.with(settings.classes()).newServers();
         directory = Files.createTempDirectory("kvd-cluster");
         URI anyPort = URI.create((settings.tls() ? "https" : "http") + "://127.0.0.1:0");
         members = IntStream.rangeClosed(1, settings.size())

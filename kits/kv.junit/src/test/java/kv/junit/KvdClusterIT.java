@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import kv.bundle.KvdServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
 class KvdClusterIT {
@@ -113,14 +115,26 @@ class KvdClusterIT {
     }
 
     @Test
+    void theLogOfTheProgramsOwnServerIsNotTakenForThatOfAMember(@TempDir Path data) {
+        String anyPort = "http://127.0.0.1:0";
+        try (KvdCluster cluster = KvdCluster.of(1).start();
+                KvdServer own = KvdServer.builder().flag("name", "own").flag("data-dir", data)
+                        .flag("storage-engine", "heap").flag("listen-peer-urls", anyPort)
+                        .flag("listen-client-urls", anyPort).flag("advertise-client-urls", anyPort)
+                        .start()) {
+            own.ready().join();
+            assertFalse(cluster.leader().log().toString().contains("--name=own"));
+        }
+    }
+
+    @Test
     void theMembersSeeOnlyTheJarsThatTheTestNames() throws ClassNotFoundException {
         String netty = "io.netty.buffer.ByteBuf";
-        PrivateLoader loader = PrivateLoader.with(List.of());
-        assertSame(loader, loader.loadClass(netty).getClassLoader());
+        ClusterLoader loader = ClusterLoader.with(List.of());
+        assertSame(loader.getParent(), loader.loadClass(netty).getClassLoader());
         assertThrows(ClassNotFoundException.class, () -> loader.loadClass(Test.class.getName()));
-        assertThrows(ClassNotFoundException.class, () -> loader.loadClass(PrivateLoader.ROCKSDB));
 
-        PrivateLoader more = PrivateLoader.with(
+        ClusterLoader more = ClusterLoader.with(
                 List.of(Test.class.getName(), KvdClusterIT.class.getName()));
         assertSame(more, more.loadClass(Tag.class.getName()).getClassLoader());
         assertSame(more, more.loadClass(Gateway.class.getName()).getClassLoader());

@@ -1,6 +1,8 @@
-package kv.junit;
+package kv.bundle;
 
+import java.io.IOException;
 import java.net.ProxySelector;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
@@ -12,27 +14,33 @@ import java.util.TreeMap;
 import java.util.logging.Logger;
 import kv.server.Kvd;
 
-/// A program that starts servers with TLS, one after the other. It prints the time of each start,
-/// and what they have left behind in the JVM.
+/// A program that starts servers, one after the other. It prints the time and memory of each start,
+/// and what they have left behind in the JVM. Its arguments are a folder, and `bundle` or
+/// `embedded`.
 final class Application {
 
-    private static final int STARTS = 3;
+    private static final int STARTS = 4;
+    private static final int FIRST_WITH_TLS = 3;
     private static final long THREAD_LIMIT_MS = 10_000;
 
     private Application() {
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws Exception {
         List<Object> before = globalState();
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
+        List<Integer> descriptors = new ArrayList<>();
         for (int i = 1; i <= STARTS; i++) {
             long startNs = System.nanoTime();
-            try (Kvd server = member(Path.of(arguments[0], "m" + i), i == STARTS).start()) {
-                server.ready().join();
-                System.out.printf("start %d%s: %d ms%n", i, i == STARTS ? " (first with TLS)" : "",
-                        (System.nanoTime() - startNs) / 1_000_000);
+            List<String> flags = flags(Path.of(arguments[0], "m" + i), i >= FIRST_WITH_TLS);
+            try (var _ = arguments[1].equals("bundle") ? bundled(flags) : embedded(flags)) {
+                System.out.printf("start %d%s: %d ms, %s%n", i, i >= FIRST_WITH_TLS ? " (TLS)" : "",
+                        (System.nanoTime() - startNs) / 1_000_000, residentMemory());
             }
+            descriptors.add(openDescriptors());
         }
+        System.out.println("descriptors added by the last start: "
+                + Math.max(0, descriptors.getLast() - descriptors.get(STARTS - 2)));
         List<String> left = new ArrayList<>();
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (!threads.contains(thread) && !isShared(thread)) {
@@ -46,14 +54,35 @@ final class Application {
         System.out.println("state changed: " + changed);
     }
 
-    private static Kvd.Builder member(Path directory, boolean tls) {
+    private static AutoCloseable bundled(List<String> flags) {
+        KvdServer server = KvdServer.builder().arguments(flags).start();
+        server.ready().join();
+        return server;
+    }
+
+    private static AutoCloseable embedded(List<String> flags) {
+        Kvd server = Kvd.builder().arguments(flags).flag("storage-engine", "heap").start();
+        server.ready().join();
+        return server;
+    }
+
+    private static List<String> flags(Path directory, boolean tls) {
         String client = (tls ? "https" : "http") + "://127.0.0.1:0";
         String peer = "http://127.0.0.1:0";
-        return Kvd.builder().flag("data-dir", directory).flag("storage-engine", "heap")
-                .flag("auto-tls", tls).flag("listen-metrics-urls", peer)
-                .flag("listen-client-urls", client).flag("advertise-client-urls", client)
-                .flag("listen-peer-urls", peer).flag("initial-advertise-peer-urls", peer)
-                .flag("initial-cluster", "default=" + peer);
+        return List.of("--data-dir=" + directory, "--auto-tls=" + tls,
+                "--listen-metrics-urls=" + peer, "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client, "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer);
+    }
+
+    private static int openDescriptors() {
+        return Path.of("/dev/fd").toFile().list().length;
+    }
+
+    private static String residentMemory() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        return Files.notExists(status) ? "memory unknown" : Files.readString(status)
+                .replaceFirst("(?s).*VmRSS:\\s*(.*?)\n.*", "$1 resident");
     }
 
     /// The JDK starts these daemon threads on first use, for the whole JVM.

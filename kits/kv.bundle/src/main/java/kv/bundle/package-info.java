@@ -1,0 +1,2 @@
+/// Runs a server inside a program, with only types of the JDK in its API. Start with [KvdServer].
+package kv.bundle;
