@@ -15,15 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Follows `docs/java.md` word for word in an empty folder.
 @Tag("long")
+@Tag("java")
 class JavaPageIT {
 
     private static final String PAGE = "docs/java.md";
+    private static final String DIRECT = "With direct calls";
     private static final Pattern FILE =
             Pattern.compile("Save this as\\s`(.+?)`:\\s+```\\w+\\n(.*?)```", Pattern.DOTALL);
 
     @Test
-    void jetcdSurvivesTheLossOfItsLeaderAndAProgramRunsAServer(
-            @TempDir Path empty, @TempDir Path maven) throws IOException {
+    void allExamplesRun(@TempDir Path empty, @TempDir Path maven) throws IOException {
         String text = Files.readString(Path.of(System.getProperty("kvd.root"), PAGE));
         for (MatchResult block : FILE.matcher(text).results().toList()) {
             Path file = empty.resolve(block.group(1));
@@ -36,6 +37,11 @@ class JavaPageIT {
             assertTrue(test.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), test);
             page.run("In a program");
             page.run("In a program");
+            String spring = page.run("In Spring Boot");
+            assertTrue(spring.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), spring);
+            page.run("In Spring Boot");
+            page.run(DIRECT);
+            page.run(DIRECT);
             page.requireAllRun();
         }
     }

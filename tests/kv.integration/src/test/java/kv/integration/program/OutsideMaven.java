@@ -77,9 +77,14 @@ public final class OutsideMaven {
                         + " -XX:TieredStopAtLevel=1");
     }
 
+    /// The version of the running build.
+    public static String version() throws IOException {
+        return first(VERSION, Files.readString(ROOT.resolve("pom.xml")));
+    }
+
     private static void installBuild(Path group) throws IOException {
         String parent = Files.readString(ROOT.resolve("pom.xml"));
-        String version = first(VERSION, parent);
+        String version = version();
         installModule(ROOT, "kvd", version, group);
         for (MatchResult module : MODULE.matcher(parent).results().toList()) {
             Path source = ROOT.resolve(module.group(1));

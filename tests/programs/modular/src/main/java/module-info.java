@@ -1,0 +1,5 @@
+/// A program that runs on the module path.
+module example {
+    requires java.net.http;
+    requires kv.bundle;
+}
