@@ -233,6 +233,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'kvd_network_peer_connection_faults{job="kvd", instance="bad"}'
+        values: 2x60
+      - series: 'kvd_network_peer_connection_faults{job="kvd", instance="good"}'
+        values: 0x60
+    alert_rule_test:
+      - alertname: KvdPeerConnectionsFail
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: New connections between members fail. Do not restart them; kvsh status says why.
+
+  - interval: 1m
+    input_series:
       # The leader changes every two minutes, and b does not know the age.
       - {series: 'kvd_backup_age_seconds{job="kvd", zone="bad", instance="a"}', values: 100 100 0 0 100 100 0 0}
       - {series: 'kvd_backup_age_seconds{job="kvd", zone="bad", instance="b"}', values: 0 0 Inf Inf 0 0 Inf Inf}

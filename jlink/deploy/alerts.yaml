@@ -119,6 +119,13 @@ groups:
         annotations:
           summary: A certificate expires within a week. Replace its files.
 
+      - alert: KvdPeerConnectionsFail
+        expr: kvd_network_peer_connection_faults{job="kvd"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: New connections between members fail. Do not restart them; kvsh status says why.
+
       - alert: KvdBackupBehind
         # Over all members and a minute, so that an election does not restart the five minutes.
         expr: >-

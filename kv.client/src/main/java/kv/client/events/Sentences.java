@@ -16,7 +16,7 @@ record Sentences(Map<String, String> names) {
     /// Kinds and causes.
     private static final Set<String> TROUBLES = Set.of("lost", "no-leader", "failure", "forced",
             "paused", "disk-stalled", "alarm", "data-differs", "backup-fails", "backup-gap",
-            "unreached", "crash", "silent", "gone", "disk");
+            "unreached", "cannot-connect", "crash", "silent", "gone", "disk");
 
     /// @param seen the records of one event, the earliest first
     Timeline.Event event(List<Sighting> seen) {
@@ -44,6 +44,9 @@ record Sentences(Map<String, String> names) {
             case "lost" -> witnesses + " lost contact with " + who;
             case "unreached" -> witnesses + " could not reach " + who + " after starting";
             case "back" -> witnesses + " reached " + who + " again" + after;
+            case "cannot-connect" -> witnesses + " could open no new connections to " + who + ": "
+                    + one.detail();
+            case "connects" -> witnesses + " could open connections to " + who + " again" + after;
             case "start" -> who + " started with kvd " + one.detail() + runBefore(one);
             case "stop" -> who + " was stopped in an orderly way";
             case "failure" -> who + " stopped because of an error: " + one.detail();

@@ -20,6 +20,7 @@ import kv.member.config.Version;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.net.FileThreads;
+import kv.transport.peer.ConnectionFault;
 
 /// Records the events of one run of a member, on the thread `kvd-events`, and answers the calls
 /// about them from memory. A fault in it is logged and does not stop the member. Any thread.
@@ -133,6 +134,15 @@ public final class EventRecorder {
     private JsonObject lost() {
         var report = new JsonObject();
         report.add("lost_ms", lookout.map(one -> one.lost(clock.nowNs())).orElse(new JsonObject()));
+        var faults = new JsonArray();
+        for (ConnectionFault fault : member.links().connectionFaults()) {
+            var json = new JsonObject();
+            json.addProperty("peer", Long.toHexString(fault.peer()));
+            json.addProperty("outgoing", fault.outgoing());
+            json.add("reason", value(fault.reason()));
+            faults.add(json);
+        }
+        report.add("connection_faults", faults);
         return report;
     }
 

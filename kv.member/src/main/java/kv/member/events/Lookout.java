@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Membership;
 import kv.member.consensus.ElectionHistory;
 import kv.store.schema.MemberRow;
+import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.PeerLinks;
 
 /// Finds the events that this member sees for itself: elections, and the troubles of its links, its
@@ -25,6 +27,8 @@ final class Lookout {
     /// Members do not start at the same moment, so a short wait for the first leader is usual.
     private static final Trouble.Kind START = new Trouble.Kind("no-leader", 120, "has-leader", 1);
     private static final Trouble.Kind FIRST_CONTACT = new Trouble.Kind("unreached", 120, "back", 1);
+    private static final Trouble.Kind CONNECTING =
+            new Trouble.Kind("cannot-connect", 1, "connects", 20);
     private static final Trouble.Kind DISK = new Trouble.Kind("disk-stalled", 4, "disk-works", 12);
     private static final Trouble.Kind DATA = new Trouble.Kind("data-differs", 1, "data-agrees", 1);
     private static final Trouble.Kind BACKUP =
@@ -36,6 +40,7 @@ final class Lookout {
     /// Only members that have announced themselves, and were reached since the start.
     private final Map<Long, Trouble> contacts = new ConcurrentHashMap<>();
     private final Map<Long, Trouble> firstContacts = new HashMap<>();
+    private final Map<Long, Trouble> connecting = new HashMap<>();
     private long beforeNs;
     private long term;
     private long batch;
@@ -107,6 +112,16 @@ final class Lookout {
         firstContacts.keySet().removeIf(id -> members.find(id).isEmpty());
         contacts.keySet().removeIf(id -> members.find(id).isEmpty());
         contacts.forEach((id, contact) -> contact.look(!reaches(id), beforeNs, nowNs));
+        connecting.keySet().retainAll(contacts.keySet());
+        contacts.keySet().stream().filter(this::reaches).forEach(id -> newConnections(id, nowNs));
+    }
+
+    private void newConnections(long id, long nowNs) {
+        Optional<String> reason = member.links().connectionFaults().stream()
+                .filter(fault -> fault.peer() == id && fault.outgoing())
+                .map(ConnectionFault::reason).findAny();
+        connecting.computeIfAbsent(id, _ -> new Trouble(CONNECTING, id, events))
+                .look(reason.isPresent(), beforeNs, nowNs, "detail", reason.orElse(""));
     }
 
     private boolean reaches(long id) {

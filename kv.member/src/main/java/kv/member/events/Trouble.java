@@ -25,7 +25,9 @@ final class Trouble {
     }
 
     /// A beginning gets the time of the look before, so that it is listed before its effects.
-    void look(boolean bad, long beforeNs, long nowNs) {
+    ///
+    /// @param fields of the beginning, as alternating names and values
+    void look(boolean bad, long beforeNs, long nowNs, Object... fields) {
         looks = bad == sinceNs.isPresent() ? 0 : looks + 1;
         if (looks == 1) {
             changeNs = bad ? beforeNs : nowNs;
@@ -34,7 +36,7 @@ final class Trouble {
             return;
         }
         if (bad) {
-            events.add(changeNs, kind.begin(), subject);
+            events.add(changeNs, kind.begin(), subject, fields);
         } else {
             events.add(changeNs, kind.end(), subject,
                     "ms", TimeUnit.NANOSECONDS.toMillis(changeNs - sinceNs.getAsLong()));

@@ -64,7 +64,7 @@ public final class NettyNetwork implements Network {
 
     @Override
     public PeerLinks links(PeerIdentity self, PeerEvents events) {
-        opened = new NettyPeerLinks(self, loops, dialer, events, metrics, linkBytes);
+        opened = new NettyPeerLinks(self, loops, client, events, metrics, linkBytes);
         return opened;
     }
 

@@ -25,6 +25,7 @@ import kv.api.text.GoDuration;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
+import kv.client.events.ConnectionFaults;
 import kv.client.events.LostMembers;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
@@ -63,7 +64,7 @@ final class MaintenanceCommands {
             kvsh.out().println();
             List<Verdict> more = Stream.of(JoinStatus.of(kvsh.connection(), view),
                     LoadStatus.of(kvsh.connection(), kvsh.place(), view),
-                    safety(view).verdicts()).flatMap(List::stream).toList();
+                    connectionFaults(view), safety(view).verdicts()).flatMap(List::stream).toList();
             if (verdict.level() != Level.HEALTHY
                     || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
                 StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
@@ -80,6 +81,14 @@ final class MaintenanceCommands {
                         .atMembers(calls -> LostMembers.read(calls, view, InstantSource.system()));
             } catch (KvException | CommandFailure _) {
                 return LostMembers.UNKNOWN;
+            }
+        }
+
+        private List<Verdict> connectionFaults(ClusterView view) {
+            try {
+                return kvsh.connection().atMembers(calls -> ConnectionFaults.read(calls, view));
+            } catch (KvException | CommandFailure _) {
+                return List.of();
             }
         }
 

@@ -49,6 +49,11 @@ public interface PeerLinks extends AutoCloseable {
         return activeSinceNs(id) != NEVER;
     }
 
+    /// The members that are reachable only over older connections.
+    default List<ConnectionFault> connectionFaults() {
+        return List.of();
+    }
+
     /// The number of reachable members.
     int active();
 

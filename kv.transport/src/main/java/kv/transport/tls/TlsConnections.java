@@ -3,8 +3,10 @@ package kv.transport.tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.LazyX509Certificate;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import kv.transport.tls.file.Certificates;
@@ -46,6 +48,17 @@ public final class TlsConnections {
             return Optional.empty();
         } catch (CertificateException e) {
             throw new IllegalStateException("a malformed certificate was admitted", e);
+        }
+    }
+
+    /// The certificates that the peer has presented; none if they are not known.
+    static X509Certificate[] chain(Channel channel) {
+        try {
+            Certificate[] presented = channel.pipeline().get(SslHandler.class).engine()
+                    .getSession().getPeerCertificates();
+            return Arrays.copyOf(presented, presented.length, X509Certificate[].class);
+        } catch (SSLPeerUnverifiedException e) {
+            return new X509Certificate[0];
         }
     }
 

@@ -1,5 +1,6 @@
 package kv.transport.tls;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -171,6 +172,39 @@ public final class TlsContext {
     public BooleanSupplier outdated() {
         SSLContext first = current();
         return () -> current() != first || expiry().filter(clock.instant()::isAfter).isPresent();
+    }
+
+    /// Returns a test of whether the present files distrust the server of a connection that has
+    /// just been opened. A certificate that has only expired since then is not distrusted.
+    public BooleanSupplier distrusted(Channel connection) {
+        X509Certificate[] chain = TlsConnections.chain(connection);
+        Instant opened = clock.instant();
+        return () -> {
+            current();
+            return !settings.trustsAnybody()
+                    && !trustsServer(chain, opened) && !trustsServer(chain, clock.instant());
+        };
+    }
+
+    private boolean trustsServer(X509Certificate[] chain, Instant time) {
+        if (chain.length == 0) {
+            return false;
+        }
+        try {
+            new CheckedTrust(settings, content(), InstantSource.fixed(time))
+                    .checkServerTrusted(TlsConnections.parsed(chain), "UNKNOWN");
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /// The file, subject and expiry of the certificate in use; empty if there is none.
+    public synchronized Optional<String> describeCertificate() {
+        current();
+        return content.chain().stream().findFirst().map(own -> "the certificate of "
+                + own.getSubjectX500Principal() + " in " + settings.certificate().orElseThrow()
+                + ", valid until " + own.getNotAfter().toInstant());
     }
 
     /// Returns a context for libraries that keep one, such as Java's HTTP client. Each of its new

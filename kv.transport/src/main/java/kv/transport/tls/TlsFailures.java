@@ -58,6 +58,11 @@ public final class TlsFailures {
                 ? "tls: " + error.group(1).toLowerCase(Locale.ROOT).replace('_', ' ') : text;
     }
 
+    /// Whether this side has refused the certificate of the other.
+    public static boolean refusedCertificate(Throwable failure) {
+        return causes(failure).anyMatch(CertificateException.class::isInstance);
+    }
+
     /// Whether a handshake has failed because of what one side has sent, not because of the
     /// connection or the time.
     public static boolean refused(Throwable failure) {

@@ -20,6 +20,8 @@ final class ConnectionPool {
     /// Connections that are opened at the same time. A burst of requests is served sooner by a few
     /// connections than after a TLS handshake for each request.
     private static final int MAX_DIALING = 16;
+    /// How long a response may be late on a connection that cannot be replaced.
+    private static final long LATE_MS = 30_000;
 
     /// What the pools of one client share.
     ///
@@ -28,6 +30,9 @@ final class ConnectionPool {
     /// @param later runs a task when it is time to look at a connection again
     record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor later) {
     }
+
+    /// The result of the last [PeerClient#renew].
+    private enum Renewal { NOT_TRIED, WORKED, FAILED }
 
     private record Call(
             PeerRequest request, CompletableFuture<PeerAnswer> answer, boolean mayRepeat) {
@@ -44,6 +49,7 @@ final class ConnectionPool {
     private final Set<PeerConnection> used = new HashSet<>();
     private int busy;
     private int dialing;
+    private Renewal renewal = Renewal.NOT_TRIED;
     private boolean closed;
 
     /// @param unused receives this pool when it has neither connections nor requests left
@@ -65,6 +71,24 @@ final class ConnectionPool {
         List.copyOf(reusable).forEach(this::retire);
         waiting.forEach(call -> call.answer().completeExceptionally(closedFailure()));
         waiting.clear();
+    }
+
+    /// Called when a new connection has not worked, so that the present ones must last.
+    void keepOutdated() {
+        renewal = Renewal.FAILED;
+    }
+
+    /// Replaces the outdated connections by a new one that has worked. Closes that if it is not
+    /// needed.
+    void replaceOutdated(PeerConnection successor) {
+        renewal = Renewal.WORKED;
+        reusable.stream().filter(PeerConnection::outdated).toList().forEach(this::retire);
+        if (reusable.isEmpty()) {
+            add(successor);
+        } else {
+            successor.close();
+        }
+        advance();
     }
 
     static IOException closedFailure() {
@@ -102,24 +126,33 @@ final class ConnectionPool {
     private void dialed(PeerConnection connection, Throwable failure) {
         dialing--;
         if (failure != null) {
+            if (busy > 0 && renewal == Renewal.FAILED) {
+                return; // no further one would work, so the requests wait for a busy connection
+            }
             if (hasWaiting()) {
                 waiting.remove().answer().completeExceptionally(failure);
             }
         } else if (closed) {
             connection.close();
         } else {
-            reusable.add(connection);
-            idle.add(connection);
-            reviewLater(connection);
+            add(connection);
         }
         advance();
     }
 
-    /// Keeps a connection while it is needed and its certificates hold.
+    private void add(PeerConnection connection) {
+        reusable.add(connection);
+        idle.add(connection);
+        reviewLater(connection);
+    }
+
+    /// Keeps a connection while it is needed and its certificates allow that.
     private void reviewLater(PeerConnection connection) {
         setup.later().execute(() -> setup.home().execute(() -> {
             boolean needed = used.remove(connection) || !idle.contains(connection);
-            if (needed && reusable.contains(connection) && !connection.outdated()) {
+            boolean ends =
+                    renewal == Renewal.NOT_TRIED ? connection.outdated() : connection.distrusted();
+            if (needed && reusable.contains(connection) && !ends) {
                 reviewLater(connection);
             } else {
                 retire(connection);
@@ -131,14 +164,16 @@ final class ConnectionPool {
     private void send(Call call, PeerConnection connection) {
         busy++;
         used.add(connection);
-        connection.ask(call.request()).whenCompleteAsync((answer, failure) -> {
+        // A timeout closes the connection. The caller's own limit applies in any case.
+        long limitMs = call.request().timeoutMs() + (renewal == Renewal.FAILED ? LATE_MS : 0);
+        connection.ask(call.request(), limitMs).whenCompleteAsync((answer, failure) -> {
             busy--;
             if (failure == null) {
                 release(connection);
                 call.answer().complete(answer);
             } else {
                 reusable.remove(connection);
-                failed(call, failure);
+                failed(call, failure, connection.hasWorked());
             }
             advance();
         }, setup.home());
@@ -152,10 +187,13 @@ final class ConnectionPool {
         }
     }
 
-    private void failed(Call call, Throwable failure) {
+    private void failed(Call call, Throwable failure, boolean hadWorked) {
         // If the peer's machine has restarted, the idle connections are broken too and do not show
-        // it. Each of them would cost another request.
-        List.copyOf(idle).forEach(this::retire);
+        // it. Each of them would cost another request. The refusal of a new one says nothing
+        // about them.
+        if (hadWorked || renewal == Renewal.NOT_TRIED) {
+            List.copyOf(idle).forEach(this::retire);
+        }
         if (call.mayRepeat() && !closed && !(failure instanceof TimeoutException)) {
             waiting.addFirst(new Call(call.request(), call.answer(), false));
         } else {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -150,7 +151,7 @@ public final class Dialer {
     CompletableFuture<?> ready(URI url) {
         try {
             return Url.of(url).secure() ? tls.loaded() : CompletableFuture.completedFuture(null);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -183,7 +184,7 @@ public final class Dialer {
                         }
                     });
             begin(uri, proxy, connected);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // the lookup may lack a thread
             dialed.completeExceptionally(e);
         }
     }
@@ -206,6 +207,17 @@ public final class Dialer {
     /// The dialer must be [#ready].
     BooleanSupplier outdated(URI url) {
         return Url.of(url).secure() ? tls.get().outdated() : () -> false;
+    }
+
+    /// Returns a test of whether the present files distrust the peer of a new connection.
+    BooleanSupplier distrusted(URI url, Channel connection) {
+        return Url.of(url).secure() ? tls.get().distrusted(connection) : () -> false;
+    }
+
+    /// Describes the certificate that connections to a URL present, if they have one.
+    public Optional<String> certificate(URI url) {
+        return Url.of(url).secure() && tls.loaded().state() == Future.State.SUCCESS
+                ? tls.get().describeCertificate() : Optional.empty();
     }
 
     private void begin(URI uri, Optional<Url> proxy, CompletableFuture<Channel> connected) {

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A connection carries one request at a time, so a slow request delays no other. There are at most
 /// 256 connections to a URL; further requests wait for one. Every 30 seconds, a connection is
-/// closed if it has not been used, or if its certificates have been replaced or have expired. All
-/// connections end with the dialer's event loops.
+/// closed if it has not been used, or if its certificates have been replaced or have expired, but
+/// see [#renew]. All connections end with the dialer's event loops.
 public final class PeerClient {
 
     private static final int MAX_CONNECTIONS = 256;
@@ -51,7 +52,7 @@ public final class PeerClient {
                 if (closed) {
                     answer.completeExceptionally(ConnectionPool.closedFailure());
                 } else {
-                    PeerConnection.limit(answer, request, setup.home());
+                    PeerConnection.limit(answer, request.timeoutMs(), setup.home());
                     pools.computeIfAbsent(request.url(), this::pool).ask(request, answer);
                 }
             });
@@ -59,6 +60,33 @@ public final class PeerClient {
             answer.completeExceptionally(ConnectionPool.closedFailure());
         }
         return answer;
+    }
+
+    /// Sends a request on a new connection. If a response arrives, that connection replaces those
+    /// to the same URL whose certificates have been replaced or have expired.
+    ///
+    /// Call it regularly. Such connections then stay until a successor works, unless this side's
+    /// new files distrust the peer.
+    ///
+    /// @return fails with the reason if the new connection does not work
+    public CompletableFuture<Void> renew(PeerRequest request) {
+        return open(request.url())
+                .thenCompose(connection -> connection.ask(request).thenApply(_ -> connection))
+                .whenCompleteAsync((successor, failure) -> {
+                    if (failure != null) {
+                        Optional.ofNullable(pools.get(request.url()))
+                                .ifPresent(ConnectionPool::keepOutdated);
+                    } else if (closed) {
+                        successor.close();
+                    } else {
+                        pools.computeIfAbsent(request.url(), this::pool).replaceOutdated(successor);
+                    }
+                }, setup.home()).thenRun(() -> { });
+    }
+
+    /// The dialer that opens the connections.
+    public Dialer dialer() {
+        return setup.dialer();
     }
 
     private ConnectionPool pool(URI url) {

@@ -36,6 +36,7 @@ public final class PeerConnection {
     private final Answers answers = new Answers();
     private final String host;
     private final BooleanSupplier outdated;
+    private BooleanSupplier distrusted;
     private Channel channel;
 
     private PeerConnection(URI url, BooleanSupplier outdated) {
@@ -54,6 +55,7 @@ public final class PeerConnection {
                     new HttpObjectAggregator(MAX_ANSWER_BYTES), connection.answers)
                     .thenApply(channel -> {
                         connection.channel = channel;
+                        connection.distrusted = dialer.distrusted(url, channel);
                         return connection;
                     });
         });
@@ -74,14 +76,29 @@ public final class PeerConnection {
         return outdated.getAsBoolean();
     }
 
+    /// Whether this side's files have been replaced by ones that do not trust the peer.
+    boolean distrusted() {
+        return outdated() && distrusted.getAsBoolean();
+    }
+
+    /// Whether a response has arrived. With TLS 1.3, only that shows that the peer has accepted
+    /// this side's certificate.
+    boolean hasWorked() {
+        return answers.worked;
+    }
+
     /// Sends a request to this connection's URL.
     ///
     /// @return the response, completed on the connection's event loop. Fails with an [IOException]
     ///         if there is none or it is not valid HTTP, and with a
     ///         [java.util.concurrent.TimeoutException] if it does not arrive in time
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
+        return ask(request, request.timeoutMs());
+    }
+
+    CompletableFuture<PeerAnswer> ask(PeerRequest request, long limitMs) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
-        limit(answer, request, channel.eventLoop());
+        limit(answer, limitMs, channel.eventLoop());
         answer.whenComplete((_, failure) -> {
             if (failure != null) {
                 close();
@@ -98,10 +115,10 @@ public final class PeerConnection {
 
     /// Fails an answer that takes too long. With `orTimeout`, each request would wake another
     /// thread twice.
-    static void limit(CompletableFuture<PeerAnswer> answer, PeerRequest request, EventLoop loop) {
+    static void limit(CompletableFuture<PeerAnswer> answer, long limitMs, EventLoop loop) {
         try {
             Future<?> timer = loop.schedule(() -> answer.completeExceptionally(
-                    new TimeoutException()), request.timeoutMs(), TimeUnit.MILLISECONDS);
+                    new TimeoutException()), limitMs, TimeUnit.MILLISECONDS);
             answer.whenComplete((_, _) -> timer.cancel(false));
             // A loop that stops cancels its timers.
             timer.addListener(_ -> {
@@ -135,6 +152,7 @@ public final class PeerConnection {
     private static final class Answers extends SimpleChannelInboundHandler<FullHttpResponse> {
 
         private volatile CompletableFuture<PeerAnswer> next = new CompletableFuture<>();
+        private volatile boolean worked;
 
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse response) {
@@ -146,6 +164,7 @@ public final class PeerConnection {
             if (!HttpUtil.isKeepAlive(response)) {
                 ctx.close();
             }
+            worked = true;
             next.complete(new PeerAnswer(response.status().code(), response.headers(),
                     ByteBufUtil.getBytes(response.content())));
         }

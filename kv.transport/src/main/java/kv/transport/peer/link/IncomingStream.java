@@ -116,6 +116,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
             close("announces version \"" + version + "\"");
         } else if (status == OK) {
             peer.status().activate();
+            peer.urls().reached(url);
             log().established();
         } else if (status == GONE) {
             peer.links().events().expelled();

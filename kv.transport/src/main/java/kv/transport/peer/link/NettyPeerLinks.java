@@ -2,6 +2,7 @@ package kv.transport.peer.link;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,6 +11,7 @@ import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.net.RefusalLog;
 import kv.transport.netty.EventLoops;
+import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -35,6 +37,7 @@ public final class NettyPeerLinks implements PeerLinks {
     private final SnapshotCounts.Table snapshotCounts;
     private final Set<Long> sendingTo = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<Long, RemotePeer> peers = new ConcurrentHashMap<>();
+    private boolean closesClient;
     private boolean closed;
 
     /// Creates links on which reading pauses at 32 MB.
@@ -49,20 +52,36 @@ public final class NettyPeerLinks implements PeerLinks {
     /// @param linkBytes size of the messages from one stream at which reading pauses
     public NettyPeerLinks(PeerIdentity self, EventLoops loops, Dialer dialer, PeerEvents events,
             MetricRegistry metrics, long linkBytes) {
+        this(self, loops, new PeerClient(dialer), events, metrics, linkBytes);
+        closesClient = true;
+    }
+
+    /// Creates links that share a client, which stays open when they are closed. Their probes keep
+    /// one of its connections to each member open, also for the client's other users.
+    public NettyPeerLinks(PeerIdentity self, EventLoops loops, PeerClient client, PeerEvents events,
+            MetricRegistry metrics, long linkBytes) {
         this.self = self;
         this.loops = loops;
         this.metrics = metrics;
         this.snapshotCounts = new SnapshotCounts.Table(metrics);
-        this.shared = new PeerContext.Shared(events, dialer, new PeerClient(dialer), linkBytes,
+        this.shared = new PeerContext.Shared(events, client.dialer(), client, linkBytes,
                 new RefusalLog(System.getLogger(NettyPeerLinks.class.getName())));
+        for (boolean outgoing : List.of(true, false)) {
+            metrics.gauge("kvd_network_peer_connection_faults", "The number of peers with which"
+                    + " new connections fail, while older ones still work.",
+                    Map.of("direction", outgoing ? "outgoing" : "incoming"),
+                    () -> connectionFaults().stream()
+                            .filter(fault -> fault.outgoing() == outgoing).count());
+        }
     }
 
-    /// The handlers of the peer port for streams, posts and snapshots.
+    /// The handlers of the peer port for streams, posts, snapshots and reports of faults.
     public List<HttpHandler> handlers() {
         RequestCheck check = new RequestCheck(this, self, metrics);
         return List.of(new StreamHandler(this, self, check, shared.events()),
                 new PostHandler(self, check, shared.events(), metrics),
-                new SnapshotHandler(this, self, check, shared.events(), snapshotCounts));
+                new SnapshotHandler(this, self, check, shared.events(), snapshotCounts),
+                new FaultHandler(this, check));
     }
 
     RefusalLog refusals() {
@@ -173,7 +192,12 @@ public final class NettyPeerLinks implements PeerLinks {
     @Override
     public boolean reaches(long id) {
         RemotePeer peer = peers.get(id);
-        return peer != null && (peer.streaming() || peer.status().active());
+        return peer != null && peer.reached();
+    }
+
+    @Override
+    public List<ConnectionFault> connectionFaults() {
+        return peers.values().stream().flatMap(peer -> peer.trial().faults().stream()).toList();
     }
 
     @Override
@@ -192,6 +216,8 @@ public final class NettyPeerLinks implements PeerLinks {
         closed = true;
         peers.values().forEach(RemotePeer::stop);
         peers.clear();
-        shared.client().close();
+        if (closesClient) {
+            shared.client().close();
+        }
     }
 }

@@ -1,9 +1,9 @@
 package kv.transport.peer.link;
 
 import io.netty.util.concurrent.ScheduledFuture;
-import java.net.URI;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import kv.transport.peer.client.PeerRequest;
 
 /// Probes a peer every four seconds and measures the round-trip time. Any thread may read the
@@ -17,11 +17,18 @@ final class Prober {
     private static final int OK = 200;
 
     private final PeerContext peer;
+    private final ConnectionTrial trial;
     private ScheduledFuture<?> schedule;
     private volatile double seconds = Double.NaN;
 
-    Prober(PeerContext peer) {
+    /// @param linked whether messages reach the peer
+    Prober(PeerContext peer, BooleanSupplier linked) {
         this.peer = peer;
+        this.trial = new ConnectionTrial(peer, linked);
+    }
+
+    ConnectionTrial trial() {
+        return trial;
     }
 
     void start() {
@@ -41,12 +48,13 @@ final class Prober {
 
     private void probe() {
         long startNs = System.nanoTime();
-        URI url = peer.urls().pick();
-        peer.links().client().ask(PeerRequest.get(url, PATH, INTERVAL_MS))
+        PeerRequest probe = PeerRequest.get(peer.urls().lastReached(), PATH, INTERVAL_MS);
+        peer.links().client().ask(probe)
                 .whenCompleteAsync((answer, failure) -> {
                     boolean alive = failure == null && answer.status() == OK;
                     measured(alive ? (System.nanoTime() - startNs) / NS_PER_SECOND : Double.NaN);
                 }, peer.home());
+        trial.onProbe(probe);
     }
 
     private void measured(double took) {

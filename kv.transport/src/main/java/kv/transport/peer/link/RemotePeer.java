@@ -33,7 +33,7 @@ final class RemotePeer {
         posts = new PostLane(context);
         appendReader = new StreamReader(context, StreamKind.MSGAPP, this::refused);
         otherReader = new StreamReader(context, StreamKind.MESSAGE, this::refused);
-        prober = new Prober(context);
+        prober = new Prober(context, this::reached);
     }
 
     void start() {
@@ -76,9 +76,18 @@ final class RemotePeer {
         return prober.seconds();
     }
 
+    ConnectionTrial trial() {
+        return prober.trial();
+    }
+
     /// Whether the peer has requested both streams.
     boolean streaming() {
         return appends.attached() && others.attached();
+    }
+
+    /// See [kv.transport.peer.PeerLinks#reaches].
+    boolean reached() {
+        return streaming() || status().active();
     }
 
     /// Called when the peer has requested a stream. From now on, messages of this kind are written

@@ -77,7 +77,11 @@ final class SnapshotPost {
 
     void begin() {
         counts.begin();
-        Thread.ofPlatform().daemon().name("kvd-snapshot-send").start(this::run);
+        try {
+            Thread.ofPlatform().daemon().name("kvd-snapshot-send").start(this::run);
+        } catch (OutOfMemoryError noThread) {
+            end(peer.urls().pick(), noThread.toString(), noThread, 0);
+        }
     }
 
     private void run() {

@@ -61,7 +61,12 @@ final class SnapshotReception {
         exchange.receive(this::offer);
         exchange.onClose(() -> queue.add(GONE));
         counts.begin();
-        Thread.ofPlatform().daemon().name("kvd-snapshot-receive").start(this::run);
+        try {
+            Thread.ofPlatform().daemon().name("kvd-snapshot-receive").start(this::run);
+        } catch (OutOfMemoryError noThread) {
+            onEnd.run();
+            refuse(new Refusal(503, "failed to save KV snapshot (" + noThread + ")"));
+        }
     }
 
     private void offer(byte[] bytes, boolean last) {

@@ -8,6 +8,7 @@ final class UrlPicker {
 
     private List<URI> urls;
     private int picked;
+    private URI reached;
 
     UrlPicker(List<URI> urls) {
         this.urls = List.copyOf(urls);
@@ -24,6 +25,16 @@ final class UrlPicker {
     /// The URL to use for the next request.
     synchronized URI pick() {
         return urls.get(picked);
+    }
+
+    /// Called when a stream from this URL has begun.
+    synchronized void reached(URI url) {
+        reached = url;
+    }
+
+    /// The URL of the newest stream. Unlike [#pick], a failed request does not change it.
+    synchronized URI lastReached() {
+        return reached != null && urls.contains(reached) ? reached : pick();
     }
 
     /// Called when this URL has failed. Selects the next one, unless another thread has already

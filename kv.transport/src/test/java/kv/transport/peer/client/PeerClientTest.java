@@ -15,7 +15,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -333,9 +337,8 @@ class PeerClientTest {
         assertFails(IOException.class, get("/"));
     }
 
-    @Test
-    void aRenewedCertificateIsUsedAfterAReview(@TempDir Path directory) throws IOException {
-        TestAuthority authority = new TestAuthority(directory);
+    /// Replaces server and client by ones with TLS, and returns the client's certificates.
+    private TlsContext secure(TestAuthority authority) throws IOException {
         authority.issue("server", "server", "127.0.0.1");
         authority.issue("client", "old");
         server.close();
@@ -345,6 +348,92 @@ class PeerClientTest {
         url = URI.create("https://127.0.0.1:" + server.getLocalPort());
         TlsContext tls = TlsContext.forClient(authority.settings("client"));
         client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, () -> tls));
+        return tls;
+    }
+
+    private void failRenewal() throws IOException {
+        var renewal = client.renew(PeerRequest.get(url, "/trial", PATIENCE_MS));
+        try (Socket refused = server.accept()) {
+            assertThrows(IOException.class, () -> hear(refused));
+        }
+        assertThrows(CompletionException.class, renewal::join);
+    }
+
+    @Test
+    void anOutdatedConnectionStaysUntilItsSuccessorWorks(@TempDir Path directory)
+            throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        TlsContext tls = secure(authority);
+        try (Socket before = used()) {
+            BooleanSupplier changed = tls.outdated();
+            Instant now = Instant.now();
+            authority.issue("client", now.minusSeconds(20), now.minusSeconds(10), "expired");
+            Reloads.await(() -> changed.getAsBoolean() && tls.expiry().get().isBefore(now));
+            failRenewal();
+            review();
+            var late = client.ask(PeerRequest.get(url, "/late", 500));
+            assertEquals("/late", hear(before));
+            assertFails(TimeoutException.class, late);
+            respond(before, "too late");
+            var next = get("/next");
+            echo(before);
+            assertEquals("/next", next.join().text());
+
+            authority.issue("client", "new");
+            Reloads.await(() -> tls.expiry().get().isAfter(now));
+            var renewal = client.renew(PeerRequest.get(url, "/trial", PATIENCE_MS));
+            try (Socket after = server.accept()) {
+                echo(after);
+                renewal.join();
+                assertClosed(before);
+                var last = get("/last");
+                echo(after);
+                assertEquals("/last", last.join().text());
+            }
+        }
+    }
+
+    @Test
+    void aRequestWaitsForABusyConnectionIfNewOnesFailTheirHandshake(@TempDir Path directory)
+            throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        secure(authority);
+        try (Socket before = used()) {
+            var first = get("/first");
+            assertEquals("/first", hear(before));
+            ((SSLServerSocket) server).setEnabledProtocols(new String[] {"TLSv1.1"});
+            failRenewal();
+            var second = get("/second");
+            try (Socket refused = server.accept()) {
+                assertThrows(IOException.class, () -> hear(refused));
+            }
+            assertThrows(TimeoutException.class, () -> second.get(1, TimeUnit.SECONDS));
+            respond(before, "done");
+            echo(before);
+            assertEquals("done /second", first.join().text() + " " + second.join().text());
+        }
+    }
+
+    @Test
+    void aConnectionEndsIfNewFilesDistrustThePeer(@TempDir Path directory, @TempDir Path other)
+            throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        TlsContext tls = secure(authority);
+        try (Socket before = used()) {
+            BooleanSupplier changed = tls.outdated();
+            Files.move(new TestAuthority(other).file("ca.pem"), authority.file("ca.pem"),
+                    StandardCopyOption.ATOMIC_MOVE);
+            Reloads.await(changed);
+            failRenewal();
+            review();
+            assertClosed(before);
+        }
+    }
+
+    @Test
+    void aRenewedCertificateIsUsedAfterAReview(@TempDir Path directory) throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        TlsContext tls = secure(authority);
         try (SSLSocket before = (SSLSocket) used()) {
             assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
             BooleanSupplier renewed = tls.outdated();
