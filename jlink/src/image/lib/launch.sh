@@ -19,35 +19,45 @@ megabytes() {
 # machine_megabytes: the memory of the machine, or a lower limit of the control groups that this
 # process is in, such as that of a container or of a systemd unit.
 machine_megabytes() {
-    if [ ! -r /proc/meminfo ]; then
-        megabytes "$(/usr/sbin/sysctl -n hw.memsize)" # macOS
-        return
-    fi
-    while read -r name least _; do
-        [ "$name" != MemTotal: ] || break
-    done </proc/meminfo
-    least=$((least * 1024))
-    while IFS=: read -r _ controllers group; do
+    least=0
+    lower_limit /proc/meminfo
+    # A unit may hide that file, and macOS has none.
+    [ "$least" -gt 0 ] || least=$(/usr/sbin/sysctl -n hw.memsize) \
+        || least=$(($(kernel_megabytes) * 1048576))
+    [ ! -r /proc/self/cgroup ] || while IFS=: read -r _ controllers group; do
         case ,$controllers, in
-            ,,) lower_limit "/sys/fs/cgroup$group" memory.max ;;
-            *,memory,*) lower_limit "/sys/fs/cgroup/memory$group" memory.limit_in_bytes ;;
+            ,,) folder=/sys/fs/cgroup$group own=max inherited=none ;;
+            *,memory,*) folder=/sys/fs/cgroup/memory$group own=limit_in_bytes inherited=stat ;;
+            *) continue ;;
         esac
+        while [ "$folder" != /sys/fs ]; do
+            lower_limit "$folder/memory.$own" "$folder/memory.$inherited"
+            folder=${folder%/*}
+        done
     done </proc/self/cgroup
     echo $((least / 1048576))
 }
 
-# lower_limit FOLDER FILE: sets $least to the least of itself and the limits in the files with this
-# name in the folder and in those above it.
+# kernel_megabytes: the memory of the whole machine; 0 if that is unknown.
+kernel_megabytes() {
+    echo $(($(getconf _PHYS_PAGES || echo 0) * $(getconf PAGESIZE || echo 0) / 1048576))
+}
+
+# lower_limit FILE...: lowers $least to the limits in these files. That in memory.stat includes the
+# groups above, which a container cannot see.
 lower_limit() {
-    folder=$1
-    while [ "$folder" != /sys/fs ]; do
-        limit=
-        [ ! -r "$folder/$2" ] || read -r limit <"$folder/$2"
-        case $limit in
-            '' | *[!0-9]*) ;;
-            *) [ "$limit" -ge "$least" ] || least=$limit ;;
-        esac
-        folder=${folder%/*}
+    for file in "$@"; do
+        [ ! -r "$file" ] || while read -r key limit _; do
+            case $key in
+                MemTotal:) limit=$((limit * 1024)) ;;
+                hierarchical_memory_limit) ;;
+                [0-9]*) limit=$key ;;
+                *) continue ;;
+            esac
+            # A group without a limit shows 19 digits.
+            [ "${#limit}" -gt 18 ] || [ $((least > 0 && limit >= least)) = 1 ] || least=$limit
+            break
+        done <"$file"
     done
 }
 
@@ -67,21 +77,27 @@ read_limit() {
         esac
         before=$argument
     done
-    if [ -n "$file" ]; then
-        asked=
-        # A pipe can be read only once.
-        [ ! -f "$file" ] || [ ! -r "$file" ] || while read -r line || [ -n "$line" ]; do
-            line=${line%%#*}
-            case $line in *memory-limit*:*[0-9]*)
-                line=${line#*memory-limit}
-                line=${line#"${line%%[0-9]*}"}
-                asked=${line%%[!0-9a-zA-Z]*}
-            esac
-        done <"$file"
-    fi
+    [ -z "$file" ] || asked=$(limit_in "$file" 2>/dev/null)
     asked=${asked%B}
     asked=$(megabytes "${asked%i}")
     [ "${asked:-0}" -ge 128 ] || asked=
+}
+
+# limit_in FILE: lets the server read a configuration file, if that may name the limit, perhaps with
+# an escape. A pipe can be read only once.
+limit_in() {
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    [ ! -f "$1" ] || while read -r line || [ -n "$line" ]; do
+        case $line in *[Mm][Ee][Mm][Oo][Rr][Yy]* | *\\*)
+            set -- -m kv.daemon/kv.daemon.FileMemoryLimit "$1"
+            # Only the options that the AOT cache needs: agents must not start twice.
+            for option in $(options_in "$home/conf/kvd.jvm"); do
+                case $option in --*=* | *ObjectHeaders) set -- "$option" "$@" ;; esac
+            done
+            exec "$java" -Xlog:disable -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+                ${cache:+"$cache"} "$@"
+        esac
+    done <"$1"
 }
 
 # size_server OPTION...: sets $collector to the file with the options of the server's garbage
@@ -131,6 +147,8 @@ size_server() {
 
 # size_outside_heap: adds the options for the rest of the process to $sizes.
 size_outside_heap() {
+    # Java asks the kernel, and so misses the limit of a system container.
+    [ "$memory" -ge "$(kernel_megabytes 2>/dev/null)" ] || sizes="$sizes -XX:MaxRAM=${memory}m"
     # Without --memory-limit, a heap that leaves most of the memory free stands for a small server.
     enough=$((heap < 128 ? 256 : 2 * heap))
     [ -n "$asked" ] || [ "$memory" -le "$enough" ] || memory=$enough
@@ -253,9 +271,5 @@ launch() {
         size_shell $all
         keep_last_collector $all
     fi
-    # The young generation of another program would fill the shell's whole heap.
-    case $name,${JAVA_TOOL_OPTIONS-}${JDK_JAVA_OPTIONS-} in
-        kvsh,*-Xmn* | kvsh,*NewSize=*) sizes=-Xmn32m ;;
-    esac
     run_java -m "$main" "$@"
 }

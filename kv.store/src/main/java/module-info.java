@@ -10,6 +10,7 @@ module kv.store {
     // Rows of members and configuration are JSON, as in etcd.
     requires com.google.gson;
     // Computes the hashes of passwords.
+    requires jdk.management;
     requires org.bouncycastle.provider;
 
     // `kv.server` also opens files and shows metrics, and the tools of `kv.daemon` read and write

@@ -5,9 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import kv.api.text.SizeText;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
@@ -92,6 +94,16 @@ public final class Flags {
                     .getOrDefault("log-format", variable));
         } catch (BadCommandLine e) {
             return Optional.ofNullable(variable);
+        }
+    }
+
+    /// The `memory-limit` of a configuration file in bytes; empty if it has none or is invalid.
+    public static OptionalLong memoryLimitIn(String path) {
+        try {
+            return SizeText.parse(FileReader.read(path, new ArrayList<>()).values()
+                    .getOrDefault("memory-limit", ""));
+        } catch (RefusedStart reportedByTheStart) {
+            return OptionalLong.empty();
         }
     }
 

@@ -24,12 +24,17 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
     private static final String PROCESS_MEGABYTES = "kvd.memory.megabytes";
 
     /// The plan for a member that has this JVM to itself. Without the launcher, it takes as much
-    /// memory outside the heap as inside.
+    /// memory outside the heap as inside. It never takes more than the machine has.
     public static MemoryPlan ofProcess() {
         Runtime runtime = Runtime.getRuntime();
         long heap = runtime.maxMemory();
-        return new MemoryPlan(Long.getLong(PROCESS_MEGABYTES, 2 * heap / MB) * MB, heap,
-                runtime.availableProcessors());
+        long total = Long.getLong(PROCESS_MEGABYTES, 2 * heap / MB) * MB;
+        return fitting(Math.min(total, MachineMemory.BYTES), heap, runtime.availableProcessors());
+    }
+
+    /// Java may have been allowed more heap than fits. Then only a part of that is planned.
+    static MemoryPlan fitting(long totalBytes, long heapBytes, int processors) {
+        return new MemoryPlan(totalBytes, Math.min(heapBytes, totalBytes / 4 * 3), processors);
     }
 
     /// The plan for a member that may use only a part of this plan's memory. It keeps the heap if

@@ -33,6 +33,13 @@ class MemoryPlanTest {
     }
 
     @Test
+    void plansOnlyTheHeapThatFitsIntoTheLimit() {
+        assertEquals(new MemoryPlan(512L << 20, 384L << 20, 2),
+                MemoryPlan.fitting(512L << 20, 11L << 30, 2));
+        assertEquals(256L << 20, MemoryPlan.fitting(512L << 20, 256L << 20, 2).heapBytes());
+    }
+
+    @Test
     void threadsFollowTheMemoryAndTheProcessors() {
         assertEquals(2, plan(256).threads());
         assertEquals(64, plan(1 << 20).threads());

@@ -107,6 +107,28 @@ class ImageIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"memory-limit:\n  512m",
+        "{\"name\": \"9\", \"MEMORY-limit\": \"512m\"}",
+        "\"\\x6demory-limit\": 512m", "name: &size 512m\nmemory-limit: *size",
+        "memory-limit: 512MiB\nname: 'memory-limit: 1g'"})
+    void everySpellingOfTheFileGivesTheSameHeap(String text) throws Exception {
+        Path file = Files.writeString(directory.resolve("kvd.yml"), text);
+        assertTrue(lines(Map.of("KVD_JVM_OPTS", "-Xlog:gc+init:stdout:none --dry-run"),
+                Image.BUILT.resolve("bin/kvd"), "--config-file", file)
+                .contains("Heap Max Capacity: 256M"));
+    }
+
+    @Test
+    void theOptionsOfTheServerDoNotKeepTheFileFromBeingRead() throws Exception {
+        Path home = Files.createDirectories(directory.resolve("home/conf")).getParent();
+        Files.writeString(home.resolve("conf/kvd.jvm"), "-XX:+UseZGC -Xlog:gc:stdout\n");
+        Path file = Files.writeString(directory.resolve("kvd.yml"), "memory-limit: 512m");
+        assertEquals(List.of("536870912"), lines(Map.of(), "sh", "-c",
+                "home=$1 java=$0/bin/java; . \"$0/lib/launch.sh\"; limit_in \"$2\"",
+                Image.BUILT.home(), home, file));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void startsWithTheCollectorAndHeapOfOtherPrograms(String variable) throws Exception {
         assertEquals(VERSIONS.get("kvsh"), lines(Map.of(variable, "-XX:+UseG1GC -Xms1g -Xmn600m"),

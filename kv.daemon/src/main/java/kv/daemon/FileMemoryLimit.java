@@ -1,0 +1,18 @@
+package kv.daemon;
+
+import kv.server.flags.Flags;
+
+/// Prints the `memory-limit` of a configuration file, for the launcher, which sizes the heap by it.
+/// So only the server's own reader decides what the file means.
+public final class FileMemoryLimit {
+
+    private FileMemoryLimit() {
+    }
+
+    /// Prints the limit in bytes; nothing if there is none, or if the server will refuse the file.
+    ///
+    /// @param arguments the path of the file
+    public static void main(String[] arguments) {
+        Flags.memoryLimitIn(arguments[0]).ifPresent(System.out::println);
+    }
+}
