@@ -4,6 +4,8 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.LogConfig;
 import kv.member.config.LogRotation;
@@ -25,6 +29,8 @@ import kv.member.config.RefusedStart;
 final class LogOutputs {
 
     private static final String STDERR = "stderr";
+    private static final Pattern FILE_URL =
+            Pattern.compile("file:(?://(?:localhost)?)?(/(?:[^%?#]|%\\p{XDigit}{2})*+)");
 
     private final Map<String, OutputQueue<Line>> queues = new LinkedHashMap<>();
     /// Exists also if the log does not go there.
@@ -82,17 +88,27 @@ final class LogOutputs {
             case STDERR -> new FileOutputStream(FileDescriptor.err);
             case "stdout" -> new FileOutputStream(FileDescriptor.out);
             case "systemd/journal" -> JournalStream.open(JournalStream.SOCKET);
-            default -> StandardStream.at(Path.of(output)).orElseGet(() -> file(output, rotation));
+            default -> StandardStream.at(path(output)).orElseGet(() -> file(output, rotation));
         };
     }
 
+    /// etcd takes a path, or a URL such as `file:///var/log/etcd.log`.
+    private static Path path(String output) {
+        Matcher url = FILE_URL.matcher(output);
+        return Path.of(url.matches() ? URLDecoder.decode(
+                url.group(1).replace("+", "%2B"), StandardCharsets.UTF_8) : output);
+    }
+
     private static OutputStream file(String output, Optional<LogRotation> rotation) {
-        Path path = Path.of(output);
+        Path path = path(output);
         try {
             if (NamedPipe.isAt(path) && Files.isWritable(path)) {
                 return new NamedPipe(path);
             }
             if (rotation.isPresent()) {
+                if (Files.notExists(path)) {
+                    Files.createDirectories(path.toAbsolutePath().getParent());
+                }
                 return new RotatingFile(path, rotation.get(), InstantSource.system());
             }
             return Files.newOutputStream(

@@ -3,11 +3,15 @@ package kv.member.log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,6 +20,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -23,7 +28,8 @@ import kv.member.config.LogRotation;
 
 /// A log file with rotation by size: when `kvd.log` is full, it is renamed to
 /// `kvd-2026-01-31T23-59-59.999.log`, and a new `kvd.log` is created. A write is never split
-/// between two files. Writes need external synchronization.
+/// between two files. As in etcd, only the owner may read the first file, and later ones get the
+/// mode and group of the one before. Writes need external synchronization.
 ///
 /// Full files are compressed and deleted on a separate thread, so logging does not wait for it.
 public final class RotatingFile extends OutputStream {
@@ -33,28 +39,30 @@ public final class RotatingFile extends OutputStream {
     private static final String STAMP_PATTERN =
             "-[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}\\.[0-9]{3}";
     private static final String COMPRESSED = ".gz";
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
-    private final FileAttribute<?>[] attributes;
+    private final boolean keepsMode;
     private OutputStream out;
     private long sizeBytes;
 
     RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
-        this(file, rotation, clock, new FileAttribute<?>[0]);
+        this(file, rotation, clock, true);
     }
 
     /// Opens the file to append to it, or creates it.
     ///
-    /// @param attributes those of new files
-    public RotatingFile(Path file, LogRotation rotation, InstantSource clock,
-            FileAttribute<?>... attributes) throws IOException {
-        this.attributes = attributes.clone();
+    /// @param keepsMode false if only the owner may read a new file, whatever the one before allows
+    public RotatingFile(Path file, LogRotation rotation, InstantSource clock, boolean keepsMode)
+            throws IOException {
+        this.keepsMode = keepsMode;
         this.file = file.toAbsolutePath();
         this.rotation = rotation;
         this.clock = clock;
-        open();
+        open(Optional.empty());
     }
 
     private static String stem(Path file) {
@@ -66,9 +74,26 @@ public final class RotatingFile extends OutputStream {
         return file.getFileName().toString().substring(stem(file).length());
     }
 
-    private void open() throws IOException {
+    /// Creates a file with the mode and owners of another, or else only for this user.
+    private static void create(Path path, Optional<Path> like) throws IOException {
+        Files.createFile(path, OWNER_ONLY);
+        if (like.isEmpty()) {
+            return;
+        }
+        PosixFileAttributes before = Files.readAttributes(like.get(), PosixFileAttributes.class);
+        var view = Files.getFileAttributeView(path, PosixFileAttributeView.class);
+        try {
+            view.setGroup(before.group());
+            view.setPermissions(before.permissions());
+            view.setOwner(before.owner());
+        } catch (FileSystemException notPermitted) {
+            return; // the file stays closed to a group that was not meant
+        }
+    }
+
+    private void open(Optional<Path> predecessor) throws IOException {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createFile(file, attributes);
+            create(file, predecessor);
         }
         out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         sizeBytes = Files.size(file);
@@ -100,7 +125,8 @@ public final class RotatingFile extends OutputStream {
                 stem(file) + "-" + STAMP.format(clock.instant().atZone(zone)) + ending(file));
         out.close();
         boolean renamed = rename(full);
-        open();
+        Files.createDirectories(file.getParent());
+        open(Optional.of(full).filter(_ -> renamed && keepsMode));
         if (!renamed) {
             sizeBytes = 0;
         }
@@ -168,6 +194,8 @@ public final class RotatingFile extends OutputStream {
 
     private static void compress(Path full) throws IOException {
         Path target = full.resolveSibling(full.getFileName() + COMPRESSED);
+        Files.deleteIfExists(target);
+        create(target, Optional.of(full));
         try (InputStream in = Files.newInputStream(full);
                 OutputStream compressed = new GZIPOutputStream(Files.newOutputStream(target))) {
             in.transferTo(compressed);

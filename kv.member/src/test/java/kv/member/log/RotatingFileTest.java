@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,50 @@ class RotatingFileTest {
         assertEquals(List.of("kvd-2026-02-01T00-00-01.999.log", "kvd.log"), names());
         assertEquals("12345\n678\n", Files.readString(directory.resolve(names().getFirst())));
         assertEquals("9\n", Files.readString(directory.resolve("kvd.log")));
+    }
+
+    private String mode(String name) throws IOException {
+        return PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(directory.resolve(name)));
+    }
+
+    @Test
+    void beginsForTheOwnerAloneAndThenKeepsTheModeThatTheOperatorHasSet() throws IOException {
+        try (RotatingFile file = open(new LogRotation(10, 0, 0, false, true))) {
+            assertEquals("rw-------", mode("kvd.log"));
+            Files.setPosixFilePermissions(directory.resolve("kvd.log"),
+                    PosixFilePermissions.fromString("rw-rw----"));
+            write(file, "1234567\n");
+            write(file, "1234567\n");
+            file.tidy();
+        }
+        assertEquals(List.of("kvd-2026-02-01T00-00-00.999.log.gz", "kvd.log"), names());
+        for (String name : names()) {
+            assertEquals("rw-rw----", mode(name), name);
+        }
+    }
+
+    @Test
+    void aFileThatDoesNotKeepItsModeIsFollowedByOneForTheOwnerAlone() throws IOException {
+        Path log = directory.resolve("kvd.log");
+        try (var file = new RotatingFile(log, keeping(0), () -> now, false)) {
+            Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("rw-r--r--"));
+            write(file, "1234567\n");
+            write(file, "1234567\n");
+        }
+        assertEquals("rw-------", mode("kvd.log"));
+    }
+
+    @Test
+    void createsItsFolderAgainAtARotation() throws IOException {
+        Path log = Files.createDirectory(directory.resolve("logs")).resolve("kvd.log");
+        try (var file = new RotatingFile(log, keeping(0), () -> now)) {
+            write(file, "1234567\n");
+            Files.delete(log);
+            Files.delete(log.getParent());
+            write(file, "later\n");
+        }
+        assertEquals("later\n", Files.readString(log));
     }
 
     /// As `/dev/stdout` does, if the output of the process goes to a file.

@@ -9,8 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +25,6 @@ import kv.member.log.StandardStream;
 public final class AuditFile implements AuditSink {
     private static final int FILES = 5;
     private static final int WRITE_CHARS = 16 << 10;
-    private static final FileAttribute<?> OWNER_ONLY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
     private final Path file;
     private final LogRotation rotation;
@@ -55,7 +51,7 @@ public final class AuditFile implements AuditSink {
         }
         String start = wholeLines || endsWithLine() ? "" : "\n";
         wholeLines = false;
-        try (var out = new RotatingFile(file, rotation, clock, OWNER_ONLY)) {
+        try (var out = new RotatingFile(file, rotation, clock, false)) {
             write(records, start, out);
         }
         wholeLines = true;
