@@ -46,7 +46,8 @@ expect() {
 }
 
 say "a fresh Debian"
-debootstrap --variant=minbase --include=adduser,systemd-sysv stable "$root" >"$work/debootstrap.log" \
+debootstrap --variant=minbase --include=adduser,iproute2,systemd-sysv stable "$root" \
+    >"$work/debootstrap.log" \
     || { tail "$work/debootstrap.log"; exit 1; }
 # Debian's installer writes this file, and debootstrap does not.
 echo '127.0.0.1 localhost' >"$root/etc/hosts"
@@ -90,6 +91,31 @@ inside dpkg --install /root/new.deb
 expect active systemctl is-active kvd
 expect hello kvsh get greeting
 [ "$before" != "$(inside systemctl show --property=MainPID --value kvd)" ] || fail "no restart"
+
+say "the hardening that distributions give etcd, and an address that comes late"
+mkdir "$root/etc/systemd/system/kvd.service.d"
+cat >"$root/etc/systemd/system/kvd.service.d/hardened.conf" <<END
+[Service]
+ProcSubset=pid
+ProtectProc=invisible
+ProtectSystem=strict
+PrivateMounts=yes
+RemoveIPC=yes
+SystemCallFilter=~@privileged @resources
+TasksMax=512
+UMask=0077
+Environment=ETCD_LISTEN_METRICS_URLS=http://192.0.2.1:2381
+END
+inside systemctl daemon-reload
+inside systemctl restart --no-block kvd
+sleep 10
+expect activating systemctl is-active kvd
+inside ip address add 192.0.2.1/32 dev lo
+inside systemctl start kvd
+expect hello kvsh get greeting
+expect 0 systemctl show --property=NRestarts --value kvd
+rm -r "$root/etc/systemd/system/kvd.service.d"
+inside systemctl daemon-reload
 
 say "remove: data and settings stay"
 inside dpkg --remove kvd

@@ -34,8 +34,8 @@ enum ExitCode {
     CORRUPT(70),
     /// The storage engine failed, and not for a [Shortage].
     ENGINE_FAILED(71),
-    /// Memory is exhausted. If it is the Java heap, the JVM of the image itself exits with this
-    /// code, and none of our code runs.
+    /// Memory or threads are exhausted. If it is the Java heap, the JVM of the image itself exits
+    /// with this code, and none of our code runs.
     OUT_OF_MEMORY(3);
 
     private final int number;

@@ -8,15 +8,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kv.api.spi.storage.StorageException;
 import kv.api.text.Secrets;
+import kv.api.text.SizeText;
 import kv.api.text.Terminal;
+import kv.daemon.process.AddressWait;
 import kv.daemon.process.HeapShrinker;
 import kv.daemon.process.JdkHttpLimits;
 import kv.daemon.process.MemoryLock;
 import kv.daemon.process.OldGeneration;
 import kv.daemon.process.ServiceNotifier;
 import kv.daemon.process.SystemdWatchdog;
+import kv.daemon.process.ThreadShortage;
 import kv.member.cluster.RemovedMember;
 import kv.member.config.LogConfig;
 import kv.member.config.ServerConfig;
@@ -29,6 +33,7 @@ import kv.server.assembly.Host;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.store.file.WaysOut;
+import kv.store.memory.MemoryPlan;
 
 /// A process that runs one server, from the arguments to the exit code. The main thread waits for
 /// the end; the server calls the methods of [Host] one after the other.
@@ -51,6 +56,8 @@ final class ServerProcess implements Host {
 
     /// Whether plain text for the user is printed in addition to log records.
     private boolean conversational;
+    /// A lack of threads during the stop after a failure must not change the exit code.
+    private volatile Optional<ExitCode> failedWith = Optional.empty();
 
     /// @param environment the environment variables of the process
     ServerProcess(List<String> arguments, Map<String, String> environment) {
@@ -91,7 +98,25 @@ final class ServerProcess implements Host {
         if (config.process().locksMemory()) {
             MemoryLock.lock(System.getProperty("os.name"));
         }
+        ThreadShortage.watch(() -> failedWith.orElse(ExitCode.OUT_OF_MEMORY).number());
+        warnOfLargeHeap(config);
+        if (Boolean.parseBoolean(environment.get(AddressWait.VARIABLE))) {
+            AddressWait.await(Stream.of(config.listen().peer(), config.listen().client(),
+                    config.listen().clientHttp(), config.listen().metrics(),
+                    config.listen().admin()).flatMap(List::stream).toList());
+        }
         hook.guard(stop, config.member());
+    }
+
+    private static void warnOfLargeHeap(ServerConfig config) {
+        MemoryPlan plan = MemoryPlan.ofProcess().within(config.limits().memoryBytes());
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        if (heapBytes > plan.heapBytes()) {
+            LOG.warn("Java's heap may grow beyond what fits into the memory limit",
+                    "heap", SizeText.binary(heapBytes),
+                    "limit", SizeText.binary(plan.totalBytes()),
+                    "next-step", "set -Xmx in KVD_JVM_OPTS to half of the limit");
+        }
     }
 
     @Override
@@ -119,13 +144,14 @@ final class ServerProcess implements Host {
 
     @Override
     public void failed(Throwable failure) {
+        ExitCode code = ExitCode.of(failure);
+        failedWith = Optional.of(code);
         hook.disarm();
         if (failure instanceof RemovedMember) {
             LOG.warn("server error", "error", failure.getMessage());
             LOG.warn("data-dir used by this member must be removed");
             return;
         }
-        ExitCode code = ExitCode.of(failure);
         if (code == ExitCode.BROKEN_INVARIANT) {
             LOG.failure("stopping after an internal error", failure);
         }
@@ -152,6 +178,8 @@ final class ServerProcess implements Host {
             LOG.fatal(refusal.summary(), "error", refusal.reason(),
                     "next-step", refusal.nextStep().orElse(""));
         }
-        return ExitCode.REFUSED;
+        // A service manager tries again only after a failure that may pass.
+        return refusal.reason().contains("unable to create native thread")
+                ? ExitCode.OUT_OF_MEMORY : ExitCode.REFUSED;
     }
 }

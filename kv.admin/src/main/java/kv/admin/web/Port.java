@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -58,6 +59,9 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
             } catch (IOException e) {
                 socket.close();
                 throw e;
+            } catch (UnsupportedAddressTypeException e) {
+                socket.close();
+                throw new IOException("Java has no IPv6 here; it needs /proc/net for that", e);
             }
         } catch (IOException e) {
             throw refusal(address, e.getMessage(), e);

@@ -41,6 +41,11 @@ final class CLibrary {
                 find(function), (long) argument, MemorySegment.NULL);
     }
 
+    /// `_exit`: ends the process without running any further code.
+    static void exitAtOnce(int code) {
+        call(bind("_exit", FunctionDescriptor.ofVoid(INT)), code);
+    }
+
     /// `mlockall`: locks the pages of the process in memory.
     ///
     /// @return 0 if they are locked

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,8 +26,8 @@ public final class ReadThreads implements Executor, AutoCloseable {
     private final Map<ReadLane, LaneThreads> lanes = new EnumMap<>(ReadLane.class);
     private final Consumer<Throwable> onFailure;
 
-    /// @param onFailure called when a task finds that the stored data is unreadable; stops the
-    ///     member
+    /// @param onFailure called when a task finds that the stored data is unreadable, or when a
+    ///     thread cannot be started; stops the member
     public ReadThreads(Clock clock, Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
@@ -47,13 +48,18 @@ public final class ReadThreads implements Executor, AutoCloseable {
 
     /// Runs a task in its lane, or in [ReadLane#SHORT] if it has none.
     ///
-    /// @throws java.util.concurrent.RejectedExecutionException if the queue is full
+    /// @throws RejectedExecutionException if the queue is full
     @Override
     public void execute(Runnable task) {
         ReadLane.Task read = task instanceof ReadLane.Task given
                 ? given : new ReadLane.Task(ReadLane.SHORT, ReadLane.Task.OWN, task);
-        lanes.get(read.lane()).execute(
-                new ReadLane.Task(read.lane(), read.client(), () -> guard(task)));
+        try {
+            lanes.get(read.lane()).execute(
+                    new ReadLane.Task(read.lane(), read.client(), () -> guard(task)));
+        } catch (OutOfMemoryError noThread) {
+            onFailure.accept(noThread); // the task has taken a place, and others may wait for it
+            throw new RejectedExecutionException(noThread);
+        }
     }
 
     private void guard(Runnable task) {

@@ -86,7 +86,7 @@ final class Assembly implements AutoCloseable {
     private static void stop(Part part, AutoCloseable running) {
         try {
             running.close();
-        } catch (Exception e) {
+        } catch (Exception | OutOfMemoryError e) { // a part may lack a thread for its stop
             LOG.failure("failed to stop " + part, e);
         }
     }

@@ -19,10 +19,12 @@ import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
 import kv.member.offline.takeover.MixedDirectory;
 import kv.member.offline.takeover.TakeoverPreview;
+import kv.net.Url;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
 import kv.server.port.NettyNetwork;
+import kv.server.port.PortHolder;
 import kv.server.port.TlsPorts;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -117,6 +119,10 @@ public final class DryRun {
                     .flatMap(found -> findings.attempt("plugins", () -> engine(found.provider())));
         }
         running = inUse();
+        if (running) {
+            PortHolder.pidOf(Url.of(config.listen().peer().getFirst()).port())
+                    .flatMap(ServiceUnit::of).ifPresent(unit -> unit.check("systemctl", findings));
+        }
         Optional<TakeoverPreview> data =
                 engine.flatMap(provider -> findings.attempt("data", () -> data(provider)));
         data.ifPresent(preview -> {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import kv.api.method.Dispatcher;
@@ -36,7 +35,6 @@ public final class Startup implements AutoCloseable {
     /// For steps that may block, and so must not run on the loop that triggers them.
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().name("kvd-server").daemon(false).factory();
-    private static final Executor NEW_THREAD = step -> THREADS.newThread(step).start();
 
     private final Host host;
     private final List<TransportProvider> transports;
@@ -97,7 +95,7 @@ public final class Startup implements AutoCloseable {
         server.serveMetrics();
         server.startMember();
         running = Optional.of(member);
-        serveClientsWhenReady(server, member);
+        THREADS.newThread(() -> supervise(server, member)).start();
     }
 
     private ServerConfig readConfiguration(
@@ -149,19 +147,27 @@ public final class Startup implements AutoCloseable {
         ready.complete(null);
     }
 
-    /// Returns at once. Watches the member for failures only after the last step, so that the host
-    /// never hears of a failure first and of a start afterwards.
-    private void serveClientsWhenReady(ServerAssembler server, RunningMember member) {
-        // Created now, so that it inherits the class loader and the log context of the caller.
-        Thread last = THREADS.newThread(() -> {
-            boolean serves = !member.failure().isDone() && serveClients(server, member);
-            member.failure().thenAcceptAsync(this::fail, NEW_THREAD);
-            if (serves) {
-                ready.complete(null); // last, because the application's callbacks may block
+    /// Runs until the server stops, so that the end after a failure needs no new thread. It watches
+    /// for failures only after the last step of the start, so that the host never hears of a
+    /// failure first and of a start afterwards.
+    private void supervise(ServerAssembler server, RunningMember member) {
+        awaitAny(member.ready(), member.failure(), stopped);
+        if (!stopped.isDone() && !member.failure().isDone() && serveClients(server, member)) {
+            try {
+                // The application's callbacks may block.
+                THREADS.newThread(() -> ready.complete(null)).start();
+            } catch (OutOfMemoryError noThread) {
+                fail(noThread);
             }
-        });
-        CompletableFuture.anyOf(member.ready(), member.failure())
-                .whenComplete((_, _) -> last.start());
+        }
+        awaitAny(member.failure(), stopped);
+        if (member.failure().isDone()) {
+            fail(member.failure().join());
+        }
+    }
+
+    private static void awaitAny(CompletableFuture<?>... events) {
+        CompletableFuture.anyOf(events).exceptionally(_ -> null).join();
     }
 
     /// @return false if that has failed, and the server is stopped

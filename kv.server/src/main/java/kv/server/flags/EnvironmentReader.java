@@ -43,8 +43,12 @@ final class EnvironmentReader {
         }
         left.remove("ETCD_UNSUPPORTED_ARCH");
         left.remove(FlagTable.CONFIG_FILE.variable());
+        boolean backup = given.containsKey("backup-url")
+                || !left.getOrDefault("ETCD_BACKUP_URL", "").isEmpty();
         for (Flag flag : FlagTable.all()) {
-            String value = left.get(flag.variable());
+            // etcd ignores variables such as ETCD_BACKUP_RETENTION, so scripts use these names.
+            String value = backup || !flag.name().startsWith("backup-")
+                    ? left.get(flag.variable()) : null;
             if (value != null && given.containsKey(flag.name())) {
                 throw conflict(flag);
             }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /// default route. Only available on Linux.
 public final class DefaultHost {
 
-    private static final Path IPV4 = Path.of("/proc/net/route");
-    private static final Path IPV6 = Path.of("/proc/net/ipv6_route");
+    private static final Path IPV4 = Path.of("/proc/self/net/route");
+    private static final Path IPV6 = Path.of("/proc/self/net/ipv6_route");
     private static final int MASK = 7;
     private static final int IPV6_DEVICE = 9;
     private static final String ANY = "00000000";

@@ -20,6 +20,7 @@ import kv.transport.Listener;
 import kv.transport.ListenerConfig;
 import kv.transport.http.HttpProtocol;
 import kv.transport.netty.EventLoops;
+import kv.transport.netty.TcpTransport;
 import kv.transport.tls.TlsPort;
 
 /// Puts the ports of members and proxies together from plugins: the transport for the URL's scheme,
@@ -55,9 +56,10 @@ public record PortAssembler(
     }
 
     /// Whether the metrics plugin serves a metrics URL with an HTTP server of its own, which
-    /// responds also while the event loops are busy. That server knows only plain TCP.
+    /// responds also while the event loops are busy. That server knows only plain TCP, and IPv6
+    /// only if Java does.
     public static boolean leavesToMetricsPlugin(URI url) {
-        return Url.of(url).scheme().equals("http");
+        return Url.of(url).scheme().equals("http") && !TcpTransport.isIpV6HiddenFromJava();
     }
 
     /// Binds an address. Its connections wait for [Listener#serve].

@@ -33,10 +33,16 @@ public final class PortHolder {
         }
     }
 
+    /// The id of the process; empty if it is not found.
+    public static Optional<Long> pidOf(int port) {
+        return of(port).map(holder -> Long.valueOf(holder.split(" ")[1]));
+    }
+
     private static Set<String> sockets(int port) throws IOException {
         String ending = String.format(Locale.ROOT, ":%04X", port);
         Set<String> sockets = new HashSet<>();
-        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+        for (String protocol : List.of("tcp", "tcp6")) {
+            Path table = Path.of("/proc/self/net", protocol);
             if (Files.isReadable(table)) {
                 Files.readAllLines(table).stream().map(line -> line.strip().split("\\s+"))
                         .filter(columns -> columns.length > INODE

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A file on the real disk, accessed through a FileChannel. Confined to the thread that opened it.
@@ -133,7 +132,7 @@ final class ChannelFile implements StoreFile {
     /// disk is assumed not to be full.
     private long freeBytes() {
         try {
-            return Files.getFileStore(path).getUsableSpace();
+            return DiskFiles.INSTANCE.freeBytes(path);
         } catch (IOException unknown) {
             return Long.MAX_VALUE;
         }

@@ -1,5 +1,6 @@
 package kv.store.file;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -10,6 +11,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -147,7 +149,12 @@ public final class DiskFiles implements FileAccess {
 
     @Override
     public long freeBytes(Path path) throws IOException {
-        return Files.getFileStore(path).getUsableSpace();
+        // Files.getFileStore needs /proc/mounts, which a hardened unit hides.
+        File file = path.toFile();
+        if (file.getTotalSpace() == 0) {
+            Files.readAttributes(path, BasicFileAttributes.class); // throws the reason, if any
+        }
+        return file.getUsableSpace();
     }
 
     private static FileAttribute<?>[] attributes(Path path, Set<PosixFilePermission> mode) {

@@ -3,7 +3,6 @@ package kv.store.wal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import kv.store.file.BrokenStore;
 import kv.store.file.SparseCopy;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
@@ -67,7 +66,8 @@ final class LogRepair {
             }
             SparseCopy.make(directory.files(), tail, copy);
         } catch (IOException failed) {
-            throw BrokenStore.naming(copy, failed);
+            System.getLogger(LogRepair.class.getName()).log(System.Logger.Level.WARNING,
+                    "no copy of the damaged segment was kept: " + failed);
         }
     }
 }

@@ -84,6 +84,8 @@ public final class EventLoops implements AutoCloseable {
     @Override
     public void close() {
         owned.close();
-        group.shutdownGracefully(0, STOP_LIMIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        group.shutdownGracefully(0, STOP_LIMIT_MS, TimeUnit.MILLISECONDS);
+        // The future of the whole group completes on a new thread, and never if there is none.
+        group.forEach(loop -> loop.terminationFuture().awaitUninterruptibly());
     }
 }

@@ -6,12 +6,14 @@ import static jdk.net.ExtendedSocketOptions.TCP_KEEPINTERVAL;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.Socket;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -20,6 +22,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import kv.api.spi.transport.Endpoint;
@@ -96,8 +100,15 @@ public final class TcpTransport implements NettyTransport {
         return dual ? InetAddress.getByAddress(new byte[16]) : address;
     }
 
+    /// Whether the machine has IPv6 that only Netty's own sockets can use. Java looks for it in
+    /// `/proc/net`, which a hardened unit hides.
+    public static boolean isIpV6HiddenFromJava() {
+        return Files.notExists(Path.of("/proc/net")) && Epoll.isAvailable()
+                && Socket.isIPv6Preferred();
+    }
+
     private static boolean hasIpV6() {
-        return NetUtil.NETWORK_INTERFACES.stream()
+        return isIpV6HiddenFromJava() || NetUtil.NETWORK_INTERFACES.stream()
                 .flatMap(card -> card.inetAddresses())
                 .anyMatch(address -> !(address instanceof Inet4Address));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -168,6 +169,12 @@ class TornTailTest {
         disk.capacityBytes(SEGMENT_BYTES);
         assertTrue(open(Arrays.copyOf(whole, batchEnd - 100)).torn().isPresent());
         assertEquals(List.of(FILE.getFileName().toString()), disk.list(FILE.getParent()));
+    }
+
+    @Test
+    void opensTheLogIfNoBackupCanBeMade() throws IOException {
+        disk.createDirectories(FILE.resolveSibling(FILE.getFileName() + ".broken/in-the-way"));
+        assertTrue(open(Arrays.copyOf(whole, batchEnd - 100)).torn().isPresent());
     }
 
     @Test

@@ -1,0 +1,59 @@
+package kv.server.assembly;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The systemd unit of a running etcd, which will start kvd too.
+///
+/// @param name such as `etcd.service`
+record ServiceUnit(String name) {
+
+    private static final Pattern IN_GROUPS = Pattern.compile("(?m)/(\\w[^/\\s]*\\.service)$");
+    private static final long LIMIT_S = 5;
+
+    /// The unit of a process; empty if it has none, or that cannot be seen.
+    static Optional<ServiceUnit> of(long pid) {
+        try {
+            return in(Files.readString(Path.of("/proc", Long.toString(pid), "cgroup")));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// The unit that a list of control groups names.
+    static Optional<ServiceUnit> in(String groups) {
+        Matcher unit = IN_GROUPS.matcher(groups);
+        return unit.find() ? Optional.of(new ServiceUnit(unit.group(1))) : Optional.empty();
+    }
+
+    /// Reports a setting with which Java cannot run. Reports nothing if systemd cannot be asked.
+    ///
+    /// @param systemctl the program that asks it
+    void check(String systemctl, Findings findings) {
+        try {
+            Process process = new ProcessBuilder(systemctl, "show",
+                    "--property=MemoryDenyWriteExecute", name)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            process.onExit().completeOnTimeout(process, LIMIT_S, TimeUnit.SECONDS).join();
+            if (process.isAlive()) {
+                process.destroyForcibly();
+                return;
+            }
+            try (InputStream out = process.getInputStream()) {
+                if (new String(out.readAllBytes(), StandardCharsets.UTF_8).contains("=yes")) {
+                    findings.refuse("service", name + " has MemoryDenyWriteExecute=yes, with which"
+                            + " Java cannot start. Next: turn it off with systemctl edit " + name);
+                }
+            }
+        } catch (IOException withoutSystemd) {
+            return;
+        }
+    }
+}
