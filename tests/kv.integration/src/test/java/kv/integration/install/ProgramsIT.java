@@ -15,6 +15,7 @@ import kv.harness.Command;
 import kv.harness.Ports;
 import kv.harness.Running;
 import kv.integration.program.OutsideMaven;
+import kv.integration.program.ThreadLimit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,20 @@ class ProgramsIT {
         assertTrue(output.lines().anyMatch(line -> line.matches(
                 "refused: .*" + reason + ".* Next: depend on kv.bundle.* or .*")), output);
         assertFalse(Files.exists(project.resolve("data")));
+    }
+
+    @Test
+    void aMemberWithoutThreadsClosesItselfAndTellsTheProgram() throws IOException {
+        copy("embedded", "");
+        sh("mvn -q" + LIBRARIES);
+        Command java = Command.of("sh", "-c", "exec " + JAVA + "-cp 'lib/*' Threads.java");
+        try (Running program = ThreadLimit.limitable(java).in(project).set(environment).start()) {
+            String url = program.awaitLine("client URL: ").replaceFirst(".*URL: ", "").strip();
+            ThreadLimit.forbid(program);
+            Command.of("curl", "-s", "-m", "9", "-d", "{}", url + "/v3/maintenance/hashkv").run();
+            assertEquals(0, program.awaitEnd());
+            assertTrue(program.log().contains("stopped: java.lang.OutOfMemoryError: unable to"));
+        }
     }
 
     private String runEmbedded(String mavenOption) throws IOException {

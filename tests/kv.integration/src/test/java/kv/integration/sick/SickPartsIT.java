@@ -81,6 +81,17 @@ class SickPartsIT {
         all.add(new Condition("The leader reaches only one follower", FOLLOWER, NOTHING,
                 () -> new BrokenLinks((from, to) -> (from + to).matches("m1m3|m3m1"))));
         all.add(new Condition("Clients that never read", ALL, NOTHING, DeafClients::new));
+        all.add(new Condition("The peer certificate of a follower expires", ALL, NOTHING,
+                () -> BadCertificates.expiring(3)));
+        all.add(new Condition("All peer certificates expire", ALL, NOTHING,
+                () -> BadCertificates.expiring(1, 2, 3)));
+        all.add(new Condition("A new authority reaches the members in turn", ALL, NOTHING,
+                BadCertificates::ofNewAuthority));
+        all.addAll(atOne("No new threads for 5 s", FewThreads::new));
+        all.add(new Condition("The clock steps by hours at the leader", ALL, NOTHING,
+                () -> new ClockSteps(1)));
+        all.add(new Condition("The clock steps by hours at all", ALL, NOTHING,
+                () -> new ClockSteps(3)));
         return all;
     }
 

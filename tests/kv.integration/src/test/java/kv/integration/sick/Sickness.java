@@ -24,6 +24,10 @@ interface Sickness extends AutoCloseable {
     /// Begins the sickness, lets it last and ends it. Fails unless it took effect.
     void afflict(Cluster cluster, List<Member> sick) throws IOException;
 
+    /// Checks more, after the cluster has got well.
+    default void recovered(Cluster cluster) throws IOException {
+    }
+
     @Override
     default void close() throws IOException {
     }

@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import kv.harness.Await;
 import kv.harness.Cluster;
 import kv.harness.Command;
+import kv.harness.ExternalProgram;
 import kv.harness.Member;
+import kv.harness.Ports;
 import kv.harness.Program;
 import kv.harness.Rpc;
 
@@ -33,6 +35,8 @@ final class Trial implements AutoCloseable {
     private final Sickness sickness;
     private final Cluster cluster;
     private final List<Member> voters;
+    /// The metrics port of each voter.
+    private final Ports ports = new Ports();
     private final List<Client> clients = new ArrayList<>();
 
     /// @param flags for all members
@@ -43,6 +47,9 @@ final class Trial implements AutoCloseable {
         sickness = condition.sickness().get();
         cluster = new Cluster(folder, flags.toArray()).add(3, program);
         voters = cluster.members();
+        for (Member member : voters) {
+            member.with("--listen-metrics-urls", ports.reserveUrl());
+        }
     }
 
     /// Fails if the sickness has no effect, the cluster does not get well, or a write is lost.
@@ -64,6 +71,7 @@ final class Trial implements AutoCloseable {
         List<Member> members = condition.place().counted(voters);
         int exits = (int) members.stream().filter(member -> !member.runs()).count();
         Set<String> keys = recover();
+        requireWhollyAlive();
         List<Client> counted = members.stream().map(voters::indexOf).map(clients::get).toList();
         return new Cost(writes(counted, began, ended), elections(counted, term),
                 (int) counted.stream().filter(each -> !keys.contains(each.leasedKey())).count(),
@@ -119,6 +127,17 @@ final class Trial implements AutoCloseable {
         return keys;
     }
 
+    /// A member that takes writes and lists keys may still have lost the threads for other work.
+    private void requireWhollyAlive() throws IOException {
+        for (int i = 0; i < voters.size(); i++) {
+            voters.get(i).hashKv(0);
+            String page = Command.of(ExternalProgram.require("curl", "curl"), "-sf", "-m", "30")
+                    .succeed("http://127.0.0.1:" + ports.all().get(i) + "/metrics");
+            assertTrue(page.contains("etcd_server_has_leader"), page);
+        }
+        sickness.recovered(cluster);
+    }
+
     private static Cost.Writes writes(List<Client> counted, long began, long ended) {
         return new Cost.Writes(counted.stream().mapToInt(each -> each.acknowledged().size()).sum(),
                 counted.stream().mapToInt(Client::failed).sum(),
@@ -154,6 +173,7 @@ final class Trial implements AutoCloseable {
         clients.forEach(Client::close);
         cluster.close();
         sickness.close();
+        ports.close();
         for (Member member : cluster.members()) {
             Command.of("rm", "-rf", member.directory()).succeed();
         }

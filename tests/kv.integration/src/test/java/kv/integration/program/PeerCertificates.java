@@ -1,0 +1,91 @@
+package kv.integration.program;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import kv.harness.Certificate;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
+
+/// TLS between the members of a cluster, with certificates that a test replaces. As in a pod, all
+/// files of a member change at once. Used by one thread.
+public final class PeerCertificates {
+
+    /// Longer than any test.
+    public static final Duration LASTING = Duration.ofDays(1);
+
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
+    /// Of OpenSSL 3.0, only the command `ca` takes an exact time of expiry.
+    private static final String CONFIGURATION = """
+            [ca]
+            default_ca = own
+            [own]
+            database = index
+            new_certs_dir = .
+            rand_serial = yes
+            default_md = sha256
+            policy = names
+            x509_extensions = extensions
+            [names]
+            commonName = supplied
+            [extensions]
+            subjectAltName = IP:127.0.0.1
+            extendedKeyUsage = serverAuth, clientAuth
+            """;
+
+    private final Path folder;
+    private final Certificate first;
+
+    /// Gives all members of a cluster that has not started yet a lasting certificate.
+    public PeerCertificates(Cluster cluster) throws IOException {
+        folder = cluster.member(1).directory().resolveSibling("certificates");
+        first = newAuthority("first");
+        for (Member member : cluster.members()) {
+            renew(member, LASTING);
+            URI url = URI.create("https://" + member.listenUrl().getAuthority());
+            member.advertise(url);
+            Path files = folder.resolve(member.name());
+            member.with("--listen-peer-urls", url, "--peer-client-cert-auth",
+                    "--peer-trusted-ca-file", files.resolve("ca.crt"),
+                    "--peer-cert-file", files.resolve("tls.crt"),
+                    "--peer-key-file", files.resolve("tls.key"));
+        }
+    }
+
+    /// Creates a further authority.
+    public Certificate newAuthority(String name) throws IOException {
+        return Certificate.authority(folder.resolve(name + ".pem"), Certificate.Algorithm.EC);
+    }
+
+    /// Gives a member a certificate of the first authority, which expires after some time.
+    public void renew(Member member, Duration life) throws IOException {
+        issue(member, first, life);
+    }
+
+    /// Gives a member a certificate of an authority. It then trusts that one and the first.
+    public void issue(Member member, Certificate authority, Duration life) throws IOException {
+        Path files = Files.createTempDirectory(folder, member.name());
+        Files.writeString(files.resolve("index"), "");
+        Files.writeString(files.resolve("config"), CONFIGURATION);
+        Command openssl = Command.of(ExternalProgram.require("openssl", "openssl")).in(files);
+        openssl.succeed("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+                "-nodes", "-subj", "/CN=" + member.name(), "-keyout", "tls.key", "-out", "request");
+        openssl.succeed("ca", "-batch", "-notext", "-config", "config", "-cert", authority.file(),
+                "-keyfile", authority.key(), "-in", "request", "-out", "tls.crt",
+                "-startdate", DATE.format(Instant.now().minusSeconds(60)),
+                "-enddate", DATE.format(Instant.now().plus(life)));
+        Files.writeString(files.resolve("ca.crt"), Files.readString(first.file())
+                + (authority.equals(first) ? "" : Files.readString(authority.file())));
+        Files.move(Files.createSymbolicLink(folder.resolve("link"), files),
+                folder.resolve(member.name()), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,44 @@
+package kv.integration.sick;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Member;
+
+/// The wall clock of some members steps two hours ahead, and then two hours behind the true time.
+///
+/// @param count how many members, beginning with the leader
+record ClockSteps(int count) implements Sickness {
+
+    private static final Path SCRIPT = Path.of(System.getProperty("kvd.root"),
+            "tests/kv.integration/src/test/resources/kv/integration/sick/step-clock.py");
+    private static final Duration STEP = Duration.ofHours(2);
+
+    @Override
+    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
+        for (Duration offset : List.of(STEP, STEP.negated())) {
+            for (Member member : sick.subList(0, count)) {
+                Command.of(ExternalProgram.require("python3", "python3"), SCRIPT)
+                        .succeed(member.process().pid(), offset.toSeconds());
+                assertEquals(offset.toSeconds(), aheadSeconds(member), 60, "no effect");
+            }
+            Await.pause(LENGTH.toMillis() / 2);
+        }
+    }
+
+    private static double aheadSeconds(Member member) throws IOException {
+        String now = Command.of(ExternalProgram.require("curl", "curl"), "-sf")
+                .succeed(member.listenUrl().resolve("/raft/probing"))
+                .replaceFirst("(?s).*\"Now\":\"(.*?)\".*", "$1");
+        return Duration.between(Instant.now(), OffsetDateTime.parse(now)).toSeconds();
+    }
+}
