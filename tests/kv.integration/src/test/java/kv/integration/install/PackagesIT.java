@@ -92,6 +92,19 @@ class PackagesIT {
     }
 
     @Test
+    void theUpgradeInTheManualCannotOverwriteARelease() throws Exception {
+        Path opt = Files.createDirectory(directory.resolve("opt"));
+        Command upgrade = Command.of("sh", "-c", Files
+                .readAllLines(JLINK.resolveSibling("docs/upgrades.md")).stream()
+                .filter(line -> line.startsWith("mkdir /opt/kvd-NEW")).findFirst().orElseThrow()
+                .replace("kvd-NEW-*.tar.gz", tarball.toString()).replace("/opt", opt.toString()));
+        upgrade.succeed();
+        Path running = Files.writeString(opt.resolve("kvd/bin/kvd"), "in use");
+        assertEquals(1, upgrade.start().awaitEnd());
+        assertEquals("in use", Files.readString(running));
+    }
+
+    @Test
     void theChecksumsCoverAllOtherFiles() throws Exception {
         String checked = run("sh", "-c", "cd \"$1\" && LC_ALL=C sha256sum -c SHA256SUMS", "sh",
                 tarball.getParent());
