@@ -36,8 +36,8 @@ public final class LibraryConflict {
     /// The next step after a cause that [#in(Throwable)] has found.
     public static String nextStep(Throwable cause) {
         if (cause instanceof UnsatisfiedLinkError) {
-            return "check that kvd supports this platform, and that programs may run from the"
-                    + " folder java.io.tmpdir.";
+            return "correct what the error names: a native library is missing, is for another"
+                    + " platform, or may not run from the folder java.io.tmpdir.";
         }
         return sharesLibraries() ? NEXT_STEP
                 : "check that each plugin has its libraries, and was built for this release.";
