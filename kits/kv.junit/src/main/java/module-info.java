@@ -1,5 +1,8 @@
 /// A JUnit Jupiter extension that runs a cluster in the JVM of a test. Start with
 /// [kv.junit.KvdCluster].
+///
+/// The server and its libraries are not in this module, but in `kv.bundle`. So the test and its
+/// client keep their own Netty and protobuf.
 module kv.junit {
     requires transitive org.junit.jupiter.api;
     requires java.logging;

@@ -46,13 +46,11 @@ final class EnvironmentReader {
         boolean backup = given.containsKey("backup-url")
                 || !left.getOrDefault("ETCD_BACKUP_URL", "").isEmpty();
         for (Flag flag : FlagTable.all()) {
-            // etcd ignores variables such as ETCD_BACKUP_RETENTION, so scripts use these names.
-            String value = backup || !flag.name().startsWith("backup-")
-                    ? left.get(flag.variable()) : null;
+            String value = left.get(flag.variable());
             if (value != null && given.containsKey(flag.name())) {
                 throw conflict(flag);
             }
-            if (value != null && !value.isEmpty()) {
+            if (value != null && !value.isEmpty() && (backup || !isOfScript(flag, value))) {
                 left.remove(flag.variable());
                 all.put(flag.name(), checked(flag, value));
                 notices.add(Notice.info("recognized and used environment variable",
@@ -65,6 +63,16 @@ final class EnvironmentReader {
                         "environment-variable", entry.getKey() + "="
                                 + Secrets.inUnknownVariable(entry.getKey(), entry.getValue()))));
         return all;
+    }
+
+    /// etcd ignores variables such as `ETCD_BACKUP_RETENTION`, so scripts give them other meanings.
+    private static boolean isOfScript(Flag flag, String value) {
+        try {
+            flag.parse(value);
+            return false;
+        } catch (BadValue e) {
+            return flag.name().startsWith("backup-");
+        }
     }
 
     private static String checked(Flag flag, String value) {
