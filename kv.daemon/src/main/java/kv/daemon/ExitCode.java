@@ -3,6 +3,7 @@ package kv.daemon;
 import java.util.Optional;
 import kv.api.process.Shortage;
 import kv.api.spi.storage.StorageException;
+import kv.daemon.process.ThreadShortage;
 import kv.member.cluster.RemovedMember;
 import kv.store.file.BrokenStore;
 import kv.store.range.InconsistentStore;
@@ -36,7 +37,7 @@ enum ExitCode {
     ENGINE_FAILED(71),
     /// Memory or threads are exhausted. If it is the Java heap, the JVM of the image itself exits
     /// with this code, and none of our code runs.
-    OUT_OF_MEMORY(3);
+    OUT_OF_MEMORY(ThreadShortage.EXIT_CODE);
 
     private final int number;
 

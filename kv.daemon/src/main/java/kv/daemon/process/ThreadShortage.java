@@ -25,6 +25,9 @@ import kv.member.log.Logging;
 /// Tool Interface reports all failures, so this subscribes to it.
 public final class ThreadShortage {
 
+    /// The same as that of Java when the heap is used up.
+    public static final int EXIT_CODE = 3;
+
     private static final Log LOG = Log.of(ThreadShortage.class);
     private static final CompletableFuture<Void> NOTICED = new CompletableFuture<>();
 

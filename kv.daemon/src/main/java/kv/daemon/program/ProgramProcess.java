@@ -24,8 +24,6 @@ import kv.server.plugin.ProgramPlugins;
 /// a shutdown hook stops the program.
 public final class ProgramProcess {
 
-    /// The exit code that a server has in that case too.
-    private static final int LACKS_THREADS = 3;
     private static final Log LOG = Log.of(ProgramProcess.class);
     private static final LogConfig LOGGING =
             new LogConfig(System.Logger.Level.INFO, Optional.empty(), List.of("stderr"));
@@ -77,7 +75,7 @@ public final class ProgramProcess {
     private int serve(ProgramValues values, List<String> arguments) {
         Logging.installForServer(LOGGING, Terminal.onStandardError());
         LOG.info("Running: ", "args", Secrets.inArguments(arguments));
-        ThreadShortage.watch(() -> LACKS_THREADS);
+        ThreadShortage.watch(() -> ThreadShortage.EXIT_CODE);
         var notifier = new ServiceNotifier(environment);
         var host = new HostedProgram(plugins);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("kvd-stop")

@@ -25,17 +25,24 @@ public final class PortHolder {
 
     /// Describes the process, such as `pid 4711 (etcd)`; empty if it is not found.
     public static Optional<String> of(int port) {
+        return pidOf(port).flatMap(pid -> {
+            try {
+                String name = Files.readString(Path.of("/proc", pid.toString(), "comm")).strip();
+                return Optional.of("pid " + pid + " (" + name + ")");
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /// The id of the process; empty if it is not found.
+    public static Optional<Long> pidOf(int port) {
         try {
             Set<String> sockets = sockets(port);
             return sockets.isEmpty() ? Optional.empty() : holder(sockets);
         } catch (IOException e) {
             return Optional.empty();
         }
-    }
-
-    /// The id of the process; empty if it is not found.
-    public static Optional<Long> pidOf(int port) {
-        return of(port).map(holder -> Long.valueOf(holder.split(" ")[1]));
     }
 
     private static Set<String> sockets(int port) throws IOException {
@@ -54,13 +61,12 @@ public final class PortHolder {
         return sockets;
     }
 
-    private static Optional<String> holder(Set<String> sockets) throws IOException {
+    private static Optional<Long> holder(Set<String> sockets) throws IOException {
         try (DirectoryStream<Path> processes =
                 Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path process : processes) {
                 if (holds(process, sockets)) {
-                    String name = Files.readString(process.resolve("comm")).strip();
-                    return Optional.of("pid " + process.getFileName() + " (" + name + ")");
+                    return Optional.of(Long.valueOf(process.getFileName().toString()));
                 }
             }
         }
