@@ -13,8 +13,8 @@
 /// - [kv.api.method] passes each call through the member's gate, and wraps services in proxies for
 ///   that. It starts the module's only thread: the loop for calls that bring none.
 /// - [kv.api.spi.memory] has the budgets in which the member and its plugins count memory.
-/// - [kv.api.meter] counts calls, and [kv.api.text] formats durations and sizes. Only kvd's own
-///   modules can use these two.
+/// - [kv.api.meter] counts calls, [kv.api.text] formats durations and sizes, and [kv.api.events]
+///   names the events of a cluster. Only kvd's own modules can use these three.
 ///
 /// Not here: implementations of the services, sockets, files, and gRPC stubs, which would split
 /// this module's packages and tie every module to one gRPC library.
@@ -48,6 +48,7 @@ module kv.api {
     exports kv.api.spi.protocol;
     exports kv.api.spi.storage;
     exports kv.api.spi.transport;
+    exports kv.api.events to kv.client, kv.member;
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
     exports kv.api.process to kv.admin, kv.daemon, kv.server, kv.store, kv.transport,
             kv.plugin.proxy.tcp, kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;

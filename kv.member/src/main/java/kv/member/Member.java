@@ -255,14 +255,16 @@ public final class Member {
     }
 
     /// Begins to record events, with a thread and a file that a simulation must not have.
-    EventRecorder recordEvents(CompletableFuture<Void> ready) {
+    ///
+    /// @param startNs a time before the member could be reached
+    EventRecorder recordEvents(long startNs, CompletableFuture<Void> ready) {
         var events = new EventRecorder(new Observed(state.id(), loops.raft().state(),
                 loops.raft().elections(), loops.wal(), loops.peers().links(), state.cluster(),
-                state.alarms(), state.store(), loops.install(), quarantine::contradicted,
+                state.alarms(), state.store(), loops.install(), quarantine.findings(),
                 backupState),
                 config.member().memberDirectory(), world.clock());
         events.calls().forEach(services.localCalls()::add);
-        events.start(config.cluster().state() == ClusterState.FORCED, ready);
+        events.start(startNs, config.cluster().state() == ClusterState.FORCED, ready);
         return events;
     }
 

@@ -71,6 +71,7 @@ public final class ThreadedMember implements RunningMember {
     private final LoopCall raftCall;
     private final LoopCall walCall;
     private final LoopCall applyCall;
+    private final long openedNs;
     private final AtomicBoolean separated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
@@ -78,6 +79,7 @@ public final class ThreadedMember implements RunningMember {
 
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
+        openedNs = world.clock().nowNs();
         reads = new ReadThreads(world.clock(), failure::complete);
         raftThread = thread("kvd-raft", world);
         wal = thread("kvd-wal", world);
@@ -156,7 +158,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public void start() {
-        events = Optional.of(member.recordEvents(ready));
+        events = Optional.of(member.recordEvents(openedNs, ready));
         List<Loop> behind = member.loopsOfEngineThread();
         behind.add(member.sampler());
         engine.start(behind);

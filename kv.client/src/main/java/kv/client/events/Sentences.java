@@ -1,35 +1,63 @@
 package kv.client.events;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kv.api.events.EventCause;
+import kv.api.events.EventKind;
 
 /// Words the events of a [Timeline].
 ///
 /// @param names the members' names by their ids
-record Sentences(Map<String, String> names) {
-
-    /// The causes of an election; a witness that names a later one knows more.
-    private static final List<String> CAUSES =
-            List.of("unknown", "silent", "gone", "transfer", "stop", "disk");
-    /// Kinds and causes.
-    private static final Set<String> TROUBLES = Set.of("lost", "no-leader", "failure", "forced",
-            "paused", "disk-stalled", "alarm", "data-differs", "backup-fails", "backup-gap",
-            "unreached", "cannot-connect", "crash", "silent", "gone", "disk");
+/// @param removals when members were removed, by their ids
+record Sentences(Map<String, String> names, Map<String, Instant> removals) {
 
     /// @param seen the records of one event, the earliest first
     Timeline.Event event(List<Sighting> seen) {
         Sighting first = seen.getFirst();
-        // A member that learns of an election late knows only of its own absence.
-        Sighting best = seen.stream().filter(first::isNear).max(Comparator
-                .<Sighting>comparingInt(one -> CAUSES.indexOf(one.cause()))
-                .thenComparing(one -> one.term() > 0 && one.witness().equals(name(one.subject()))))
-                .orElseThrow();
+        Sighting best = first.kind() == EventKind.ELECTION ? bestOfElection(seen) : first;
         List<String> witnesses = seen.stream().map(Sighting::witness).distinct().sorted().toList();
-        return new Timeline.Event(first.time(), first.kind(),
-                TROUBLES.contains(best.kind()) || TROUBLES.contains(best.cause()),
-                sentence(best, listed(witnesses)) + ".", witnesses);
+        return new Timeline.Event(first.time(), first.kindName(), isTrouble(best),
+                sentence(best, listed(witnesses)) + ".", witnesses,
+                seen.stream().map(Sighting::id).toList());
+    }
+
+    /// A member that learns of an election late knows only of its own absence.
+    private Sighting bestOfElection(List<Sighting> seen) {
+        return seen.stream().filter(seen.getFirst()::isNear).map(this::withoutGuess)
+                .max(Comparator.comparing(Sighting::cause).thenComparing(this::isAboutWitness))
+                .orElseThrow();
+    }
+
+    /// Members of 0.5.0 have recorded a silence whenever they knew no other cause.
+    private Sighting withoutGuess(Sighting one) {
+        boolean guessed = one.cause() == EventCause.SILENT
+                && (!isAboutWitness(one) || one.before().equals(one.subject()));
+        return guessed ? one.corrected(one.kind(), one.time(), EventCause.UNKNOWN) : one;
+    }
+
+    private boolean isAboutWitness(Sighting one) {
+        return one.witness().equals(name(one.subject()));
+    }
+
+    /// After a handover, the removal may only seem to be earlier.
+    private boolean followsRemoval(Sighting election) {
+        return election.cause().compareTo(EventCause.TRANSFER) < 0
+                && !removals.getOrDefault(election.before(), Instant.MAX).isAfter(election.time());
+    }
+
+    private boolean isTrouble(Sighting one) {
+        return switch (one.kind()) {
+            case CONTACT_LOST, NEVER_REACHED, CANNOT_CONNECT, NO_LEADER, FAILURE, PAUSED,
+                    DISK_STALLED, ALARM, DATA_DIFFERS, DATA_DISPUTED, BACKUP_FAILS,
+                    BACKUP_GAP -> true;
+            case START -> one.cause() == EventCause.CRASH || one.cause() == EventCause.FAILURE;
+            case ELECTION -> !followsRemoval(one) && Set.of(
+                    EventCause.SILENT, EventCause.GONE, EventCause.DISK).contains(one.cause());
+            default -> false;
+        };
     }
 
     private String sentence(Sighting one, String witnesses) {
@@ -38,62 +66,72 @@ record Sentences(Map<String, String> names) {
                 : who + " (id " + one.subject() + ")";
         String after = ", after " + span(one.ms());
         return switch (one.kind()) {
-            case "election" -> election(one, who);
-            case "no-leader" -> witnesses + " had no leader, and could serve no writes";
-            case "has-leader" -> witnesses + " had a leader again" + after;
-            case "lost" -> witnesses + " lost contact with " + who;
-            case "unreached" -> witnesses + " could not reach " + who + " after starting";
-            case "back" -> witnesses + " reached " + who + " again" + after;
-            case "cannot-connect" -> witnesses + " could open no new connections to " + who + ": "
+            case ELECTION -> election(one, who);
+            case NO_LEADER -> witnesses + " had no leader, and could serve no writes";
+            case HAS_LEADER -> witnesses + " had a leader again" + after;
+            case CONTACT_LOST -> witnesses + " lost contact with " + who;
+            case NEVER_REACHED -> witnesses + " could not reach " + who + " after starting";
+            case CONTACT_BACK -> witnesses + " reached " + who + " again" + after;
+            case CANNOT_CONNECT -> witnesses + " could open no new connections to " + who + ": "
                     + one.detail();
-            case "connects" -> witnesses + " could open connections to " + who + " again" + after;
-            case "start" -> who + " started with kvd " + one.detail() + runBefore(one);
-            case "stop" -> who + " was stopped in an orderly way";
-            case "failure" -> who + " stopped because of an error: " + one.detail();
-            case "forced" -> who + " was forced to be a cluster of its own";
-            case "paused" -> "The process of " + who + " stood still for " + span(one.ms());
-            case "disk-stalled" -> "The disk of " + who + " stalled: a write took over a second";
-            case "disk-works" -> "The disk of " + who + " worked again" + after;
-            case "snapshot" -> witnesses + " caught up with a snapshot from " + who;
-            case "added" -> member + " was added to the cluster as a " + one.detail();
-            case "promoted" -> member + " became a voter";
-            case "removed" -> member + " was removed from the cluster";
-            case "moved" -> who + " got the peer URLs " + one.detail();
-            case "version" -> "The cluster version became " + one.detail();
-            case "alarm" -> "The alarm " + one.detail() + " was raised for " + who
+            case CONNECTS -> witnesses + " could open connections to " + who + " again" + after;
+            case START -> who + " started with kvd " + one.detail() + runBefore(one);
+            case STOP -> who + " was stopped in an orderly way";
+            case FAILURE -> who + " stopped because of an error: " + one.detail();
+            case FORCED -> who + " was forced to be a cluster of its own";
+            case PAUSED -> "The process of " + who + " stood still for " + span(one.ms());
+            case CLOCK_SET -> "The clock of " + who + " was set "
+                    + (one.ms() < 0 ? "back" : "forward") + " by " + span(Math.abs(one.ms()));
+            case DISK_STALLED -> "The disk of " + who + " stalled: a write took over a second";
+            case DISK_WORKS -> "The disk of " + who + " worked again" + after;
+            case SNAPSHOT -> witnesses + " caught up with a snapshot from " + who;
+            case MEMBER_ADDED -> member + " was added to the cluster as a " + one.detail();
+            case MEMBER_PROMOTED -> member + " became a voter";
+            case MEMBER_REMOVED -> member + " was removed from the cluster";
+            case MEMBER_MOVED -> who + " got the peer URLs " + one.detail();
+            case VERSION -> "The cluster version became " + one.detail();
+            case ALARM -> "The alarm " + one.detail() + " was raised for " + who
                     + (one.detail().equals("NOSPACE") ? ", so writes were refused" : "");
-            case "alarm-cleared" -> "The alarm " + one.detail() + " of " + who + " was cleared";
-            case "data-differs" -> "A majority contradicted the data of " + who;
-            case "data-agrees" -> "The data of " + who + " was accepted again" + after;
-            case "backup-fails" -> "The backup began to fail at " + who + "; its log says why";
-            case "backup-works" -> "The backup worked again at " + who;
-            case "backup-gap" -> who + " found a gap in the backup, which needs a new snapshot";
-            default -> witnesses + " recorded the event " + one.kind() + " about " + who;
+            case ALARM_CLEARED -> "The alarm " + one.detail() + " of " + who + " was cleared";
+            case DATA_DIFFERS -> "A majority contradicted the data of " + who;
+            case DATA_AGREES -> "The data of " + who + " was accepted again" + after;
+            case DATA_DISPUTED -> "The data of " + one.detail() + " differed, without a majority";
+            case DATA_UNDISPUTED -> "The data was no longer in dispute" + after;
+            case BACKUP_FAILS -> "The backup began to fail at " + who + "; its log says why";
+            case BACKUP_WORKS, BACKUP_WRITTEN -> "The backup worked again at " + who;
+            case BACKUP_GAP -> who + " found a gap in the backup, which needs a new snapshot";
+            case OTHER -> witnesses + " recorded the event " + one.kindName() + " about " + who;
         };
     }
 
     private String election(Sighting one, String who) {
         String leads = who + " became the leader (term " + one.term() + ")";
+        if (one.before().equals("0")) {
+            return isAboutWitness(one) ? leads + " after its start" : one.witness()
+                    + " found the leader " + who + " (term " + one.term() + ") after its start";
+        }
         String before = name(one.before());
+        if (followsRemoval(one)) {
+            return leads + ", because " + before + " had been removed";
+        }
         // Another witness may have been cut off for longer than the cluster had no leader.
-        String gap = (one.witness().equals(who) ? "; there was" : "; " + one.witness() + " had")
+        String gap = (isAboutWitness(one) ? "; there was" : "; " + one.witness() + " had")
                 + " no leader for " + span(one.ms());
         return switch (one.cause()) {
-            case "gone" -> leads + ", because the process of " + before + " had ended" + gap;
-            case "silent" -> leads + ", because a majority no longer heard " + before + gap;
-            case "transfer" -> leads + ": " + before + " handed over";
-            case "stop" -> leads + ": " + before + " handed over before it stopped";
-            case "disk" -> leads + ": " + before + " handed over because its disk had stalled";
-            default -> one.witness().equals(who) ? leads + " after its start" : one.witness()
-                    + " found the leader " + who + " (term " + one.term() + ") after its start";
+            case GONE -> leads + ", because the process of " + before + " had ended" + gap;
+            case SILENT -> leads + ", because it no longer heard " + before + gap;
+            case TRANSFER -> leads + ": " + before + " handed over";
+            case STOP -> leads + ": " + before + " handed over before it stopped";
+            case DISK -> leads + ": " + before + " handed over because its disk had stalled";
+            case UNKNOWN, FAILURE, CRASH -> leads;
         };
     }
 
     private static String runBefore(Sighting start) {
         return switch (start.cause()) {
-            case "stop" -> ", after an orderly stop";
-            case "failure" -> ", after an error had stopped it";
-            case "crash" -> ", after a crash, a kill or a power failure: it had recorded no stop";
+            case STOP -> ", after an orderly stop";
+            case FAILURE -> ", after an error had stopped it";
+            case CRASH -> ", after a crash, a kill or a power failure: it had recorded no stop";
             default -> ", and has recorded no earlier start";
         };
     }

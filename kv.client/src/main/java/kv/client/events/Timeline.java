@@ -4,11 +4,11 @@ import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kv.api.events.EventKind;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -28,8 +28,9 @@ public record Timeline(
     /// @param kind such as `election`
     /// @param trouble whether something has gone wrong
     /// @param witnesses the names of the members that have recorded it
-    public record Event(
-            Instant time, String kind, boolean trouble, String sentence, List<String> witnesses) {
+    /// @param recordIds tell it from other events in later readings, if they have one in common
+    public record Event(Instant time, String kind, boolean trouble, String sentence,
+            List<String> witnesses, List<String> recordIds) {
     }
 
     /// One member's answer.
@@ -71,28 +72,12 @@ public record Timeline(
         all.stream().filter(one -> !one.name().isEmpty())
                 .forEach(one -> names.put(one.subject(), one.name()));
         answers.all().forEach(answer -> names.put(Long.toHexString(answer.id()), answer.member()));
-        return new Timeline(merge(all).stream().map(new Sentences(names)::event).toList(),
+        Map<String, Instant> removals = new HashMap<>();
+        all.stream().filter(one -> one.kind() == EventKind.MEMBER_REMOVED)
+                .forEach(one -> removals.putIfAbsent(one.subject(), one.time()));
+        return new Timeline(SightingMerge.merge(MemberExits.explain(all)).stream()
+                        .map(new Sentences(names, removals)::event).toList(),
                 reports.stream().filter(one -> !one.ahead().isZero()).map(Report::clock).toList(),
                 reports.size(), answers.unknown());
-    }
-
-    private static List<List<Sighting>> merge(List<Sighting> all) {
-        List<List<Sighting>> events = new ArrayList<>();
-        Map<String, List<List<Sighting>>> byKind = new HashMap<>();
-        for (Sighting one : all) {
-            List<List<Sighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
-            like.reversed().stream().filter(event -> belongs(one, event)).findFirst()
-                    .ifPresentOrElse(event -> event.add(one), () -> {
-                        like.add(new ArrayList<>(List.of(one)));
-                        events.add(like.getLast());
-                    });
-        }
-        return events;
-    }
-
-    /// A member sees an event once, except that it finds the leader again after each start.
-    private static boolean belongs(Sighting one, List<Sighting> event) {
-        return event.getFirst().matches(one) && (one.term() > 0
-                || event.stream().noneMatch(other -> other.witness().equals(one.witness())));
     }
 }

@@ -1,5 +1,6 @@
-/// What has happened in a cluster. [Timeline] merges the [sightings][Sighting] of all members into
-/// events, and [Sentences] words them. [LostMembers] tells since when members are down.
+/// What has happened in a cluster. [Timeline] reads the [sightings][Sighting] of all members,
+/// [MemberExits] and [SightingMerge] turn them into events, and [Sentences] words those.
+/// [NewEvents] follows the timeline, and [LostMembers] tells since when members are down.
 ///
 /// Not here: how a member finds and keeps its events (`kv.member.events`).
 package kv.client.events;

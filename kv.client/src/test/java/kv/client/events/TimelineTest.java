@@ -69,6 +69,72 @@ class TimelineTest {
     }
 
     @Test
+    void aSilenceIsACauseOnlyAsTheWinnerHasSeenIt() {
+        member(1, 0, "10 kind:election,subject:1,before:1,term:3,cause:silent",
+                "30 kind:election,subject:2,before:1,term:4,cause:silent");
+        member(3, 0, "50 kind:election,subject:3,before:2,term:5,cause:silent,ms:1500",
+                "70 kind:removed,subject:2", "80 kind:removed,subject:9");
+        member(4, 0, "81 kind:election,subject:4,before:9,term:7,cause:silent",
+                "90 kind:election,subject:1,before:9,term:8,cause:transfer");
+        assertEvents("10 m1 became the leader (term 3).", "30 2 became the leader (term 4).",
+                "50 m3 became the leader (term 5), because it no longer heard 2; there was no"
+                        + " leader for 1.5 s.", "70 The member 2 was removed from the cluster.",
+                "80 The member 9 was removed from the cluster.",
+                "81 m4 became the leader (term 7), because 9 had been removed.",
+                "90 m1 became the leader (term 8): 9 handed over.");
+        assertEquals(List.of(50L), troubles());
+    }
+
+    private List<Long> troubles() {
+        return timeline().events().stream().filter(Timeline.Event::trouble)
+                .map(event -> event.time().getEpochSecond()).toList();
+    }
+
+    @Test
+    void plannedStopsAndForcedStartsAreNoTroubles() {
+        member(1, 0, "9 kind:lost,subject:2", "21 kind:back,subject:2", "40 kind:lost,subject:2",
+                "59 kind:lost,subject:3");
+        member(2, 0, "10 kind:stop,subject:2", "20 kind:start,subject:2,cause:stop,detail:v");
+        member(3, 0, "50 kind:forced,subject:3", "60 kind:failure,subject:3,detail:full");
+        assertEvents("10 m2 was stopped in an orderly way.",
+                "20 m2 started with kvd v, after an orderly stop.", "40 m1 lost contact with m2.",
+                "50 m3 was forced to be a cluster of its own.",
+                "60 m3 stopped because of an error: full.", "60 m1 lost contact with m3.");
+        assertEquals(List.of(40L, 60L, 60L), troubles());
+    }
+
+    @Test
+    void aTroubleOfTheClusterBeginsOnceAndEndsAtAnyMember() {
+        member(1, 0, "1 kind:backup-written,subject:1", "10 kind:backup-fails,subject:1",
+                "100 kind:data-differs,subject:3", "900 kind:backup-works,subject:1",
+                "950 kind:data-agrees,subject:3");
+        member(2, 0, "30 kind:backup-fails,subject:2", "50 kind:backup-written,subject:2",
+                "60 kind:backup-written,subject:2", "160 kind:data-differs,subject:3");
+        member(3, 0, "200 kind:data-agrees,subject:3", "990 kind:data-differs,subject:3");
+        assertEvents("10 The backup began to fail at m1; its log says why.",
+                "50 The backup worked again at m2.", "100 A majority contradicted the data of m3.",
+                "200 The data of m3 was accepted again, after 0 ms.",
+                "990 A majority contradicted the data of m3.");
+    }
+
+    @Test
+    void followingReturnsEachEventOnceWithItsLateWitnesses() {
+        member(1, 0, "5 kind:paused,subject:1");
+        var follower = new NewEvents(timeline().events(), Instant.ofEpochSecond(5));
+        member(2, 0, "1 kind:paused,subject:2", "11 kind:lost,subject:9");
+        assertEquals(List.of(), follower.take(timeline().events()));
+        member(3, 0, "10 kind:lost,subject:9");
+        assertEquals(List.of("m2 and m3 lost contact with 9."), follower.take(timeline().events())
+                .stream().map(Timeline.Event::sentence).toList());
+
+        answers.clear();
+        member(1, 0, "605 kind:paused,subject:1,recorded:'1970-01-01T00:00:05Z'");
+        member(3, 0, "10 kind:lost,subject:9");
+        follower.take(timeline().events());
+        assertEquals(List.of(), follower.take(timeline().events()));
+    }
+
+    @Test
     void skipsDamagedRecordsAndShowsThoseOfALaterRelease() {
         member(1, 0, "1 kind:back,ms:x", "2 time:[]", "3 kind:novel,subject:9,name:old");
         assertEvents("3 m1 recorded the event novel about old.");

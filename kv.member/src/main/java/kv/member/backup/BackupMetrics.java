@@ -3,6 +3,7 @@ package kv.member.backup;
 import com.google.gson.JsonObject;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.BackupConfig;
@@ -16,7 +17,8 @@ public final class BackupMetrics {
     private final Clock clock;
     private final long maxLagMs;
     private final long snapshotIntervalMs;
-    private final Map<String, String> errors = new ConcurrentSkipListMap<>();
+    /// The activities that were tried since the election, each with its error if it still fails.
+    private final Map<String, Optional<String>> outcomes = new ConcurrentSkipListMap<>();
     private volatile boolean writing;
     private volatile boolean ageKnown;
     private volatile boolean differs;
@@ -86,7 +88,7 @@ public final class BackupMetrics {
         report.addProperty("revision", revision());
         report.addProperty("snapshotTimeMs", check().snapshotMs());
         report.addProperty("checkedTimeMs", check().passMs());
-        report.addProperty("error", writing ? errors.values().stream().findFirst().orElse("") : "");
+        report.addProperty("error", writing ? error().orElse("") : "");
         return report;
     }
 
@@ -110,9 +112,15 @@ public final class BackupMetrics {
         return writing ? revision : 0;
     }
 
-    /// Whether a step still fails; empty unless this member writes and has tried the target.
+    /// Whether a step still fails; empty unless this member writes, and since its election has
+    /// either failed, or stored its log and looked after its snapshots.
     public Optional<Boolean> failing() {
-        return Optional.of(!errors.isEmpty()).filter(fails -> writing && (fails || ageKnown));
+        return Optional.of(error().isPresent()).filter(fails -> writing && (fails
+                || outcomes.keySet().containsAll(Set.of(LogShipping.ACTIVITY, Upkeep.ACTIVITY))));
+    }
+
+    private Optional<String> error() {
+        return outcomes.values().stream().flatMap(Optional::stream).findFirst();
     }
 
     /// How many steps have failed.
@@ -133,7 +141,7 @@ public final class BackupMetrics {
             ageKnown = false;
             differs = false;
             checked(0, 0);
-            errors.clear();
+            outcomes.clear();
         }
         writing = leads;
     }
@@ -161,11 +169,11 @@ public final class BackupMetrics {
 
     void failed(String activity, String error) {
         failures = failures + 1;
-        errors.put(activity, String.valueOf(error));
+        outcomes.put(activity, Optional.of(String.valueOf(error)));
     }
 
     void works(String activity) {
-        errors.remove(activity);
+        outcomes.put(activity, Optional.empty());
     }
 
     void gap() {

@@ -14,6 +14,9 @@ import kv.store.wal.EncodedEntry;
 /// loop.
 final class LogShipping {
 
+    /// The name of this work in the log and in [BackupMetrics].
+    static final String ACTIVITY = "log";
+
     private final Parts parts;
     private final HistoryNotes notes;
     private final Moments moments;

@@ -1,6 +1,7 @@
 package kv.member.backup;
 
 import java.util.random.RandomGenerator;
+import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
 import kv.member.log.Log;
 import kv.store.mvcc.ReadView;
@@ -34,7 +35,7 @@ final class Term {
         this.number = number;
         this.random = random;
         this.mayContinue = mayContinue;
-        retries = new Retries(parts, "log", parts.settings().config().maxLagMs());
+        retries = new Retries(parts, LogShipping.ACTIVITY, parts.settings().config().maxLagMs());
     }
 
     long number() {
@@ -132,7 +133,9 @@ final class Term {
             return;
         }
         HistoryEnd end = unreported.end();
-        if (!end.isNew() || unreported.reasons().isEmpty() && !reported) {
+        boolean planned = unreported.reasons().isEmpty()
+                || unreported.earlier().notes().lineage().kind() == Lineage.Kind.FORCED;
+        if (!end.isNew() || planned && !reported) {
             LOG.info(end.isNew() ? "began a history of the backup" : "continuing the backup",
                     "history", end.history(), "index", end.index());
         } else {

@@ -19,6 +19,8 @@ import kv.member.log.Log;
 /// Confined to the writer's loop.
 final class Upkeep {
 
+    /// The name of this work in the log and in [BackupMetrics].
+    static final String ACTIVITY = "snapshots and retention";
     private static final Log LOG = Log.of(Upkeep.class);
     private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
     private static final long MAX_RETRY_MS = TimeUnit.MINUTES.toMillis(1);
@@ -42,7 +44,7 @@ final class Upkeep {
         this.notes = notes;
         withdrawals = new SnapshotWithdrawals(parts);
         long maxRetryMs = Math.min(pauseMs(), MAX_RETRY_MS);
-        retries = new Retries(parts, "snapshots and retention", maxRetryMs);
+        retries = new Retries(parts, ACTIVITY, maxRetryMs);
         chain = new ChainCheck(parts, notes, maxRetryMs, this::hurry);
         hurry();
     }

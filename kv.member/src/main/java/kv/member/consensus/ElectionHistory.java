@@ -2,6 +2,7 @@ package kv.member.consensus;
 
 import java.util.ArrayList;
 import java.util.List;
+import kv.api.events.EventCause;
 import kv.raft.model.Message;
 
 /// Notes each new leader with what this member knows of the cause. Written on kvd-raft; any thread
@@ -18,13 +19,10 @@ public final class ElectionHistory {
     private boolean gone;
     private long goneNs;
 
-    /// Why the leader before has ended.
-    public enum Cause { UNKNOWN, SILENT, GONE, TRANSFER, DISK }
-
     /// @param before the leader before; 0 if this member has known none since its start
     /// @param leaderlessNs the time since that one was last heard, to within a tick
     public record Election(
-            long atNs, long term, long leader, long before, Cause cause, long leaderlessNs) {
+            long atNs, long term, long leader, long before, EventCause cause, long leaderlessNs) {
     }
 
     ElectionHistory() {
@@ -72,13 +70,18 @@ public final class ElectionHistory {
         gone = false;
     }
 
-    private Cause cause(RaftView view) {
-        if (!known.hasLeader()) {
-            return Cause.UNKNOWN;
+    /// A member that has skipped a term may have missed a leader. And only the winner knows that it
+    /// campaigned after a silence: another member may merely have been cut off.
+    private EventCause cause(RaftView view) {
+        if (!known.hasLeader() || view.term() != known.term() + 1 && !view.leads()) {
+            return EventCause.UNKNOWN;
         }
         if (view.term() == transferTerm) {
-            return view.term() == diskTerm ? Cause.DISK : Cause.TRANSFER;
+            return view.term() == diskTerm ? EventCause.DISK : EventCause.TRANSFER;
         }
-        return gone ? Cause.GONE : Cause.SILENT;
+        if (gone) {
+            return EventCause.GONE;
+        }
+        return view.leads() && !known.leads() ? EventCause.SILENT : EventCause.UNKNOWN;
     }
 }

@@ -1,6 +1,7 @@
 package kv.member.events;
 
 import java.util.List;
+import kv.api.events.EventKind;
 import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.member.cluster.Membership;
 import kv.member.consensus.apply.Alarms;
@@ -32,47 +33,49 @@ final class ClusterChanges {
                 member.alarms().active(), member.consensus().commitIndex());
     }
 
-    void look(long nowNs) {
+    /// @param beforeNs the time of the look before. A change gets it, so that it is listed before
+    ///     its effects
+    void look(long beforeNs) {
         State now = read();
-        Change change = (kind, subject, detail) -> events.add(nowNs, kind, subject,
+        Change change = (kind, subject, detail) -> events.add(beforeNs, kind, subject,
                 "detail", detail, "first", known.applied() + 1, "last", now.commit());
         if (known.members() != now.members()) {
             members(known.members(), now.members(), change);
         }
         if (known.alarms() != now.alarms()) {
-            alarms("alarm-cleared", known.alarms(), now.alarms(), change);
-            alarms("alarm", now.alarms(), known.alarms(), change);
+            alarms(EventKind.ALARM_CLEARED, known.alarms(), now.alarms(), change);
+            alarms(EventKind.ALARM, now.alarms(), known.alarms(), change);
         }
         known = now;
     }
 
     private interface Change {
-        void add(String kind, long subject, String detail);
+        void add(EventKind kind, long subject, String detail);
     }
 
     private static void alarms(
-            String kind, List<AlarmMember> all, List<AlarmMember> except, Change change) {
+            EventKind kind, List<AlarmMember> all, List<AlarmMember> except, Change change) {
         all.stream().filter(alarm -> !except.contains(alarm))
                 .forEach(alarm -> change.add(kind, alarm.getMemberID(), Alarms.name(alarm)));
     }
 
     private static void members(Membership before, Membership now, Change change) {
         before.members().stream().filter(row -> now.find(row.id()).isEmpty())
-                .forEach(row -> change.add("removed", row.id(), ""));
+                .forEach(row -> change.add(EventKind.MEMBER_REMOVED, row.id(), ""));
         for (MemberRow row : now.members()) {
             MemberRow old = before.find(row.id()).orElse(row);
             if (before.find(row.id()).isEmpty()) {
-                change.add("added", row.id(), row.learner() ? "learner" : "voter");
+                change.add(EventKind.MEMBER_ADDED, row.id(), row.learner() ? "learner" : "voter");
             }
             if (old.learner() && !row.learner()) {
-                change.add("promoted", row.id(), "");
+                change.add(EventKind.MEMBER_PROMOTED, row.id(), "");
             }
             if (!old.peerUrls().equals(row.peerUrls())) {
-                change.add("moved", row.id(), String.join(",", row.peerUrls()));
+                change.add(EventKind.MEMBER_MOVED, row.id(), String.join(",", row.peerUrls()));
             }
         }
         if (!before.version().isEmpty() && !before.version().equals(now.version())) {
-            change.add("version", 0, now.version());
+            change.add(EventKind.VERSION, 0, now.version());
         }
     }
 }

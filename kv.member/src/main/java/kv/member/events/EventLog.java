@@ -13,10 +13,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import kv.api.events.EventKind;
 import kv.member.log.Log;
 import kv.member.log.OutputQueue;
 
@@ -35,7 +42,9 @@ final class EventLog implements AutoCloseable {
     private final OutputQueue<String> queue;
     /// Guarded by this object's lock. An event is never changed.
     private final List<JsonObject> events = new ArrayList<>();
-    /// The lines of the file that may be obsolete; the maximum if it must be written anew.
+    /// Whether the file lacks a change, so that it must be written anew.
+    private final AtomicBoolean obsolete = new AtomicBoolean();
+    /// The lines of the file that may be obsolete.
     private volatile int appended;
 
     /// @param threads writes the file
@@ -53,8 +62,8 @@ final class EventLog implements AutoCloseable {
             String text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
             // An event that waited while the file was written anew is in it twice.
             text.lines().distinct().forEach(this::read);
-            appended = text.endsWith("\n") ? (int) text.lines().count() - all().size()
-                    : MAX_APPENDED;
+            appended = (int) text.lines().count() - all().size();
+            obsolete.set(!text.endsWith("\n"));
         } catch (IOException e) {
             LOG.warn("ignored the saved events", "path", file, "error", e.toString());
         }
@@ -93,6 +102,44 @@ final class EventLog implements AutoCloseable {
         return all.stream().filter(other -> value.equals(other.get(field))).toList();
     }
 
+    /// Moves the times of the events since the last start, after the clock was set. The first time
+    /// of each stays as `recorded`, by which a reader knows it again. The next event saves them.
+    synchronized void moveEventsOfThisRun(Duration step) {
+        boolean ofThisRun = true;
+        for (int at = events.size() - 1; ofThisRun && at >= 0; at--) {
+            JsonObject moved = events.get(at).deepCopy();
+            if (!moved.has("recorded")) {
+                moved.add("recorded", moved.get("time"));
+            }
+            time(moved).ifPresent(time -> moved.addProperty("time", time.plus(step).toString()));
+            events.set(at, moved);
+            ofThisRun = kind(moved) != EventKind.START;
+        }
+        obsolete.set(true);
+    }
+
+    /// The newest event of some kinds that is about a member.
+    Optional<JsonObject> newest(Set<EventKind> kinds, long subject) {
+        var id = new JsonPrimitive(Long.toHexString(subject));
+        return all().reversed().stream().filter(
+                event -> kinds.contains(kind(event)) && id.equals(event.get("subject")))
+                .findFirst();
+    }
+
+    static EventKind kind(JsonObject event) {
+        return EventKind.of(event.get("kind").getAsString());
+    }
+
+    /// Empty if it is damaged.
+    static Optional<Instant> time(JsonObject event) {
+        try {
+            return event.get("time") instanceof JsonPrimitive time
+                    ? Optional.of(Instant.parse(time.getAsString())) : Optional.empty();
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
     /// In the order in which they were added.
     synchronized List<JsonObject> all() {
         return List.copyOf(events);
@@ -107,13 +154,15 @@ final class EventLog implements AutoCloseable {
 
         @Override
         public void write(List<String> lines) throws IOException {
-            if (appended < MAX_APPENDED && Files.isRegularFile(file)) {
+            if (!obsolete.getAndSet(false) && appended < MAX_APPENDED
+                    && Files.isRegularFile(file)) {
                 // A start that a power failure erases would make the next one look orderly.
                 Files.write(
                         file, bytes(lines), StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
                 appended = appended + lines.size();
                 return;
             }
+            appended = MAX_APPENDED; // until the new file is in place
             Path next = file.resolveSibling(file.getFileName() + ".new");
             Files.deleteIfExists(next);
             Files.createFile(next, PosixFilePermissions.asFileAttribute(
@@ -133,7 +182,7 @@ final class EventLog implements AutoCloseable {
         /// The lost lines are still in memory, so the file is written anew instead.
         @Override
         public String lossNote(long records) {
-            appended = MAX_APPENDED;
+            obsolete.set(true);
             return "";
         }
 

@@ -4,15 +4,18 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import kv.api.events.EventCause;
+import kv.api.events.EventKind;
 import kv.api.text.Secrets;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.Membership;
@@ -29,31 +32,35 @@ public final class EventRecorder {
     private static final Log LOG = Log.of(EventRecorder.class);
     private static final int MAX_TEXT_CHARS = 300;
     private static final long STOP_MS = 2_000;
+    /// A smaller step corrects a recent drift of the clock, and older events have the right times.
+    private static final Duration MAX_DRIFT = Duration.ofSeconds(5);
 
     private final Observed member;
-    private final Clock clock;
+    private final EventClock clock;
     private final EventLog log;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("kvd-events").factory());
     private volatile Optional<Lookout> lookout = Optional.empty();
     private volatile OptionalLong stopNs = OptionalLong.empty();
     private Optional<ClusterChanges> changes = Optional.empty();
+    private Optional<ClusterTroubles> troubles = Optional.empty();
+    private long lookNs;
     /// As of the look before, for the name of a member that was just removed.
     private Membership known = Membership.EMPTY;
 
     /// @param directory `member`, in which etcd and earlier releases ignore unknown files
     public EventRecorder(Observed member, Path directory, Clock clock) {
         this.member = member;
-        this.clock = clock;
+        this.clock = new EventClock(clock);
         log = new EventLog(directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
     }
 
     /// Records the start, and begins to look.
     ///
+    /// @param startNs a time before other members could reach this one
     /// @param forced whether the member was forced to be a cluster of its own
     /// @param ready completes when the member has caught up
-    public void start(boolean forced, CompletableFuture<Void> ready) {
-        long startNs = clock.nowNs();
+    public void start(long startNs, boolean forced, CompletableFuture<Void> ready) {
         thread.execute(logged(() -> started(startNs, forced)));
         ready.thenRunAsync(
                 () -> changes = Optional.of(new ClusterChanges(member, this::add)), thread);
@@ -73,34 +80,59 @@ public final class EventRecorder {
 
     private void started(long startNs, boolean forced) {
         log.load();
-        String before = switch (log.all().isEmpty() ? ""
-                : log.all().getLast().get("kind").getAsString()) {
-            case "" -> "unknown";
-            case "stop" -> "stop";
-            case "failure" -> "failure";
-            default -> "crash";
-        };
-        add(startNs, "start", member.id(), "detail", Version.own(), "cause", before);
+        add(startNs, EventKind.START, member.id(), "detail", Version.own(),
+                "cause", endOfRunBefore().text());
         if (forced) {
-            add(startNs, "forced", member.id());
+            add(startNs, EventKind.FORCED, member.id());
         }
-        lookout = Optional.of(new Lookout(member, this::add, clock.nowNs()));
+        lookNs = clock.nowNs();
+        lookout = Optional.of(new Lookout(member, this::add, lookNs));
+        troubles = Optional.of(new ClusterTroubles(member, this::add, this::openSinceNs));
+    }
+
+    private EventCause endOfRunBefore() {
+        return log.all().isEmpty() ? EventCause.UNKNOWN
+                : switch (EventLog.kind(log.all().getLast())) {
+                    case STOP -> EventCause.STOP;
+                    case FAILURE -> EventCause.FAILURE;
+                    default -> EventCause.CRASH;
+                };
+    }
+
+    private OptionalLong openSinceNs(Trouble.Kind kind, long subject) {
+        return log.newest(Set.of(kind.begin(), kind.end()), subject)
+                .filter(event -> EventLog.kind(event) == kind.begin()).flatMap(EventLog::time)
+                .stream().mapToLong(clock::monotonicNs).findAny();
     }
 
     private void look() {
         if (stopNs.isEmpty()) {
             Membership members = member.cluster().membership();
-            lookout.ifPresent(one -> one.look(clock.nowNs()));
-            changes.ifPresent(one -> one.look(clock.nowNs()));
+            long nowNs = clock.nowNs();
+            followClock();
+            changes.ifPresent(one -> one.look(lookNs));
+            lookout.ifPresent(one -> one.look(nowNs));
+            troubles.ifPresent(one -> one.look(lookNs, nowNs));
             known = members;
+            lookNs = nowNs;
         }
     }
 
-    private void add(long atNs, String kind, long subject, Object... fields) {
+    /// The reader corrects all times by how far the clock is off today, so they must move with it.
+    private void followClock() {
+        Duration step = clock.takeStep();
+        if (step.abs().compareTo(MAX_DRIFT) > 0) {
+            log.moveEventsOfThisRun(step);
+        }
+        if (!step.isZero()) {
+            add(lookNs, EventKind.CLOCK_SET, member.id(), "ms", step.toMillis());
+        }
+    }
+
+    private void add(long atNs, EventKind kind, long subject, Object... fields) {
         var event = new JsonObject();
-        event.addProperty("time", Instant.ofEpochMilli(
-                clock.unixMs() - TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - atNs)).toString());
-        event.addProperty("kind", kind);
+        event.addProperty("time", clock.date(atNs).toString());
+        event.addProperty("kind", kind.text());
         event.addProperty("subject", Long.toHexString(subject));
         member.cluster().membership().find(subject).or(() -> known.find(subject))
                 .ifPresent(row -> event.add("name", value(row.name())));
@@ -126,7 +158,7 @@ public final class EventRecorder {
         var events = new JsonArray();
         log.all().reversed().forEach(events::add);
         var report = new JsonObject();
-        report.addProperty("now", Instant.ofEpochMilli(clock.unixMs()).toString());
+        report.addProperty("now", clock.date(clock.nowNs()).toString());
         report.add("events", events);
         return report;
     }
@@ -161,10 +193,10 @@ public final class EventRecorder {
         CompletableFuture.runAsync(logged(() -> {
             long atNs = stopNs.orElseThrow();
             lookout.ifPresent(one -> one.elections(stopNs));
-            changes.ifPresent(one -> one.look(atNs));
-            failure.ifPresentOrElse(cause -> add(atNs, "failure", member.id(), "detail",
+            changes.ifPresent(one -> one.look(lookNs));
+            failure.ifPresentOrElse(cause -> add(atNs, EventKind.FAILURE, member.id(), "detail",
                             Objects.requireNonNullElse(cause.getMessage(), cause)),
-                    () -> add(atNs, "stop", member.id()));
+                    () -> add(atNs, EventKind.STOP, member.id()));
             log.close();
         }), thread).completeOnTimeout(null, STOP_MS, TimeUnit.MILLISECONDS).join();
         thread.shutdown();

@@ -3,36 +3,38 @@ package kv.member.events;
 import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import kv.member.backup.BackupMetrics;
+import kv.api.events.EventCause;
+import kv.api.events.EventKind;
 import kv.member.cluster.Membership;
 import kv.member.consensus.ElectionHistory;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.PeerLinks;
 
-/// Finds the events that this member sees for itself: elections, and the troubles of its links, its
-/// disk and its backup. Confined to kvd-events, except [#lost].
+/// Finds the events that this member sees for itself: elections, and the troubles of its links and
+/// its disk. Confined to kvd-events, except [#lost].
 final class Lookout {
 
     static final long EVERY_MS = 250;
     private static final long PAUSE_MS = 2_000;
-    private static final Trouble.Kind CONTACT = new Trouble.Kind("lost", 4, "back", 20);
-    private static final Trouble.Kind LEADER = new Trouble.Kind("no-leader", 12, "has-leader", 1);
+    private static final Trouble.Kind CONTACT =
+            new Trouble.Kind(EventKind.CONTACT_LOST, 4, EventKind.CONTACT_BACK, 20);
+    private static final Trouble.Kind LEADER =
+            new Trouble.Kind(EventKind.NO_LEADER, 12, EventKind.HAS_LEADER, 1);
     /// Members do not start at the same moment, so a short wait for the first leader is usual.
-    private static final Trouble.Kind START = new Trouble.Kind("no-leader", 120, "has-leader", 1);
-    private static final Trouble.Kind FIRST_CONTACT = new Trouble.Kind("unreached", 120, "back", 1);
+    private static final Trouble.Kind START =
+            new Trouble.Kind(EventKind.NO_LEADER, 120, EventKind.HAS_LEADER, 1);
+    private static final Trouble.Kind FIRST_CONTACT =
+            new Trouble.Kind(EventKind.NEVER_REACHED, 120, EventKind.CONTACT_BACK, 1);
     private static final Trouble.Kind CONNECTING =
-            new Trouble.Kind("cannot-connect", 1, "connects", 20);
-    private static final Trouble.Kind DISK = new Trouble.Kind("disk-stalled", 4, "disk-works", 12);
-    private static final Trouble.Kind DATA = new Trouble.Kind("data-differs", 1, "data-agrees", 1);
-    private static final Trouble.Kind BACKUP =
-            new Trouble.Kind("backup-fails", 20, "backup-works", 4);
+            new Trouble.Kind(EventKind.CANNOT_CONNECT, 1, EventKind.CONNECTS, 20);
+    private static final Trouble.Kind DISK =
+            new Trouble.Kind(EventKind.DISK_STALLED, 4, EventKind.DISK_WORKS, 12);
 
     private final Observed member;
     private final Events events;
@@ -45,7 +47,6 @@ final class Lookout {
     private long term;
     private long batch;
     private long snapshotIndex;
-    private long gaps;
 
     Lookout(Observed member, Events events, long nowNs) {
         this.member = member;
@@ -56,7 +57,7 @@ final class Lookout {
     void look(long nowNs) {
         long pauseMs = TimeUnit.NANOSECONDS.toMillis(nowNs - beforeNs) - EVERY_MS;
         if (pauseMs >= PAUSE_MS) {
-            events.add(beforeNs, "paused", member.id(), "ms", pauseMs);
+            events.add(beforeNs, EventKind.PAUSED, member.id(), "ms", pauseMs);
             beforeNs = nowNs;
         }
         elections(OptionalLong.empty());
@@ -66,12 +67,10 @@ final class Lookout {
         batch = current;
         look(START, term == 0, nowNs);
         look(LEADER, term > 0 && !member.consensus().view().hasLeader(), nowNs);
-        look(DATA, member.contradicted().getAsBoolean(), nowNs);
-        member.backup().ifPresent(backup -> backup(backup, nowNs));
         member.snapshots().installed().filter(one -> one.snapshot().index() > snapshotIndex)
                 .ifPresent(one -> {
                     snapshotIndex = one.snapshot().index();
-                    events.add(nowNs, "snapshot", one.from());
+                    events.add(nowNs, EventKind.SNAPSHOT, one.from());
                 });
         beforeNs = nowNs;
     }
@@ -88,10 +87,10 @@ final class Lookout {
                 term = one.term();
                 boolean stops = stopNs.isPresent() && one.atNs() - stopNs.getAsLong() > 0
                         && one.before() == member.id()
-                        && one.cause() == ElectionHistory.Cause.TRANSFER;
-                events.add(one.atNs(), "election", one.leader(), "term", term,
+                        && one.cause() == EventCause.TRANSFER;
+                events.add(one.atNs(), EventKind.ELECTION, one.leader(), "term", term,
                         "before", Long.toHexString(one.before()),
-                        "cause", stops ? "stop" : one.cause().name().toLowerCase(Locale.ROOT),
+                        "cause", (stops ? EventCause.STOP : one.cause()).text(),
                         "ms", TimeUnit.NANOSECONDS.toMillis(one.leaderlessNs()));
             }
         }
@@ -126,14 +125,6 @@ final class Lookout {
 
     private boolean reaches(long id) {
         return member.links().activeSinceNs(id) != PeerLinks.NEVER;
-    }
-
-    private void backup(BackupMetrics backup, long nowNs) {
-        backup.failing().ifPresent(fails -> look(BACKUP, fails, nowNs));
-        if (backup.gaps() > gaps) {
-            gaps = backup.gaps();
-            events.add(nowNs, "backup-gap", member.id());
-        }
     }
 
     /// For how many milliseconds each lost member has been lost, by its id. Any thread.

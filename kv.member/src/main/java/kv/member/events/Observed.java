@@ -1,7 +1,6 @@
 package kv.member.events;
 
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Cluster;
 import kv.member.consensus.ConsensusState;
@@ -9,14 +8,14 @@ import kv.member.consensus.ElectionHistory;
 import kv.member.consensus.WalLoop;
 import kv.member.consensus.apply.Alarms;
 import kv.member.storage.snapshot.SnapshotInstall;
+import kv.member.upkeep.DataFindings;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
 
 /// The parts of a member whose published state shows events. Reading it never blocks.
 ///
 /// @param id the member's id
-/// @param contradicted whether a majority contradicts the member's data
 public record Observed(long id, ConsensusState consensus, ElectionHistory elections, WalLoop wal,
         PeerLinks links, Cluster cluster, Alarms alarms, MvccStore store, SnapshotInstall snapshots,
-        BooleanSupplier contradicted, Optional<BackupMetrics> backup) {
+        DataFindings data, Optional<BackupMetrics> backup) {
 }

@@ -2,6 +2,7 @@ package kv.member.events;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import kv.api.events.EventKind;
 
 /// A bad state whose beginning and end are events. Each counts only after some looks in a row, so
 /// that a state which comes and goes is one trouble. Written on kvd-events; any thread may read.
@@ -10,15 +11,21 @@ final class Trouble {
     private final Kind kind;
     private final long subject;
     private final Events events;
-    private volatile OptionalLong sinceNs = OptionalLong.empty();
+    private volatile OptionalLong sinceNs;
     private int looks;
     private long changeNs;
 
     /// The kinds of the two events, each with the number of looks that it needs.
-    record Kind(String begin, int beginLooks, String end, int endLooks) {
+    record Kind(EventKind begin, int beginLooks, EventKind end, int endLooks) {
     }
 
     Trouble(Kind kind, long subject, Events events) {
+        this(kind, subject, events, OptionalLong.empty());
+    }
+
+    /// @param sinceNs when it began, if an earlier run has recorded that and no end
+    Trouble(Kind kind, long subject, Events events, OptionalLong sinceNs) {
+        this.sinceNs = sinceNs;
         this.kind = kind;
         this.subject = subject;
         this.events = events;

@@ -37,8 +37,7 @@ public final class Integrity {
         this.quarantine = quarantine;
         store = quarantine.parts().store();
         peers = quarantine.parts().peers();
-        hashes = new HashWatch(
-                () -> leads.getAsBoolean() && !own().isEmpty(), () -> peers.askHeld(own()));
+        hashes = new HashWatch(() -> leads.getAsBoolean() && !own().isEmpty(), this::askAll);
         metrics.gauge("kvd_members_with_different_data", "At the leader: the number of"
                 + " members whose digest of a compaction differs from that of the others.",
                 Map.of(), () -> hashes.result().different().size());
@@ -70,6 +69,13 @@ public final class Integrity {
     /// What the comparisons have shown about all members, including that of [#differs].
     public KnownVerdicts verdicts() {
         return quarantine.known();
+    }
+
+    private CompletableFuture<List<HashWatch.Held>> askAll() {
+        return peers.askHeld(own()).thenApply(all -> {
+            quarantine.findings().onCompared(all);
+            return all;
+        });
     }
 
     private CompactionHashes own() {

@@ -31,6 +31,7 @@ public final class Quarantine implements SnapshotGate, Loop {
 
     private final Parts parts;
     private final VerdictFile file;
+    private final DataFindings findings;
     private volatile Verdict verdict;
     /// Stands for the state that the verdict is about: a snapshot brings another instance.
     private volatile CompactionHashes judged;
@@ -53,6 +54,7 @@ public final class Quarantine implements SnapshotGate, Loop {
         this.parts = parts;
         file = new VerdictFile(files, dataDirectory);
         verdict = file.read();
+        findings = new DataFindings(parts.peers(), this::contradicted);
         stored = verdict;
         judged = held();
         if (contradicted()) {
@@ -77,6 +79,11 @@ public final class Quarantine implements SnapshotGate, Loop {
     /// What the comparisons since this member's start have shown about all members.
     KnownVerdicts known() {
         return known;
+    }
+
+    /// What the latest comparisons have shown about all members.
+    public DataFindings findings() {
+        return findings;
     }
 
     /// Takes an operator's word that this member's data is right. Blocks until that is stored.
@@ -152,6 +159,7 @@ public final class Quarantine implements SnapshotGate, Loop {
             var witnesses = new Witnesses(self.get(), all);
             witnesses.majority().ifPresent(majority -> judge(own, majority));
             remember(witnesses, appliedIndex);
+            findings.onCompared(all);
             return Optional.of(witnesses);
         });
     }

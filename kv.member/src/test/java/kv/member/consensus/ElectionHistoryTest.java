@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.stream.LongStream;
 import kv.raft.model.Message;
+import kv.raft.model.SoftState.RoleKind;
 import org.junit.jupiter.api.Test;
 
 class ElectionHistoryTest {
 
+    private static final long SELF = 9;
+
     private final ElectionHistory elections = new ElectionHistory();
 
     private static RaftView view(long term, long leader) {
-        return new RaftView(term, leader, RaftView.UNKNOWN.role());
+        return new RaftView(term, leader, leader == SELF ? RoleKind.LEADER : RoleKind.FOLLOWER);
     }
 
     private String elect(long term, long leader) {
@@ -39,7 +42,7 @@ class ElectionHistoryTest {
         elect(2, 1);
         elections.onPeerExit(3, view(2, 1), 70);
         elections.onMessage(new Message.TimeoutNow(2, 1, 2));
-        assertEquals("SILENT 1 90", elect(4, 2));
+        assertEquals("SILENT 1 90", elect(4, SELF));
         assertEquals(2, elections.latest().size());
     }
 
@@ -51,6 +54,16 @@ class ElectionHistoryTest {
         elect(3, 0);
         assertEquals("GONE 1 30", elect(3, 2));
         assertEquals(2, elections.latest().getLast().leader());
+    }
+
+    @Test
+    void aCauseThatThisMemberHasNotSeenIsLeftOut() {
+        elect(2, SELF);
+        assertEquals("UNKNOWN 9 90", elect(3, SELF), "it has lost its followers");
+        assertEquals("UNKNOWN 9 90", elect(4, 1));
+        assertEquals("UNKNOWN 1 90", elect(5, 2), "it may have been cut off");
+        elections.onPeerExit(2, view(5, 2), 70);
+        assertEquals("UNKNOWN 2 30", elect(7, 1), "term 6 may have had a leader");
     }
 
     @Test

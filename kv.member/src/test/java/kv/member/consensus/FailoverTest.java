@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import kv.member.consensus.ElectionHistory.Cause;
+import kv.api.events.EventCause;
 import kv.member.consensus.ElectionHistory.Election;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Context;
@@ -44,7 +44,7 @@ class FailoverTest {
         cluster.pass(TURN_NS / 4);
 
         assertTrue(two.loop.view().leads());
-        assertEquals(new Election(cluster.nowNs(), 2, two.id, one.id, Cause.GONE, TURN_NS / 4),
+        assertEquals(new Election(cluster.nowNs(), 2, two.id, one.id, EventCause.GONE, TURN_NS / 4),
                 three.loop.elections().latest().getLast());
     }
 
@@ -116,7 +116,7 @@ class FailoverTest {
 
         assertTrue(two.loop.view().leads());
         Election election = three.loop.elections().latest().getLast();
-        assertEquals(Cause.SILENT, election.cause());
+        assertEquals(EventCause.SILENT, two.loop.elections().latest().getLast().cause());
         assertEquals(election.atNs() - heardNs, election.leaderlessNs(), TICK_NS);
         assertEquals(election.atNs(), three.loop.state().electedNs());
         assertEquals(2, three.loop.state().leaderChanges());
@@ -143,7 +143,7 @@ class FailoverTest {
         cluster.tick(ELECTION_TICKS);
 
         assertEquals(List.of(true), outcomes);
-        assertEquals(Cause.TRANSFER, one.loop.elections().latest().getLast().cause());
+        assertEquals(EventCause.TRANSFER, one.loop.elections().latest().getLast().cause());
     }
 
     @Test
@@ -207,7 +207,7 @@ class FailoverTest {
         assertEquals(List.of(), cluster.sent(Message.Propose.class), "it probes no more");
         one.outputs.diskStalled = false;
         cluster.tick(1);
-        assertEquals(Cause.DISK, one.loop.elections().latest().getLast().cause());
+        assertEquals(EventCause.DISK, one.loop.elections().latest().getLast().cause());
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -89,6 +91,24 @@ class EventLogTest {
         Files.createFile(file());
         log.add(event("stop", 1));
         assertEquals(2, open().all().size());
+    }
+
+    @Test
+    void aStepOfTheClockMovesTheEventsOfThisRunForGood() {
+        EventLog log = open();
+        for (String kind : List.of("start", "stop", "start", "lost")) {
+            JsonObject event = event(kind, 1);
+            event.addProperty("time", Instant.ofEpochSecond(number).toString());
+            log.add(event);
+        }
+        log.moveEventsOfThisRun(Duration.ofSeconds(50));
+        log.moveEventsOfThisRun(Duration.ofSeconds(-10));
+        log.add(event("clock-set", 1));
+
+        assertEquals(List.of(1L, 2L, 43L, 44L), open().all().stream()
+                .flatMap(event -> EventLog.time(event).stream()).map(Instant::getEpochSecond)
+                .toList());
+        assertEquals("1970-01-01T00:00:04Z", log.all().get(3).get("recorded").getAsString());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import kv.api.events.EventKind;
 import org.junit.jupiter.api.Test;
 
 class TroubleTest {
@@ -12,8 +13,10 @@ class TroubleTest {
     void aStateThatComesAndGoesIsOneTroubleWithItsTrueTimes() {
         long msNs = 1_000_000;
         List<String> found = new ArrayList<>();
-        var trouble = new Trouble(new Trouble.Kind("lost", 2, "back", 3), 1,
-                (atNs, kind, _, fields) -> found.add(kind + " " + atNs / msNs + List.of(fields)));
+        var trouble = new Trouble(
+                new Trouble.Kind(EventKind.CONTACT_LOST, 2, EventKind.CONTACT_BACK, 3), 1,
+                (atNs, kind, _, fields) ->
+                        found.add(kind.text() + " " + atNs / msNs + List.of(fields)));
         String looks = ".x.xx..x.x....x.";
         for (int at = 0; at < looks.length(); at++) {
             trouble.look(looks.charAt(at) == 'x', (at - 1) * msNs, at * msNs);

@@ -1,11 +1,21 @@
 package kv.shell.command.analysis;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.KvException;
+import kv.client.events.NewEvents;
 import kv.client.events.Timeline;
+import kv.client.events.Timeline.Event;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.ListingStream;
+import kv.shell.session.CommandFailure;
+import kv.shell.session.Outage;
+import kv.shell.session.Pauses;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,11 +25,18 @@ import picocli.CommandLine.Option;
     "The newest event is the last. Needs the role root, and no quorum."})
 public final class EventsCommand implements Callable<Integer> {
 
+    private static final Duration POLL = Duration.ofMillis(500);
+    /// A trouble is recorded when it has lasted a while, with the time of its beginning.
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
     private final Invocation kvsh;
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "50",
             description = "number of the newest events, or 0 for all (default: ${DEFAULT-VALUE})")
     private int limit = 50;
+
+    @Option(names = {"-f", "--follow"}, description = "go on to print new events, until Ctrl-C")
+    private boolean follow;
 
     /// @param kvsh the shared flags, connection and streams
     public EventsCommand(Invocation kvsh) {
@@ -31,22 +48,65 @@ public final class EventsCommand implements Callable<Integer> {
         if (limit < 0) {
             throw Invocation.badArguments("events needs a positive limit, or 0 for all");
         }
-        Timeline timeline =
-                kvsh.connection().atMembers(calls -> Timeline.read(calls, InstantSource.system()));
+        if (follow && kvsh.format().name().equals("table")) {
+            throw Invocation.badArguments("a table needs all its rows; follow with -w jsonl");
+        }
+        Timeline timeline = read();
         MemberReports.tellUnknown(kvsh, "events", timeline.unknown(), timeline.answered());
         timeline.clocks().forEach(clock -> kvsh.err().println(MemberReports.shown(clock)));
-        int older = limit == 0 ? 0 : Math.max(0, timeline.events().size() - limit);
+        List<Event> all = timeline.events();
+        int older = limit == 0 ? 0 : Math.max(0, all.size() - limit);
         if (older > 0) {
             kvsh.err().println("Older events: " + older + ". --limit 0 prints all.");
         }
         try (var listing = new ListingStream(
                 kvsh.format(), kvsh.out(), "time", "kind", "event", "seen_by")) {
-            timeline.events().stream().skip(older).forEach(event -> listing.add(
-                    event.time().truncatedTo(ChronoUnit.SECONDS) + "  "
-                            + MemberReports.shown(event.sentence()),
-                    event.time().toString(), event.kind(), event.sentence(),
-                    String.join(" ", event.witnesses())));
+            print(all.subList(older, all.size()), listing);
+            if (follow) {
+                follow(new NewEvents(all, Instant.now().minus(MAX_DELAY)), listing);
+            }
         }
         return 0;
+    }
+
+    private Timeline read() {
+        return kvsh.connection().atMembers(calls -> Timeline.read(calls, InstantSource.system()));
+    }
+
+    private void follow(NewEvents events, ListingStream listing) {
+        try (Pauses pauses = new Pauses(kvsh.connection())) {
+            pauses.untilEnd(() -> poll(events, listing, pauses));
+        }
+    }
+
+    private void poll(NewEvents events, ListingStream listing, Pauses pauses) {
+        boolean answered = true;
+        while (pauses.await(POLL)) {
+            Optional<Timeline> timeline = readUnlessDown();
+            timeline.ifPresent(one -> print(events.take(one.events()), listing));
+            if (answered && timeline.isEmpty()) {
+                kvsh.err().println("No member answers. Waiting for one.");
+            }
+            answered = timeline.isPresent();
+        }
+    }
+
+    /// An outage is the time at which events matter most, so it does not end the command.
+    private Optional<Timeline> readUnlessDown() {
+        try {
+            return Optional.of(read()).filter(timeline -> timeline.answered() > 0);
+        } catch (KvException | CommandFailure failure) {
+            if (!Outage.passes(kvsh.connection(), failure)) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void print(List<Event> events, ListingStream listing) {
+        events.forEach(event -> listing.add(event.time().truncatedTo(ChronoUnit.SECONDS) + "  "
+                        + MemberReports.shown(event.sentence()), event.time().toString(),
+                event.kind(), event.sentence(), String.join(" ", event.witnesses())));
+        kvsh.out().flush();
     }
 }

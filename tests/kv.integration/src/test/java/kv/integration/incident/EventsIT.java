@@ -1,5 +1,7 @@
 package kv.integration.incident;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +10,8 @@ import kv.harness.Await;
 import kv.harness.Cluster;
 import kv.harness.Image;
 import kv.harness.Member;
+import kv.harness.Running;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class EventsIT {
+
+    @AutoClose
+    private Running follower;
 
     private static String kvsh(Member at, Object... words) throws IOException {
         return Image.BUILT.kvsh().with("--endpoints", at.clientUrl()).run(words).out();
@@ -38,6 +45,9 @@ class EventsIT {
             List<Member> others = cluster.members().stream().filter(one -> one != killed).toList();
             Member last = others.getFirst();
             tellsOnce(last, killed.name() + " started");
+            follower = Image.BUILT.kvsh().start("--endpoints", last.clientUrl(), "events",
+                    "--follow");
+            follower.awaitLine(killed.name() + " started");
             long before = last.status().getRaftTerm();
             killed.kill();
             Await.until("another member leads", () -> others.stream().anyMatch(Member::leads)
@@ -60,6 +70,13 @@ class EventsIT {
 
             killed.start();
             tellsOnce(last, killed.name() + " could not reach " + others.getLast().name());
+
+            last.kill();
+            follower.awaitLine("No member answers.");
+            last.start();
+            follower.await("both crashes and the third are printed once", () ->
+                    follower.log().split("it had recorded no stop").length == 4);
+            assertEquals(2, follower.log().split("was added").length, follower.log());
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,19 @@ class BackupHealthTest {
         assertEquals(member.revision(), member.writer.metrics().revision());
         assertEquals(member.revision(), Restored.view(
                 archive, newest(), newest().snapshots().getLast(), Long.MAX_VALUE).revision());
+    }
+
+    /// The events would otherwise end a failure of the snapshots at each election.
+    @Test
+    void aNewLeaderKnowsThatItWorksOnlyAfterItsSnapshot() throws Exception {
+        member = new BackedUpMember(stored, HOUR);
+        List<Optional<Boolean>> meanwhile = new ArrayList<>();
+        member.duringSnapshot = () -> meanwhile.add(member.writer.metrics().failing());
+        member.awaitBackup();
+        member.pass(Duration.ZERO);
+
+        assertEquals(List.of(Optional.empty()), meanwhile);
+        assertEquals(Optional.of(false), member.writer.metrics().failing());
     }
 
     @Test

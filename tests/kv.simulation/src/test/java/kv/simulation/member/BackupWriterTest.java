@@ -81,6 +81,7 @@ class BackupWriterTest {
         member.awaitBackup();
 
         assertEquals(2, archive.histories().size());
+        assertEquals(0, member.writer.metrics().gaps());
     }
 
     @Test

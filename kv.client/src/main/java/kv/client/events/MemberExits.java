@@ -1,0 +1,68 @@
+package kv.client.events;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kv.api.events.EventKind;
+
+/// Explains lost contacts with what the lost member has recorded itself. The others cannot tell an
+/// orderly stop from a crash.
+///
+/// @param lifecycle the starts, stops and failures of all members, the oldest first
+record MemberExits(List<Sighting> lifecycle) {
+
+    /// A loss has the time of the look before it, and clocks may differ a little.
+    private static final Duration MAX_EARLY = Duration.ofSeconds(1);
+    private static final Set<EventKind> LIFECYCLE =
+            Set.of(EventKind.START, EventKind.STOP, EventKind.FAILURE);
+
+    /// Leaves out the losses and returns that an orderly stop explains, and puts a loss behind the
+    /// failure that has caused it.
+    ///
+    /// @param all the oldest first, like the result
+    static List<Sighting> explain(List<Sighting> all) {
+        var exits = new MemberExits(
+                all.stream().filter(one -> LIFECYCLE.contains(one.kind())).toList());
+        List<Sighting> kept = new ArrayList<>();
+        Set<List<String>> plannedLosses = new HashSet<>();
+        for (Sighting one : all) {
+            List<String> contact = List.of(one.witness(), one.subject());
+            boolean wasPlanned = isAboutContact(one) && plannedLosses.remove(contact);
+            Optional<Sighting> exit =
+                    one.kind() == EventKind.CONTACT_LOST ? exits.before(one) : Optional.empty();
+            if (exit.filter(own -> own.kind() == EventKind.STOP).isPresent()) {
+                plannedLosses.add(contact);
+            } else if (!wasPlanned || one.kind() != EventKind.CONTACT_BACK) {
+                kept.add(exit.map(failure -> behind(failure, one)).orElse(one));
+            }
+        }
+        kept.sort(Comparator.comparing(Sighting::time));
+        return kept;
+    }
+
+    private static boolean isAboutContact(Sighting one) {
+        return switch (one.kind()) {
+            case CONTACT_LOST, NEVER_REACHED, CONTACT_BACK -> true;
+            default -> false;
+        };
+    }
+
+    /// The stop or failure after which the member was down when it was lost.
+    private Optional<Sighting> before(Sighting loss) {
+        return lifecycle.reversed().stream().filter(own -> own.subject().equals(loss.subject()))
+                .filter(own -> !own.time().isAfter(
+                        own.kind() == EventKind.START ? loss.time() : loss.time().plus(MAX_EARLY)))
+                .findFirst().filter(own -> own.kind() != EventKind.START);
+    }
+
+    private static Sighting behind(Sighting failure, Sighting loss) {
+        Instant earliest = failure.time().plusMillis(1);
+        return loss.time().isBefore(earliest)
+                ? loss.corrected(loss.kind(), earliest, loss.cause()) : loss;
+    }
+}

@@ -1,0 +1,74 @@
+package kv.client.events;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kv.api.events.EventKind;
+
+/// Joins the records that members have of the same event. Used by one thread.
+final class SightingMerge {
+
+    private final List<List<Sighting>> events = new ArrayList<>();
+    private final Map<EventKind, List<List<Sighting>>> byKind = new EnumMap<>(EventKind.class);
+    /// The newest beginning or end of each trouble of the whole cluster.
+    private final Map<String, List<Sighting>> clusterStates = new HashMap<>();
+
+    private SightingMerge() {
+    }
+
+    /// The records of each event.
+    ///
+    /// @param all the oldest first, like the result and each of its parts
+    static List<List<Sighting>> merge(List<Sighting> all) {
+        var merge = new SightingMerge();
+        all.forEach(merge::add);
+        return merge.events;
+    }
+
+    private void add(Sighting one) {
+        switch (one.kind()) {
+            case DATA_DIFFERS, DATA_AGREES -> addState("data of " + one.subject(), one);
+            case DATA_DISPUTED, DATA_UNDISPUTED -> addState("dispute", one);
+            case BACKUP_FAILS, BACKUP_WORKS -> addState("backup", one);
+            case BACKUP_WRITTEN -> endFailureOfBackup(one);
+            default -> addEvent(one);
+        }
+    }
+
+    /// A trouble of the cluster lasts until any member sees its end, however many report it.
+    private void addState(String topic, Sighting one) {
+        List<Sighting> newest = clusterStates.get(topic);
+        if (newest != null && newest.getFirst().kind() == one.kind()) {
+            newest.add(one);
+        } else {
+            clusterStates.put(topic, begin(one));
+        }
+    }
+
+    private void endFailureOfBackup(Sighting written) {
+        List<Sighting> newest = clusterStates.get("backup");
+        if (newest != null && newest.getFirst().kind() == EventKind.BACKUP_FAILS) {
+            addState("backup",
+                    written.corrected(EventKind.BACKUP_WORKS, written.time(), written.cause()));
+        }
+    }
+
+    private void addEvent(Sighting one) {
+        List<List<Sighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
+        like.reversed().stream().filter(event -> belongs(one, event)).findFirst()
+                .ifPresentOrElse(event -> event.add(one), () -> like.add(begin(one)));
+    }
+
+    private List<Sighting> begin(Sighting first) {
+        events.add(new ArrayList<>(List.of(first)));
+        return events.getLast();
+    }
+
+    /// A member sees an event once, except that it finds the leader again after each start.
+    private static boolean belongs(Sighting one, List<Sighting> event) {
+        return event.getFirst().matches(one) && (one.term() > 0
+                || event.stream().noneMatch(other -> other.witness().equals(one.witness())));
+    }
+}

@@ -1,0 +1,56 @@
+package kv.member.events;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import kv.member.loop.Clock;
+
+/// Turns monotonic times into dates, and notices when the machine's clock is set. Written on
+/// kvd-events; any thread may read.
+final class EventClock {
+
+    private static final long MIN_STEP_MS = 500;
+    private static final long ACCURACY_MS = 100;
+
+    private final Clock clock;
+    /// The date at which the monotonic time is 0.
+    private volatile long originMs;
+
+    EventClock(Clock clock) {
+        this.clock = clock;
+        originMs = readOriginMs();
+    }
+
+    /// Repeats a reading during which the process has stood still.
+    private long readOriginMs() {
+        while (true) {
+            long nowNs = clock.nowNs();
+            long unixMs = clock.unixMs();
+            if (clock.nowNs() - nowNs < TimeUnit.MILLISECONDS.toNanos(ACCURACY_MS)) {
+                return unixMs - TimeUnit.NANOSECONDS.toMillis(nowNs);
+            }
+        }
+    }
+
+    long nowNs() {
+        return clock.nowNs();
+    }
+
+    Instant date(long atNs) {
+        return Instant.ofEpochMilli(originMs + TimeUnit.NANOSECONDS.toMillis(atNs));
+    }
+
+    long monotonicNs(Instant date) {
+        return TimeUnit.MILLISECONDS.toNanos(date.toEpochMilli() - originMs);
+    }
+
+    /// Follows the machine's clock.
+    ///
+    /// @return by how much it was set forward since the last call; zero for a small step
+    Duration takeStep() {
+        long stepMs = readOriginMs() - originMs;
+        originMs = originMs + stepMs;
+        return Duration.ofMillis(Math.abs(stepMs) < MIN_STEP_MS ? 0
+                : Math.round((double) stepMs / ACCURACY_MS) * ACCURACY_MS);
+    }
+}

@@ -1,0 +1,251 @@
+package kv.integration.incident;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import kv.harness.Await;
+import kv.harness.Cluster;
+import kv.harness.Command;
+import kv.harness.ExternalProgram;
+import kv.harness.Image;
+import kv.harness.Member;
+import kv.harness.Program;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The timeline tells the faults that a drill has made: no false event, none twice, none missing,
+/// and causes before their effects. `-Dkvd.seed=N` gives the faults another order.
+@Tag("long")
+@Tag("sick")
+@Tag("alone")
+@Timeout(600)
+class TimelineDrillIT {
+
+    private static final Path STEP_CLOCK = Path.of(System.getProperty("kvd.root"),
+            "tests/kv.integration/src/test/resources/kv/integration/sick/step-clock.py");
+    private static final String ELECTED = "m. became the leader \\(term \\d+\\)";
+    /// A member reports a return after five seconds.
+    private static final long LATE_EVENTS_MS = 6_000;
+
+    @TempDir
+    private Path folder;
+    @AutoClose
+    private Cluster cluster;
+    private ExpectedEvents events;
+
+    @Test
+    void tellsEachFaultOnceAndNothingElse() throws Throwable {
+        Path backup = Files.createDirectory(folder.resolve("backup"));
+        cluster = Cluster.ofThree(folder, "--election-timeout=2000", "--backup-url",
+                backup.toUri()).start();
+        events = new ExpectedEvents(cluster);
+        Await.pause(LATE_EVENTS_MS);
+        List<Executable> faults = new ArrayList<>(List.of(this::killFollower, this::killLeader,
+                this::restartFollower, this::restartLeader, this::freezeLeader,
+                this::killBothFollowers, this::correctClock, () -> failBackup(backup)));
+        Collections.shuffle(faults, new Random(Long.getLong("kvd.seed", 1)));
+        for (Executable fault : faults) {
+            cluster.awaitLeader();
+            fault.execute();
+        }
+        Await.pause(LATE_EVENTS_MS);
+        assertEquals("", events.errors());
+
+        removeLeader();
+        assertEquals("", events.errors());
+    }
+
+    @Test
+    void tellsOnceThatDataDifferedAlsoAfterTheReplacement() throws IOException {
+        cluster = Cluster.ofThree(folder, "--compact-hash-check-time=1s");
+        Member wrong = cluster.member(1).restore(snapshot("bad"));
+        Path good = snapshot("good");
+        cluster.member(2).restore(good);
+        cluster.member(3).restore(good);
+        events = new ExpectedEvents(cluster.start());
+        events.begin("different data");
+        events.allow(ELECTED + ".*", "m1 (was stopped|started).*", "The cluster version.*");
+        kvsh("compaction", "--physical", cluster.member(2).rpc().put("other", ""));
+        events.await("A majority contradicted the data of m1.");
+        wrong.stop();
+        wrong.start();
+        Await.pause(LATE_EVENTS_MS);
+        assertEquals("", events.errors());
+
+        wrong.kill();
+        kvsh("member", "remove", "m1");
+        // The record of the orderly stop has gone with the member.
+        events.allow("m2 and m3 (lost contact with|reached) m1.*", "m1 .* was removed.*");
+        assertEquals("", events.errors());
+    }
+
+    @Test
+    void tellsOfDifferentDataWithoutAMajority() throws IOException {
+        cluster = new Cluster(folder, "--compact-hash-check-time=1s").add(2, Program.KVD);
+        cluster.member(1).restore(snapshot("one"));
+        cluster.member(2).restore(snapshot("two"));
+        events = new ExpectedEvents(cluster.start());
+        events.begin("a dispute");
+        events.allow("The cluster version.*", ".* was removed.*", ELECTED + ".*");
+        kvsh("compaction", "--physical", cluster.member(1).rpc().put("other", ""));
+        String dispute = "The data of m1 .*, m2 .* differed, without a majority.";
+        events.await(dispute);
+        kvsh("member", "remove", "m2");
+        events.await(dispute, "The data was no longer in dispute, .*");
+        assertEquals("", events.errors());
+    }
+
+    private Path snapshot(String value) throws IOException {
+        Path file = folder.resolve(value + ".db");
+        try (Member source = Member.kvd(folder.resolve(value)).start()) {
+            source.rpc().put("key", value);
+            source.etcdctl().succeed("snapshot", "save", file);
+        }
+        return file;
+    }
+
+    private void kvsh(Object... words) throws IOException {
+        Image.BUILT.kvsh().with("--endpoints", events.endpoints()).succeed(words);
+    }
+
+    private List<Member> followers() throws IOException {
+        Member leader = cluster.leader();
+        return cluster.members().stream().filter(one -> one != leader).toList();
+    }
+
+    private static String lost(Member member) {
+        return "m. and m. lost contact with " + member.name() + ".";
+    }
+
+    private static String crashed(Member member) {
+        return member.name() + " started with .* it had recorded no stop.";
+    }
+
+    private static String back(Member member) {
+        return "m. and m. reached " + member.name() + " again, after .*";
+    }
+
+    private void killAndStart(Member member) throws IOException {
+        member.kill();
+        events.await(lost(member));
+        member.start();
+        events.await(lost(member), crashed(member), back(member));
+    }
+
+    private void killFollower() throws IOException {
+        events.begin("a killed follower");
+        killAndStart(followers().getFirst());
+    }
+
+    private void killLeader() throws IOException {
+        events.begin("a killed leader");
+        Member leader = cluster.leader();
+        killAndStart(leader);
+        events.await(ELECTED + ", because the process of " + leader.name() + " had ended; .*",
+                crashed(leader));
+    }
+
+    private void restart(Member member, String... between) throws IOException {
+        member.stop();
+        Await.pause(2_000); // long enough for the others to lose contact
+        member.start();
+        List<String> told = new ArrayList<>(List.of(between));
+        told.addFirst(member.name() + " was stopped in an orderly way.");
+        told.add(member.name() + " started with .*, after an orderly stop.");
+        events.await(told.toArray(String[]::new));
+        Await.pause(LATE_EVENTS_MS);
+    }
+
+    private void restartFollower() throws IOException {
+        events.begin("an orderly restart of a follower");
+        restart(followers().getLast());
+    }
+
+    private void restartLeader() throws IOException {
+        events.begin("an orderly restart of the leader");
+        Member leader = cluster.leader();
+        restart(leader, ELECTED + ": " + leader.name() + " handed over before it stopped.");
+    }
+
+    private void freezeLeader() throws IOException {
+        events.begin("a frozen leader");
+        Member leader = cluster.leader();
+        List<Member> others = followers();
+        leader.process().signal("STOP");
+        Await.until("another member leads", () -> others.stream().anyMatch(Member::leads));
+        Await.pause(1_000);
+        leader.process().signal("CONT");
+        // The links time out only if the election takes long.
+        events.allow(".* (lost contact with|reached) .*");
+        events.await("The process of " + leader.name() + " stood still for .*",
+                ELECTED + ", because it no longer heard " + leader.name() + "; .*");
+        Await.pause(LATE_EVENTS_MS);
+    }
+
+    private void killBothFollowers() throws IOException {
+        events.begin("two killed followers");
+        String leader = cluster.leader().name();
+        List<Member> others = followers();
+        others.forEach(Member::kill);
+        events.await(leader + " had no leader, .*");
+        others.getFirst().start();
+        events.await(crashed(others.getFirst()), ELECTED + "( after its start)?\\.",
+                leader + " had a leader again, .*");
+        // A connection that has waited for a slow start can time out after another has succeeded.
+        events.allow(others.getFirst().name() + " lost contact with m..");
+        others.getLast().start();
+        for (Member member : others) {
+            events.await(leader + " lost contact with " + member.name() + ".", crashed(member),
+                    ".*" + leader + ".* reached " + member.name() + " again, .*");
+        }
+    }
+
+    private void correctClock() throws IOException {
+        events.begin("a wrong clock that is corrected");
+        List<Member> others = followers();
+        Member wrong = others.getFirst();
+        Command step = Command.of(ExternalProgram.require("python3", "python3"), STEP_CLOCK,
+                wrong.process().pid());
+        step.succeed(600);
+        events.await("The clock of " + wrong.name() + " was set forward by 10 min.");
+        killAndStart(others.getLast());
+        step.succeed(0);
+        events.await(back(others.getLast()),
+                "The clock of " + wrong.name() + " was set back by 10 min.");
+    }
+
+    private void failBackup(Path backup) throws IOException {
+        events.begin("a backup that fails under one leader and works under the next");
+        Member leader = cluster.leader();
+        Member next = followers().getFirst();
+        Path away = Files.move(backup, folder.resolve("away"));
+        leader.rpc().put("unsaved", "");
+        String fails = "The backup began to fail at " + leader.name() + "; .*";
+        events.await(fails);
+        leader.transferLeadershipTo(next);
+        Files.move(away, backup);
+        events.await(fails, ELECTED + ": " + leader.name() + " handed over.",
+                "The backup worked again at " + next.name() + ".");
+    }
+
+    /// The events that only the leader had go with it, so this fault has a timeline of its own.
+    private void removeLeader() throws IOException {
+        events = new ExpectedEvents(cluster);
+        events.begin("a removed leader");
+        Member leader = cluster.leader();
+        kvsh("member", "remove", leader.name());
+        events.await(leader.name() + " .* was removed from the cluster.",
+                ELECTED + "(, because m. had been removed|: m. handed over)\\.");
+        Await.pause(LATE_EVENTS_MS);
+    }
+}
