@@ -210,7 +210,7 @@ class AdminConsoleTest {
 
     /// Starts a console that takes its loopback address for a public one.
     @SuppressWarnings("unchecked") // the console calls only authStatus
-    private static AdminConsole startAsPublic(BooleanSupplier hasUsers) {
+    private static AdminConsole startAsPublic(BooleanSupplier hasUsers, boolean unprotected) {
         var auth = (AuthService) Proxy.newProxyInstance(AuthService.class.getClassLoader(),
                 new Class<?>[] {AuthService.class}, (_, _, arguments) -> {
                     ((Reply<AuthStatusResponse>) arguments[2]).complete(AuthStatusResponse
@@ -219,17 +219,21 @@ class AdminConsoleTest {
                 });
         Port port = Port.bind(URI.create("http://127.0.0.1:0"), Optional.empty());
         return AdminConsole.start(ConsoleOptions.local(port.address(),
-                new FewServices(Services.none().with(AuthService.class, auth)), () -> "", true),
-                new Port(port.address(), false, port.tls(), port.socket()));
+                new FewServices(Services.none().with(AuthService.class, auth)), () -> "",
+                unprotected), new Port(port.address(), false, port.tls(), port.socket()));
     }
 
     @Test
     void aPublicAddressNeedsUsersAndHasNoGuests() throws IOException {
         var hasUsers = new AtomicBoolean();
-        assertTrue(assertThrows(UncheckedIOException.class, () -> startAsPublic(hasUsers::get))
-                .getMessage().contains("so it needs users"));
+        assertTrue(assertThrows(UncheckedIOException.class,
+                () -> startAsPublic(hasUsers::get, true)).getMessage().contains("needs users"));
+        try (AdminConsole closed = startAsPublic(hasUsers::get, false)) {
+            assertTrue(say(closed, "GET /api/v1/status HTTP/1.1", "Host: console.example")
+                    .startsWith("HTTP/1.1 403 "));
+        }
         hasUsers.set(true);
-        try (AdminConsole open = startAsPublic(hasUsers::get)) {
+        try (AdminConsole open = startAsPublic(hasUsers::get, true)) {
             String[] request = {"GET /api/v1/status HTTP/1.1", "Host: console.example"};
             assertTrue(say(open, request).startsWith("HTTP/1.1 401 "));
             hasUsers.set(false);

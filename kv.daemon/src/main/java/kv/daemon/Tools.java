@@ -16,6 +16,7 @@ import kv.api.text.TerminalText;
 import kv.daemon.backup.BackupProgram;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
+import kv.daemon.init.InitCommand;
 import kv.daemon.manual.ProgramModel;
 import kv.daemon.offline.OfflineProgram;
 import kv.daemon.program.CommandFirst;
@@ -61,6 +62,9 @@ final class Tools {
         if (name.equals("backup")) {
             return OptionalInt.of(backup(arguments.subList(1, arguments.size())));
         }
+        if (name.equals("init")) {
+            return OptionalInt.of(init(arguments.subList(1, arguments.size())));
+        }
         if (name.equals(CheckCommand.NAME)) {
             return OptionalInt.of(check(arguments.subList(1, arguments.size())));
         }
@@ -93,6 +97,11 @@ final class Tools {
         return new BackupProgram(new ToolPlugins(), OUT, ERR).run(arguments);
     }
 
+    private static int init(List<String> arguments) {
+        Logging.install(QUIET_LOG, Terminal.onStandardError());
+        return InitCommand.create(OUT, ERR).execute(arguments.toArray(String[]::new));
+    }
+
     /// Runs `kvd check`. It logs the warnings that a start would log.
     private static int check(List<String> arguments) {
         Logging.install(QUIET_LOG, Terminal.onStandardError());
@@ -115,6 +124,7 @@ final class Tools {
     private static int manual(List<String> arguments) {
         Map<String, CommandLine> commands = new LinkedHashMap<>();
         var plugins = new ToolPlugins();
+        commands.put("init", InitCommand.create(OUT, ERR));
         commands.put("snapshot",
                 new SnapshotProgram(plugins, OUT, ERR).commands());
         commands.put("backup", new BackupProgram(plugins, OUT, ERR).commands());

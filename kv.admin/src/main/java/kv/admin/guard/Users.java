@@ -33,6 +33,7 @@ public final class Users {
     private final Sessions sessions = new Sessions(System::nanoTime);
     private final LockOut lockOut = new LockOut(System::nanoTime);
     private final boolean loopback;
+    private final boolean unprotected;
     private final boolean guests;
     private final Cookies cookies;
     private volatile boolean hadUsers;
@@ -45,6 +46,7 @@ public final class Users {
         this.access = new AccessReader(
                 new Caller(session.services(), () -> ClientCall.within(QUESTION_LIMIT)));
         this.loopback = loopback;
+        this.unprotected = guests;
         this.guests = loopback && guests;
         this.cookies = cookies;
     }
@@ -164,10 +166,12 @@ public final class Users {
     }
 
     /// Returns why the console must not start; empty if it may. An address that other machines can
-    /// reach needs users. If the cluster does not respond, nobody can log in yet, so it may start.
+    /// reach needs users. It may start, and admit nobody, while certificates protect the cluster or
+    /// the cluster does not respond.
     public Optional<String> objection() {
         try {
-            return loopback || access.enabled() ? Optional.empty() : Optional.of(closed());
+            return loopback || !unprotected || access.enabled()
+                    ? Optional.empty() : Optional.of(closed());
         } catch (KvException unknown) {
             return Optional.empty();
         }

@@ -20,6 +20,10 @@ final class HelpText {
               kvd -h | --help
                 Show all flags.
 
+              kvd init NAME=HOST... | kvd init member | user | renew | list
+                Write certificates and configuration files for a cluster with TLS, add a member
+                or a user to it, or renew its certificates.
+
               kvd check [flags]
                 Tell whether kvd can take over the member of etcd that has these flags. Changes
                 nothing, and works while etcd runs.

@@ -36,8 +36,7 @@ import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/// The content of a certificate before it is signed (RFC 5280). It is valid for servers and clients
-/// and, like etcd's self-signed ones, as a CA. Signatures are always ECDSA.
+/// The content of a certificate before it is signed (RFC 5280). Signatures are always ECDSA.
 ///
 /// @param subject the owner's name
 /// @param hosts host names and IP addresses of the owner; may be empty
@@ -46,16 +45,22 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 record NewCertificate(X500Principal subject, List<String> hosts, Instant from, Instant until) {
 
     private static final AlgorithmIdentifier SIGNATURE =
-            new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA512);
+            new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     private static final int SERIAL_BITS = 127;
 
-    /// Creates the signed certificate.
+    /// Creates a certificate for servers and clients that, like etcd's self-signed ones, is a CA.
     ///
     /// @param key the subject's public key
     /// @param issuer the signer's name; for a self-signed certificate, the same as the subject
     /// @param issuerKey the signer's private key, an EC key
     X509Certificate sign(PublicKey key, X500Principal issuer, PrivateKey issuerKey)
             throws GeneralSecurityException, IOException {
+        return sign(key, issuer, issuerKey, anyUsage());
+    }
+
+    /// Creates a certificate with the extensions that say what it may be used for.
+    X509Certificate sign(PublicKey key, X500Principal issuer, PrivateKey issuerKey,
+            ExtensionsGenerator usage) throws GeneralSecurityException, IOException {
         var fields = new V3TBSCertificateGenerator();
         fields.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, new SecureRandom())));
         fields.setSignature(SIGNATURE);
@@ -64,9 +69,9 @@ record NewCertificate(X500Principal subject, List<String> hosts, Instant from, I
         fields.setEndDate(new Time(Date.from(until), Locale.ROOT));
         fields.setSubject(X500Name.getInstance(subject.getEncoded()));
         fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
-        fields.setExtensions(extensions());
+        fields.setExtensions(withHosts(usage));
         TBSCertificate content = fields.generateTBSCertificate();
-        Signature signature = Signature.getInstance("SHA512withECDSA");
+        Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(issuerKey);
         signature.update(content.getEncoded(ASN1Encoding.DER));
         return CertificateParser.parse(
@@ -74,13 +79,17 @@ record NewCertificate(X500Principal subject, List<String> hosts, Instant from, I
                         .getEncoded(ASN1Encoding.DER));
     }
 
-    private Extensions extensions() throws IOException {
+    private static ExtensionsGenerator anyUsage() throws IOException {
         var extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature
                 | KeyUsage.keyEncipherment | KeyUsage.keyCertSign | KeyUsage.cRLSign));
         extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(
                 new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        return extensions;
+    }
+
+    private Extensions withHosts(ExtensionsGenerator extensions) throws IOException {
         if (!hosts.isEmpty()) {
             extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(
                     hosts.stream().map(NewCertificate::name).toArray(GeneralName[]::new)));

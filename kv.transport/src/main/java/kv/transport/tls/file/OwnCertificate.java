@@ -7,9 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,10 +53,7 @@ public final class OwnCertificate {
     private static void write(Path certificate, Path key, List<String> hosts, int years)
             throws IOException {
         try {
-            KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
-            // Browsers do not support secp521r1, which etcd uses.
-            keys.initialize(new ECGenParameterSpec("secp256r1"));
-            KeyPair pair = keys.generateKeyPair();
+            KeyPair pair = CertificateAuthority.newKeys();
             X500Principal self = new X500Principal("O=etcd");
             Instant now = Instant.now();
             X509Certificate signed = new NewCertificate(
@@ -67,9 +62,9 @@ public final class OwnCertificate {
             Files.deleteIfExists(key);
             Files.createFile(key, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(key, new Pem("PRIVATE KEY", pair.getPrivate().getEncoded()).text(),
+            Files.writeString(key, CertificateAuthority.pem(pair.getPrivate()),
                     StandardOpenOption.WRITE);
-            Files.writeString(certificate, new Pem("CERTIFICATE", signed.getEncoded()).text());
+            Files.writeString(certificate, CertificateAuthority.pem(signed));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime cannot create certificates", e);
         }

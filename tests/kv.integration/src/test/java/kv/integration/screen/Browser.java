@@ -27,7 +27,8 @@ public final class Browser implements AutoCloseable {
         // No name is resolved, so that Chromium cannot contact its maker.
         chromium = playwright.chromium().launch(new LaunchOptions().setExecutablePath(program)
                 .setArgs(List.of("--disable-gpu",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1,"
+                                + " EXCLUDE 10.0.0.1")));
         PlaywrightAssertions.setDefaultAssertionTimeout(LIMIT_MS);
     }
 

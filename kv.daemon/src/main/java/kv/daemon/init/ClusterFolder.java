@@ -1,0 +1,247 @@
+package kv.daemon.init;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+import kv.transport.tls.file.CertificateAuthority;
+import kv.transport.tls.file.Certificates;
+import kv.transport.tls.file.TlsFile;
+import kv.transport.tls.file.TlsIdentity;
+
+/// The folder that `kvd init` writes. A key is only ever created, never replaced or deleted.
+///
+/// @param until when the certificates expire that are signed now
+record ClusterFolder(Path root, Instant until) {
+
+    private static final Duration AUTHORITY_LIFE = Duration.ofDays(3_650);
+    private static final Duration JOIN_LIFE = Duration.ofDays(7);
+    private static final String CLIENT_CA = "ca";
+    private static final String PEER_CA = "peer-ca";
+    private static final String SECRET = "rw-------";
+    private static final String PUBLIC = "rw-r--r--";
+    private static final String SCRIPT = "rwxr-xr-x";
+
+    /// A certificate, whose key is beside it.
+    ///
+    /// @param hosts empty for that of a user
+    private record Leaf(Path file, X500Principal subject, List<String> hosts,
+            CertificateAuthority signer, Instant until) {
+    }
+
+    Path authorities() {
+        return root.resolve("authorities");
+    }
+
+    Path member(String name) {
+        return root.resolve("members").resolve(name);
+    }
+
+    Path user(String name) {
+        return name.equals("root") ? root.resolve("admin") : root.resolve("users").resolve(name);
+    }
+
+    ClusterSettings settings() throws IOException {
+        if (!Files.exists(root.resolve("cluster.json"))) {
+            throw new InitRefusal(root + " has no cluster; name the folder with --dir, or write one"
+                    + " with: kvd init NAME=HOST...");
+        }
+        return ClusterSettings.read(root.resolve("cluster.json"));
+    }
+
+    void create(ClusterSettings cluster) throws IOException, GeneralSecurityException {
+        if (Files.exists(root) && !entries(root).isEmpty()) {
+            throw new InitRefusal(root + " is not empty. kvd init member, user and renew add to a"
+                    + " cluster; --dir names another folder");
+        }
+        newFolder(authorities());
+        for (String name : List.of(CLIENT_CA, PEER_CA)) {
+            var authority = CertificateAuthority.create(
+                    new X500Principal("CN=" + name + " " + cluster.token() + ",O=kvd"),
+                    Instant.now().plus(AUTHORITY_LIFE));
+            Path file = authorities().resolve(name + ".pem");
+            create(keyOf(file), CertificateAuthority.pem(authority.key()), SECRET);
+            create(file, CertificateAuthority.pem(authority.certificate()), PUBLIC);
+        }
+        for (MemberAddress member : cluster.members()) {
+            writeMember(member, new ClusterTexts(cluster).founderConfig(member), false);
+        }
+        replace(root.resolve("cluster.json"), cluster.json(), PUBLIC);
+        addUser("root");
+        create(user("root").resolve("enable-auth"), ClusterTexts.ENABLE_AUTH, SCRIPT);
+    }
+
+    /// @param before the settings without a member that this one replaces
+    void addMember(ClusterSettings before, MemberAddress member)
+            throws IOException, GeneralSecurityException {
+        ClusterSettings after = before.with(member);
+        writeMember(member, new ClusterTexts(before).joinerConfig(member), true);
+        replace(root.resolve("cluster.json"), after.json(), PUBLIC);
+        for (String user : users()) {
+            writeScript(user, after);
+        }
+    }
+
+    private void writeMember(MemberAddress member, String config, boolean joins)
+            throws IOException, GeneralSecurityException {
+        Path folder = member(member.name());
+        issueAll(folder, leaves(member, joins));
+        for (String authority : List.of(CLIENT_CA + ".pem", PEER_CA + ".pem")) {
+            Files.copy(authorities().resolve(authority), folder.resolve(authority));
+        }
+        create(folder.resolve("kvd.yml"), config, PUBLIC);
+    }
+
+    /// A member has no common name, because that would be the name of a user.
+    private List<Leaf> leaves(MemberAddress member, boolean joins) throws IOException {
+        Path folder = member(member.name());
+        var subject = new X500Principal("OU=" + member.name() + ",O=kvd");
+        CertificateAuthority clients = authority(CLIENT_CA);
+        return List.of(
+                new Leaf(folder.resolve("server.pem"), subject, member.hosts(), clients, until),
+                new Leaf(folder.resolve("peer.pem"), subject, member.peerHosts(),
+                        authority(PEER_CA), until),
+                new Leaf(folder.resolve("join.pem"), new X500Principal("CN=root"), List.of(),
+                        clients, Instant.now().plus(JOIN_LIFE))).subList(0, joins ? 3 : 2);
+    }
+
+    private Leaf leaf(String user) throws IOException {
+        if (!user.matches("[A-Za-z0-9][A-Za-z0-9._@:-]{0,63}")) {
+            throw new InitRefusal("the user's name \"" + user + "\" must have up to 64 letters,"
+                    + " digits and . _ - @ :");
+        }
+        return new Leaf(user(user).resolve("user.pem"), new X500Principal("CN=" + user), List.of(),
+                authority(CLIENT_CA), until);
+    }
+
+    void addUser(String name) throws IOException, GeneralSecurityException {
+        ClusterSettings cluster = settings();
+        Leaf leaf = leaf(name);
+        issueAll(user(name), List.of(leaf));
+        Files.copy(authorities().resolve(CLIENT_CA + ".pem"), user(name).resolve("ca.pem"));
+        writeScript(name, cluster);
+    }
+
+    private void writeScript(String user, ClusterSettings cluster) throws IOException {
+        replace(user(user).resolve("run"), new ClusterTexts(cluster).userScript(), SCRIPT);
+    }
+
+    private void issueAll(Path folder, List<Leaf> leaves)
+            throws IOException, GeneralSecurityException {
+        if (Files.exists(folder)) {
+            throw new InitRefusal(folder + " exists; kvd init renew renews its certificates");
+        }
+        newFolder(folder);
+        for (Leaf leaf : leaves) {
+            KeyPair keys = CertificateAuthority.newKeys();
+            create(keyOf(leaf.file()), CertificateAuthority.pem(keys.getPrivate()), SECRET);
+            create(leaf.file(), CertificateAuthority.pem(leaf.signer().sign(
+                    leaf.subject(), keys.getPublic(), leaf.hosts(), leaf.until())), PUBLIC);
+        }
+    }
+
+    /// Signs the same keys again, so that a member never sees a certificate without its key.
+    ///
+    /// @param names of members and users; empty for all
+    /// @return the renewed files
+    List<Path> renew(List<String> names) throws IOException, GeneralSecurityException {
+        List<Leaf> leaves = new ArrayList<>();
+        List<String> unknown = new ArrayList<>(names);
+        for (MemberAddress member : settings().members()) {
+            if (unknown.removeIf(member.name()::equals) || names.isEmpty()) {
+                leaves.addAll(leaves(member, false));
+            }
+        }
+        for (String user : users()) {
+            if (names.isEmpty() || names.contains(user)) {
+                unknown.removeIf(user::equals);
+                leaves.add(leaf(user));
+            }
+        }
+        if (!unknown.isEmpty()) {
+            throw new InitRefusal(root + " has no member or user " + unknown.getFirst());
+        }
+        List<String> texts = new ArrayList<>();
+        for (Leaf leaf : leaves) {
+            texts.add(CertificateAuthority.pem(leaf.signer().sign(leaf.subject(),
+                    read(leaf.file()).getPublicKey(), leaf.hosts(), leaf.until())));
+        }
+        for (Leaf leaf : leaves) {
+            replace(leaf.file(), texts.removeFirst(), PUBLIC);
+        }
+        return leaves.stream().map(Leaf::file).toList();
+    }
+
+    /// The authorities, members and users, without the copies of the authorities.
+    List<Path> certificates() throws IOException {
+        settings();
+        try (Stream<Path> files = Files.walk(root, 3)) {
+            return files.filter(file -> file.toString().endsWith(".pem")
+                    && (file.startsWith(authorities()) || !file.toString().endsWith("ca.pem")))
+                    .sorted().toList();
+        }
+    }
+
+    static X509Certificate read(Path file) throws IOException {
+        return Certificates.read(new TlsFile("the certificate", file)).getFirst();
+    }
+
+    private CertificateAuthority authority(String name) throws IOException {
+        Path file = authorities().resolve(name + ".pem");
+        TlsIdentity own = TlsIdentity.read(
+                new TlsFile("the authority", file), new TlsFile("its key", keyOf(file)));
+        Optional<String> fault = TlsIdentity.validity(own.chain().getFirst());
+        if (fault.isPresent()) {
+            throw new InitRefusal("the authority " + file + " is " + fault.get());
+        }
+        return new CertificateAuthority(own.chain().getFirst(), own.key());
+    }
+
+    private List<String> users() throws IOException {
+        Path others = root.resolve("users");
+        return Stream.concat(Stream.of("root"), Files.exists(others)
+                        ? entries(others).stream() : Stream.empty())
+                .filter(name -> Files.exists(user(name).resolve("user.pem"))).toList();
+    }
+
+    private static List<String> entries(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    private static Path keyOf(Path certificate) {
+        return certificate.resolveSibling(
+                certificate.getFileName().toString().replace(".pem", ".key"));
+    }
+
+    private static void newFolder(Path folder) throws IOException {
+        Files.createDirectories(folder,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    private static void create(Path file, String text, String mode) throws IOException {
+        Files.createFile(
+                file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
+        Files.writeString(file, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    }
+
+    private static void replace(Path file, String text, String mode) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(next);
+        create(next, text, mode);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,121 @@
+package kv.daemon.init;
+
+import com.google.gson.JsonPrimitive;
+import java.nio.file.Path;
+
+/// The configuration files, scripts and instructions of a cluster.
+record ClusterTexts(ClusterSettings cluster) {
+
+    /// The script `enable-auth` in the administrator's folder.
+    static final String ENABLE_AUTH = """
+            #!/bin/sh
+            # Adds the user root, asks for its password, and turns authentication on.
+            run=$(dirname -- "$0")/run
+            "$run" kvsh user get root >/dev/null 2>&1 || "$run" kvsh user add root || exit
+            exec "$run" kvsh auth enable
+            """;
+
+    /// The configuration file of a founding member.
+    String founderConfig(MemberAddress member) {
+        return config(member, """
+                # The founding members. These lines count only at the first start.
+                initial-cluster: %s
+                initial-cluster-token: %s
+                """.formatted(yaml(cluster.list(one -> one.name() + "="
+                        + one.url(cluster.peerPort()))), yaml(cluster.token())));
+    }
+
+    /// The configuration file of a member that joins those of this cluster.
+    String joinerConfig(MemberAddress member) {
+        return config(member, """
+                # The member adds itself at its first start, as root. join.pem lasts a week.
+                join: %s
+                join-cacert: %s
+                join-cert: %s
+                join-key: %s
+                """.formatted(yaml(cluster.endpoints()), file(member, "ca.pem"),
+                        file(member, "join.pem"), file(member, "join.key")));
+    }
+
+    private String config(MemberAddress member, String firstStart) {
+        String server = file(member, "server.pem");
+        String key = file(member, "server.key");
+        return """
+                # For kvd --config-file. The manual's configuration.md has more settings.
+                name: %s
+                data-dir: %s
+
+                %s
+                listen-client-urls: %s
+                advertise-client-urls: %s
+                client-transport-security:
+                  cert-file: %s
+                  key-file: %s
+                  trusted-ca-file: %s
+                  client-cert-auth: true
+
+                listen-peer-urls: %s
+                initial-advertise-peer-urls: %s
+                peer-transport-security:
+                  cert-file: %s
+                  key-file: %s
+                  trusted-ca-file: %s
+                  client-cert-auth: true
+
+                # The console asks for a password, and admits nobody until authentication is on.
+                listen-admin-urls: %s
+                admin-cert-file: %s
+                admin-key-file: %s
+                """.formatted(yaml(member.name()), yaml(Path.of(cluster.dataDir(), member.name())),
+                        firstStart, yaml(member.listenUrl(cluster.clientPort())),
+                        yaml(member.url(cluster.clientPort())), server, key, file(member, "ca.pem"),
+                        yaml(member.listenUrl(cluster.peerPort())),
+                        yaml(member.url(cluster.peerPort())), file(member, "peer.pem"),
+                        file(member, "peer.key"), file(member, "peer-ca.pem"),
+                        yaml(member.listenUrl(cluster.consolePort())), server, key);
+    }
+
+    private String file(MemberAddress member, String name) {
+        return yaml(cluster.installed(member).resolve(name));
+    }
+
+    /// A string of JSON is one of YAML too.
+    private static String yaml(Object value) {
+        return new JsonPrimitive(value.toString()).toString();
+    }
+
+    /// The script `run` in the folder of a user.
+    String userScript() {
+        return """
+                #!/bin/sh
+                # Runs kvsh or etcdctl with the certificate in this folder, as in: ./run kvsh status
+                here=$(dirname -- "$(readlink -f -- "$0")")
+                export ETCDCTL_ENDPOINTS="${ETCDCTL_ENDPOINTS:-%s}"
+                export ETCDCTL_CACERT="$here/ca.pem"
+                export ETCDCTL_CERT="$here/user.pem" ETCDCTL_KEY="$here/user.key"
+                [ $# -gt 0 ] || set -- kvsh
+                exec "$@"
+                """.formatted(cluster.endpoints());
+    }
+
+    /// How to install a member, whose folder is at a path.
+    String installation(MemberAddress member, Path folder) {
+        Path installed = cluster.installed(member);
+        return """
+                Copy %1$s to %2$s on %3$s. With the Debian package, run there as root:
+                     chown -R kvd: %2$s
+                     echo ETCD_CONFIG_FILE=%4$s >>/etc/default/kvd
+                     systemctl restart --no-block kvd
+                   The data goes to %5$s, apart from what the package has founded.
+                   Without the package, create that folder for the owner of the files, who runs:
+                     kvd --config-file %4$s
+                """.formatted(shell(folder), shell(installed), member.hosts().getFirst(),
+                        shell(installed.resolve("kvd.yml")),
+                        shell(Path.of(cluster.dataDir(), member.name())));
+    }
+
+    static String shell(Path path) {
+        String text = path.toString();
+        return text.matches("[\\w./:@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

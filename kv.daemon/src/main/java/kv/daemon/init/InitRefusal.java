@@ -1,0 +1,11 @@
+package kv.daemon.init;
+
+/// Ends `kvd init` before it has changed anything. The message is for the user.
+final class InitRefusal extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    InitRefusal(String message) {
+        super(message);
+    }
+}

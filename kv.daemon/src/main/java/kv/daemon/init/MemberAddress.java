@@ -1,0 +1,63 @@
+package kv.daemon.init;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.net.IpAddresses;
+
+/// A member as the command line names it: `NAME=HOST[,HOST...]`.
+///
+/// @param hosts IP addresses and host names; the member advertises the first
+record MemberAddress(String name, List<String> hosts) {
+
+    private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+    private static final int MAX_HOST_CHARS = 253;
+
+    /// @throws InitRefusal if the text has another form
+    static MemberAddress parse(String text) {
+        String[] parts = text.split("=", 2);
+        if (parts.length < 2) {
+            throw new InitRefusal("\"" + text + "\" is neither a command nor a member; write a"
+                    + " member as NAME=HOST, such as m1=10.0.0.1");
+        }
+        // The Debian package has founded a cluster in /var/lib/kvd/default.
+        if (!parts[0].matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}") || parts[0].equals("default")) {
+            throw new InitRefusal("the member's name \"" + parts[0] + "\" must have up to 63"
+                    + " letters, digits and . _ -, and must not be \"default\"");
+        }
+        return new MemberAddress(parts[0], Stream.of(parts[1].split(",", -1))
+                .map(host -> checked(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList());
+    }
+
+    private static String checked(String host) {
+        Optional<InetAddress> address = IpAddresses.parse(host);
+        boolean valid = address.isPresent()
+                ? !address.get().isAnyLocalAddress() && !host.contains("%")
+                : host.length() <= MAX_HOST_CHARS && host.matches("(" + LABEL + "\\.)*" + LABEL)
+                        && !host.matches("[0-9.]+");
+        if (!valid) {
+            throw new InitRefusal("\"" + host + "\" is no IP address or host name at which others"
+                    + " can reach a member. Ports have flags, such as --client-port");
+        }
+        return host;
+    }
+
+    String url(int port) {
+        String host = hosts.getFirst();
+        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /// A port cannot be bound to a name.
+    String listenUrl(int port) {
+        return IpAddresses.parse(hosts.getFirst()).isPresent() ? url(port)
+                : "https://0.0.0.0:" + port;
+    }
+
+    /// Peers also check the address from which a member connects. On one machine that is 127.0.0.1,
+    /// whichever loopback address the member has.
+    List<String> peerHosts() {
+        return IpAddresses.parse(hosts.getFirst()).filter(InetAddress::isLoopbackAddress).isEmpty()
+                ? hosts : Stream.concat(hosts.stream(), Stream.of("127.0.0.1")).distinct().toList();
+    }
+}

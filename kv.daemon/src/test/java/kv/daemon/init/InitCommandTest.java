@@ -1,0 +1,175 @@
+package kv.daemon.init;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InitCommandTest {
+
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+    @TempDir
+    private Path root;
+
+    private String init(int exitCode, String line) {
+        var printed = new ByteArrayOutputStream();
+        var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        int code = InitCommand.create(out, out).execute(Stream.concat(
+                Stream.of(line.split(" ")), Stream.of("--dir=" + root)).toArray(String[]::new));
+        assertEquals(exitCode, code, printed::toString);
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private Map<String, String> files() throws IOException {
+        Map<String, String> all = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                all.put(root.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        return all;
+    }
+
+    private X509Certificate certificate(String file) throws IOException {
+        return ClusterFolder.read(root.resolve(file));
+    }
+
+    @Test
+    void onlyAuthoritiesSignAndOnlyOwnersReadKeys() throws IOException, GeneralSecurityException {
+        init(0, "m1=10.0.0.1,lb.example.org m2=[fd00::2] m3=node3");
+        init(0, "user app");
+        init(0, "member m4=10.0.0.4");
+        for (String file : files().keySet()) {
+            if (file.endsWith(".key")) {
+                assertEquals("rw-------", PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(root.resolve(file))), file);
+                assertEquals(file.startsWith("authorities/"), file.endsWith("ca.key"), file);
+            } else if (file.endsWith(".pem")) {
+                boolean authority = file.endsWith("ca.pem");
+                assertEquals(authority ? 0 : -1, certificate(file).getBasicConstraints(), file);
+                assertEquals(authority, certificate(file).getKeyUsage()[5], file);
+                certificate(file).verify(certificate(file.contains("peer")
+                        ? "authorities/peer-ca.pem" : "authorities/ca.pem").getPublicKey());
+            }
+        }
+        assertEquals(List.of(CLIENT_AUTH), certificate("users/app/user.pem").getExtendedKeyUsage());
+        X509Certificate server = certificate("members/m1/server.pem");
+        assertEquals(List.of(SERVER_AUTH, CLIENT_AUTH), server.getExtendedKeyUsage());
+        assertEquals("OU=m1,O=kvd", server.getSubjectX500Principal().getName());
+        assertEquals("[[7, 10.0.0.1], [2, lb.example.org]]",
+                server.getSubjectAlternativeNames().toString());
+        assertTrue(files().get("users/app/run").contains(
+                "https://[fd00::2]:2379,https://node3:2379,https://10.0.0.4:2379"));
+    }
+
+    @Test
+    void aRenewalChangesOnlyCertificatesAndNeverOutlastsTheAuthority() throws IOException {
+        init(0, "m1=10.0.0.1 --days=2");
+        init(0, "member m2=10.0.0.2");
+        assertTrue(init(0, "list").matches("(?s).*in 1 days +\\S*m1/peer.pem.*"));
+        Map<String, String> before = files();
+
+        init(0, "renew --days=3650");
+
+        Map<String, String> after = files();
+        assertEquals(before.keySet(), after.keySet());
+        before.forEach((file, text) -> assertEquals(file.matches(".*(server|peer|user)\\.pem"),
+                !text.equals(after.get(file)), file));
+        assertEquals(certificate("authorities/ca.pem").getNotAfter(),
+                certificate("admin/user.pem").getNotAfter());
+        init(0, "renew m2");
+        assertNotEquals(after.get("members/m2/peer.pem"), files().get("members/m2/peer.pem"));
+        assertEquals(after.get("members/m2/join.pem"), files().get("members/m2/join.pem"));
+        assertEquals(after.get("admin/user.pem"), files().get("admin/user.pem"));
+    }
+
+    @Test
+    void aMemberTakesTheHostOfARemovedOne() throws IOException {
+        init(0, "m1=10.0.0.1 m2=10.0.0.2");
+        init(0, "member m3=10.0.0.2 --replaces m2");
+
+        assertFalse(init(0, "renew").contains("members/m2"));
+        assertTrue(files().containsKey("members/m2/peer.key"));
+        assertTrue(files().get("members/m3/kvd.yml").contains("join: \"https://10.0.0.1:2379\""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            m9=10.0.0.9             | is not empty
+            member M1=10.0.0.2      | a name and a first host of its own
+            member m2=10.0.0.1      | a name and a first host of its own
+            member ../m2=10.0.0.2   | the member's name
+            member default=10.0.0.2 | must not be "default"
+            member m2=10.0.0.2:2379 | Ports have flags
+            member m2=0.0.0.0       | no IP address or host name
+            member m2=10.0.0.256    | no IP address or host name
+            member m2=a,            | no IP address or host name
+            user root               | exists
+            user a,O=b              | the user's name
+            renew m1 nobody         | no member or user nobody
+            renew --days=0          | --days must
+            lst                     | neither a command nor a member
+            a=b --peer-port=2379    | ports must differ
+            """)
+    void aRefusalChangesNothing(String line, String reason) throws IOException {
+        init(0, "m1=10.0.0.1");
+        Map<String, String> before = files();
+
+        String said = init(1, line);
+
+        assertTrue(said.startsWith("Error: ") && said.contains(reason), said);
+        assertEquals(before, files());
+    }
+
+    @Test
+    void withoutTheAuthorityNothingIsAdded() throws IOException {
+        assertTrue(init(1, "list").contains("has no cluster"));
+        init(0, "m1=10.0.0.1");
+        Files.delete(root.resolve("authorities/peer-ca.key"));
+
+        assertTrue(init(1, "member m2=10.0.0.2").contains("peer-ca.key"));
+        assertFalse(Files.exists(root.resolve("members/m2")));
+    }
+
+    /// Names and hosts become parts of paths, URLs and scripts.
+    @Test
+    void aMemberIsRefusedOrHasOnlyPlainCharacters() {
+        var random = new Random(1);
+        String noise = "=,:[]./%$'\" \n-_0a";
+        int accepted = 0;
+        for (int round = 0; round < 3_000; round++) {
+            var text = new StringBuilder(round % 2 == 0 ? "m1=a.example,10.0.0.1" : "m=[fd00::1]");
+            text.insert(random.nextInt(text.length()),
+                    noise.charAt(random.nextInt(noise.length())));
+            try {
+                MemberAddress member = MemberAddress.parse(text.toString());
+                assertTrue((member.name() + member.hosts()).matches("[\\w.-]+\\[[\\w.:, -]+]"));
+                accepted++;
+            } catch (InitRefusal refusal) {
+                assertTrue(refusal.getMessage().contains("\""));
+            }
+        }
+        assertTrue(accepted > 100);
+    }
+}

@@ -1,0 +1,95 @@
+package kv.transport.tls.file;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+
+/// Signs certificates that can sign nothing themselves. Any thread.
+///
+/// @param certificate the authority's own, self-signed
+/// @param key an EC key
+public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
+
+    /// A new certificate is also valid on a machine whose clock is behind.
+    private static final Duration BACKDATED = Duration.ofHours(1);
+    private static final int KEY_ID_BYTES = 20;
+
+    /// Creates an authority that cannot have others below it.
+    public static CertificateAuthority create(X500Principal name, Instant until)
+            throws GeneralSecurityException, IOException {
+        KeyPair keys = newKeys();
+        var usage = new ExtensionsGenerator();
+        usage.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        usage.addExtension(
+                Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        usage.addExtension(Extension.subjectKeyIdentifier, false,
+                new SubjectKeyIdentifier(keyId(keys.getPublic())));
+        return new CertificateAuthority(
+                new NewCertificate(name, List.of(), Instant.now().minus(BACKDATED), until)
+                        .sign(keys.getPublic(), name, keys.getPrivate(), usage), keys.getPrivate());
+    }
+
+    /// Creates keys on the curve P-256. Browsers do not support P-521, which etcd uses.
+    public static KeyPair newKeys() throws GeneralSecurityException {
+        KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
+        keys.initialize(new ECGenParameterSpec("secp256r1"));
+        return keys.generateKeyPair();
+    }
+
+    /// Signs a certificate, which expires with the authority at the latest.
+    ///
+    /// @param hosts the names and addresses of a server, which can be a client too. Without any,
+    ///     the certificate is only for a client
+    public X509Certificate sign(X500Principal subject, PublicKey owner, List<String> hosts,
+            Instant until) throws GeneralSecurityException, IOException {
+        var usage = new ExtensionsGenerator();
+        usage.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        usage.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+        usage.addExtension(Extension.extendedKeyUsage, false, hosts.isEmpty()
+                ? new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth)
+                : new ExtendedKeyUsage(new KeyPurposeId[] {
+                    KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+        usage.addExtension(
+                Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId(owner)));
+        usage.addExtension(Extension.authorityKeyIdentifier, false,
+                new AuthorityKeyIdentifier(keyId(certificate.getPublicKey())));
+        Instant end = certificate.getNotAfter().toInstant();
+        return new NewCertificate(
+                subject, hosts, Instant.now().minus(BACKDATED), until.isAfter(end) ? end : until)
+                .sign(owner, certificate.getSubjectX500Principal(), key, usage);
+    }
+
+    private static byte[] keyId(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(
+                MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_ID_BYTES);
+    }
+
+    /// The text of a certificate's file.
+    public static String pem(X509Certificate certificate) throws GeneralSecurityException {
+        return new Pem("CERTIFICATE", certificate.getEncoded()).text();
+    }
+
+    /// The text of a key's file, in PKCS#8 without a passphrase.
+    public static String pem(PrivateKey key) {
+        return new Pem("PRIVATE KEY", key.getEncoded()).text();
+    }
+}
