@@ -2,6 +2,11 @@
 image: ""
 imagePullSecrets: []
 
+# All objects are named after the release, or RELEASE-nameOverride, or fullnameOverride. The name
+# cannot change later. A parent chart may also set "enabled" and "global", which this chart ignores.
+nameOverride: ""
+fullnameOverride: ""
+
 # The number of voters: 1, 3, 5 or 7. A change restarts no pod.
 members: 3
 # Members without a vote, behind the service NAME-replica: at most 16.
@@ -20,6 +25,7 @@ memory: 2Gi
 cpu: 500m
 
 storage:
+  # To change it later, see "Grow the volumes" in docs/kubernetes.md.
   size: 8Gi
   # Empty: the default class.
   className: ""

@@ -169,13 +169,70 @@ survey() {
     done
 }
 
+# require_same_name: new names would mean new claims, whose empty volumes could found a cluster.
+require_same_name() {
+    local cluster=${ETCD_INITIAL_CLUSTER-} before
+    # The ConfigMap with the release's name may belong to another alias of this chart.
+    [ "${PLAIN_KVD_CHART-$CHART}" != "$CHART" ] || cluster=${PLAIN_ETCD_INITIAL_CLUSTER-$cluster}
+    before=${KVD_FULLNAME-${cluster%%-0=*}}
+    [[ -n $before && $before != "$RELEASE" ]] || return 0
+    echo "refused: the cluster has the name $before, and as $RELEASE it would get empty volumes." \
+        "Set fullnameOverride=$before" >&2
+    exit 1
+}
+
+# unserved URL...: prints the first peer URL that a pod with the new values would not serve.
+unserved() {
+    local url listeners listener
+    IFS=, read -ra listeners <<<"$PEER_LISTENERS"
+    for url in "$@"; do
+        for listener in "${listeners[@]}"; do
+            [[ ${#former[@]} = 1 || ! $listener =~ ://(127\.|localhost:|\[::1]) ]] || continue
+            [[ $url != ${listener%%://*}://*"-peers.$NAMESPACE.svc.$CLUSTER_DOMAIN:${listener##*:}" ]] \
+                || continue 2
+        done
+        echo "$url"
+        return
+    done
+}
+
+# require_peer_urls: a restarted pod must serve the peer URL that the cluster has stored for it.
+# Only a member knows that URL, because the former values may be the wrong ones.
+require_peer_urls() {
+    local scheme=${ETCD_JOIN%%://*} url host listeners urls=() members
+    local ETCD_JOIN='' # the new names may not exist
+    for url in "${former[@]}"; do
+        host=${url#*://}
+        ETCD_JOIN+=${ETCD_JOIN:+,}$scheme://${host%:*}:2379
+    done
+    IFS=, read -ra listeners <<<"${KVD_PEER_LISTENERS-${former[0]#*=}}"
+    for url in "${listeners[@]}"; do urls+=("${url%%://*}://${host%:*}:${url##*:}"); done
+    [[ -n $(unserved "${urls[@]}") ]] || return 0
+    if members=$(ask member list --consistency s); then
+        mapfile -t urls < <(grep -oE "[a-z]+://$RELEASE(-replica)?-[0-9]+\.[^, ]+" <<<"$members" \
+            | grep -v ':2379$')
+    else
+        survey "${#former[@]}"
+        [ -n "$serving" ] || { echo "no voter is ready, so the peer URLs may change"; return 0; }
+    fi
+    url=$(unserved "${urls[@]}")
+    [ -z "$url" ] || {
+        echo "refused: the peers use $url, which the members would no longer serve. Keep" \
+            "tls.peerSecret, clusterDomain and --listen-peer-urls, or see \"Add peer TLS\" in" \
+            "docs/kubernetes.md" >&2
+        exit 1
+    }
+}
+
 # prepare MEMBERS REPLICAS RESTORES OVERRIDES BLIND: runs before a change, so the variables have the
 # former sizes. A change that takes no pod away needs no quorum, because it may be meant to mend it.
 # The last three are for `holds`; BLIND is a permission that was rendered without the cluster.
 prepare() {
     local former serving blocker
     IFS=, read -ra former <<<"${ETCD_INITIAL_CLUSTER-}"
+    require_same_name
     [ "${#former[@]}" != 0 ] || return 0
+    require_peer_urls
     survey "${#former[@]}"
     # An election makes all voters unready for a moment.
     if [ -z "$serving" ] || [ -n "$blocker" ]; then sleep 5 && survey "${#former[@]}"; fi

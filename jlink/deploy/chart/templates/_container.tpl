@@ -51,11 +51,11 @@ command:
 {{ include "kvd.image" . }}
 {{ include "kvd.script" . }}
 envFrom:
-  - configMapRef: {name: {{ .Release.Name }}-plan, optional: true}
-  - configMapRef: {name: {{ .Release.Name }}-founded, optional: true}
-  - configMapRef: {name: {{ .Release.Name }}-rolled-back, optional: true}
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-plan, optional: true}
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-founded, optional: true}
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-rolled-back, optional: true}
   # After the markers, so that they override nothing.
-  - configMapRef: {name: {{ quote .Release.Name }}}
+  - configMapRef: {name: {{ include "kvd.fullname" . | quote }}}
   {{- with $backup.credentialsSecret }}
   - secretRef: {name: {{ quote . }}}
   {{- end }}
@@ -83,7 +83,7 @@ env:
   - name: POD_NAME
     valueFrom:
       fieldRef: {fieldPath: metadata.name}
-  - {name: RELEASE, value: {{ quote .Release.Name }}}
+  - {name: RELEASE, value: {{ include "kvd.fullname" . | quote }}}
   {{- include "kvd.joinVariables" . | nindent 2 }}
   {{- if .Values.tls.clientSecret }}
   # For kvsh and etcdctl in the container.

@@ -6,14 +6,24 @@ whose "suffix" ends its names. Values may lack what is newer than the release th
 {{ if .Values.replicas }},-replica{{ end }}
 {{- end }}
 
+{{/* Begins all names, and is the instance in labels, so that a release can have two clusters. */}}
+{{- define "kvd.fullname" -}}
+{{ .Values.fullnameOverride | default (list .Release.Name .Values.nameOverride | compact | join "-") }}
+{{- end }}
+
+{{/* The ConfigMap that has an overridden name, whatever name the next change has. */}}
+{{- define "kvd.nameRecord" -}}
+{{ .Release.Name }}-{{ lower .Chart.Name | replace "_" "-" }}-name
+{{- end }}
+
 {{- define "kvd.name" -}}
-{{ .Release.Name }}{{ get . "suffix" }}
+{{ include "kvd.fullname" . }}{{ get . "suffix" }}
 {{- end }}
 
 {{/* A StatefulSet's selector cannot change, so other pods differ in the name. */}}
 {{- define "kvd.selector" -}}
 app.kubernetes.io/name: kvd{{ get . "suffix" }}
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
+app.kubernetes.io/instance: {{ include "kvd.fullname" . | quote }}
 {{- end }}
 
 {{- define "kvd.labels" -}}
@@ -44,7 +54,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{/* The peer URLs of the voters, or of the first "count". */}}
 {{- define "kvd.initialCluster" -}}
 {{- range $index := until (int (get . "count" | default .Values.members)) }}
-{{- $name := printf "%s-%d" $.Release.Name $index }}
+{{- $name := printf "%s-%d" (include "kvd.fullname" $) $index }}
 {{- if $index }},{{ end }}
 {{- $name }}={{ include "kvd.scheme" $.Values.tls.peerSecret }}://
 {{- $name }}.{{ include "kvd.domain" $ }}:2380
@@ -56,8 +66,16 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- range $index := until (int .Values.members) }}
 {{- if $index }},{{ end }}
 {{- include "kvd.scheme" $.Values.tls.clientSecret }}://
-{{- $.Release.Name }}-{{ $index }}.{{ include "kvd.domain" $ }}:2379
+{{- include "kvd.fullname" $ }}-{{ $index }}.{{ include "kvd.domain" $ }}:2379
 {{- end }}
+{{- end }}
+
+{{/* The URLs on which members listen for peers. The last flag in extraArgs has precedence. */}}
+{{- define "kvd.peerListeners" -}}
+{{- $flags := .Values.extraArgs | default list | join " " | print " " }}
+{{- regexFindAll " --?listen-peer-urls[= ][^ ]+" $flags -1 | last | default "" | trim
+    | replace "=" " " | splitList " " | last
+    | default (print (include "kvd.scheme" .Values.tls.peerSecret) "://0.0.0.0:2380") }}
 {{- end }}
 
 {{- define "kvd.sizes" -}}

@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ include "kvd.fullname" . | quote }}
   labels: {{- include "kvd.labels" . | nindent 4 }}
 data:
   {{- include "kvd.sizes" . | nindent 2 }}
@@ -12,8 +12,21 @@ data:
   ETCD_INITIAL_CLUSTER: {{ include "kvd.initialCluster" . }}
   ETCD_INITIAL_CLUSTER_STATE: existing
   ETCD_INITIAL_CLUSTER_TOKEN: {{ include "kvd.token" . }}
-  # What an empty volume may do besides joining, until the marker {{ .Release.Name }}-founded
-  # has reached this number.
+  # The hook compares these with the values of the next change.
+  KVD_CHART: {{ quote .Chart.Name }}
+  KVD_PEER_LISTENERS: {{ include "kvd.peerListeners" . | quote }}
+  # What an empty volume may do besides joining, until the marker NAME-founded has reached this
+  # number.
   KVD_PERMIT: {{ quote $founding.permit }}
   KVD_PERMIT_FOUNDERS: {{ quote $founding.founders }}
   KVD_PERMIT_RESTORE: {{ quote $founding.restore }}
+{{- if ne (include "kvd.fullname" .) .Release.Name }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "kvd.nameRecord" . }}
+  labels: {{- include "kvd.labels" . | nindent 4 }}
+data:
+  KVD_FULLNAME: {{ include "kvd.fullname" . | quote }}
+{{- end }}

@@ -5,7 +5,7 @@ must be right in any later state of the cluster. The Jobs stay for their logs: F
 Helm's annotation that would print them.
 */}}
 {{- define "kvd.hook" -}}
-name: {{ .root.Release.Name }}-{{ .name }}
+name: {{ include "kvd.fullname" .root }}-{{ .name }}
 labels: {{- include "kvd.labels" .root | nindent 2 }}
 annotations:
   helm.sh/hook: {{ .events }}
@@ -38,12 +38,20 @@ spec:
           {{- include "kvd.script" . | nindent 10 }}
           args: {{ toJson $.args }}
           envFrom:
-            - configMapRef: {name: {{ quote .Release.Name }}, optional: true}
-            - configMapRef: {name: {{ .Release.Name }}-founded, optional: true}
-            - configMapRef: {name: {{ .Release.Name }}-rolled-back, optional: true}
+            {{- if ne (include "kvd.fullname" .) .Release.Name }}
+            # That of a cluster with the name of the release, or any of a parent chart.
+            - {prefix: PLAIN_, configMapRef: {name: {{ quote .Release.Name }}, optional: true}}
+            {{- end }}
+            - configMapRef: {name: {{ include "kvd.nameRecord" . }}, optional: true}
+            - configMapRef: {name: {{ include "kvd.fullname" . | quote }}, optional: true}
+            - configMapRef: {name: {{ include "kvd.fullname" . }}-founded, optional: true}
+            - configMapRef: {name: {{ include "kvd.fullname" . }}-rolled-back, optional: true}
           env:
-            - {name: RELEASE, value: {{ quote .Release.Name }}}
+            - {name: RELEASE, value: {{ include "kvd.fullname" . | quote }}}
             - {name: NAMESPACE, value: {{ quote .Release.Namespace }}}
+            - {name: CHART, value: {{ quote .Chart.Name }}}
+            - {name: CLUSTER_DOMAIN, value: {{ quote .Values.clusterDomain }}}
+            - {name: PEER_LISTENERS, value: {{ include "kvd.peerListeners" . | quote }}}
             - {name: ETCD_JOIN, value: {{ include "kvd.endpoints" . | quote }}}
             {{- include "kvd.joinVariables" . | nindent 12 }}
           resources:

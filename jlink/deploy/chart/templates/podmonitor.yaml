@@ -2,12 +2,12 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ include "kvd.fullname" . | quote }}
   labels: {{- merge (include "kvd.labels" . | fromYaml) (.Values.podMonitor.labels | default dict)
       | toYaml | nindent 4 }}
 spec:
   selector:
-    matchLabels: {app.kubernetes.io/instance: {{ quote .Release.Name }}}
+    matchLabels: {app.kubernetes.io/instance: {{ include "kvd.fullname" . | quote }}}
     matchExpressions:
       - {key: app.kubernetes.io/name, operator: In, values: [kvd, kvd-replica]}
   podMetricsEndpoints:

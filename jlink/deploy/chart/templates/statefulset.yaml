@@ -128,8 +128,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 15
             failureThreshold: 8
+          # Fails until a peer has connected, so that a rollout stops at a pod that is cut off.
           readinessProbe:
-            httpGet: {path: /readyz, port: metrics}
+            httpGet: {path: "/readyz?include=peer_port", port: metrics}
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 3
@@ -152,7 +153,10 @@ spec:
           persistentVolumeClaim: {claimName: {{ quote . }}}
         {{- end }}
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds these two, so without them Argo CD would see a difference for ever.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]

@@ -36,7 +36,7 @@ import kv.transport.peer.ProbingHandler;
 /// @param plugins the handlers of plugins
 /// @param serves returns whether the member has passed all checks of its start, and serves clients
 record HttpPaths(ServerConfig config, PluginHandlers plugins,
-        OpenMetrics metrics, RunningMember member, BooleanSupplier serves) {
+        OpenMetrics metrics, RunningMember member, BooleanSupplier serves, Join join) {
 
     private static final int MAX_PEER_BYTES = 512 << 20;
     /// For ports whose requests count in no share of the memory.
@@ -46,13 +46,14 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     List<HttpHandler> health() {
         return List.of(new HealthHandler(member, metrics.registry()),
                 CheckHandler.live(member, metrics.registry()),
-                CheckHandler.ready(member, config.cluster().replica(), serves, metrics.registry()));
+                CheckHandler.ready(member, config.cluster().replica(), serves, metrics.registry())
+                        .withPeerPort(() -> join.isReached(member)));
     }
 
     /// The paths of the peer port.
     ///
     /// @param links the handlers for the streams and messages of other members
-    HttpProtocol peers(List<HttpHandler> links, Join join) {
+    HttpProtocol peers(List<HttpHandler> links) {
         String clusterId = Long.toHexString(member.clusterId());
         List<HttpHandler> handlers = new ArrayList<>(join.peerHandlers(links, member.memberId()));
         handlers.add(new ProbingHandler(InstantSource.system()));

@@ -335,12 +335,12 @@ final class ServerAssembler {
     }
 
     private HttpPaths paths() {
-        return new HttpPaths(config, handlers, metrics, member, () -> serves);
+        return new HttpPaths(config, handlers, metrics, member, () -> serves, join);
     }
 
     void servePeers() {
         List<ConnectionProtocol> served = binding.assembler()
-                .only(Port.PEER, paths().peers(network.handlers(), join));
+                .only(Port.PEER, paths().peers(network.handlers()));
         for (Listener listener : peers) {
             listener.serve(served);
             plan.listens("peer", listener.url(), served.getFirst().name());

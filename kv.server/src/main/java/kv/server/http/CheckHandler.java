@@ -21,10 +21,11 @@ import kv.transport.http.PlainText;
 
 /// `/livez` and `/readyz`. The path itself runs all its checks, and a path below it only one, such
 /// as `/readyz/linearizable_read`. `?verbose` lists every check, `?exclude=NAME` skips one. Lines
-/// are sorted by name; etcd's order is random.
+/// are sorted by name; etcd's order is random. A check that etcd lacks needs `?include=NAME`.
 public final class CheckHandler implements HttpHandler {
 
     private static final Log LOG = Log.of(CheckHandler.class);
+    private static final String PEER_PORT = "peer_port";
 
     private final String path;
     private final SortedMap<String, Supplier<CompletableFuture<Void>>> checks;
@@ -59,6 +60,15 @@ public final class CheckHandler implements HttpHandler {
                 "non_learner", () -> unless(
                         member.learner() && !replica, "not supported for learner"))),
                 metrics);
+    }
+
+    /// Adds the check `peer_port`. A member gets a quorum over the connections that it opens
+    /// itself, so the other checks pass even if nobody can connect to it.
+    public CheckHandler withPeerPort(BooleanSupplier reached) {
+        var all = new TreeMap<>(checks);
+        all.put(PEER_PORT, () -> unless(!reached.getAsBoolean(),
+                "no other voter has connected to this member's peer URL"));
+        return new CheckHandler(path, all, metrics);
     }
 
     /// @param served holds for the time of the request, like the other checks. The read may wait
@@ -100,7 +110,9 @@ public final class CheckHandler implements HttpHandler {
             LOG.warn("some health checks cannot be excluded", "missing-health-checks",
                     excluded.stream().filter(name -> !checks.containsKey(name)).toList());
         }
+        List<String> included = exchange.query().getOrDefault("include", List.of());
         return Optional.of(checks.keySet().stream()
+                .filter(name -> !name.equals(PEER_PORT) || included.contains(name))
                 .filter(name -> !excluded.contains(name)).collect(Collectors.toSet()));
     }
 

@@ -146,8 +146,16 @@ public final class Join implements AutoCloseable {
     public List<HttpHandler> peerHandlers(List<HttpHandler> links, long memberId) {
         String settings = LeaderSettings.of(config).own().toString();
         return Stream.concat(
-                links.stream().map(link -> wantsVote ? streams.watch(link, memberId) : link),
+                links.stream().map(link -> streams.watch(link, memberId)),
                 Stream.of(JsonDocument.at(LeaderSettings.PATH, () -> settings))).toList();
+    }
+
+    /// Whether another voter, if there is one, has reached the member since its start. Any thread.
+    public boolean isReached(RunningMember member) {
+        List<Long> others = member.members().stream()
+                .filter(row -> !row.learner() && row.id() != member.memberId())
+                .map(row -> row.id()).toList();
+        return others.isEmpty() || others.stream().anyMatch(streams::requestedBy);
     }
 
     /// Whether [#checkCaughtUp] may refuse the member. Any thread.

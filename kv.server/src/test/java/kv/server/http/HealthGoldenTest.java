@@ -97,6 +97,16 @@ class HealthGoldenTest {
         assertTrue(answer.contains("[-]linearizable_read failed: not ready to serve"), answer);
     }
 
+    @Test
+    void thePeerPortIsCheckedOnlyOnRequest() throws IOException {
+        List<HttpHandler> ready = List.of(CheckHandler.ready(SteadyMember.in("normal"), true,
+                () -> true, MetricRegistry.none()).withPeerPort(() -> false));
+
+        assertTrue(ask(ready, false, "GET /readyz").startsWith("HTTP/1.1 200"));
+        assertTrue(ask(ready, false, "GET /readyz?include=peer_port")
+                .contains("[-]peer_port failed: no other voter"));
+    }
+
     private static String ask(List<HttpHandler> handlers, boolean client, String line)
             throws IOException {
         MetricRegistry none = MetricRegistry.none();

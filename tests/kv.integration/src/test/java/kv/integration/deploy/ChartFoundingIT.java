@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kv.harness.Command;
 import kv.harness.Running;
 import kv.integration.program.OwnNetwork;
 import kv.integration.program.PageCommands;
@@ -54,6 +56,38 @@ class ChartFoundingIT {
             cluster = started;
             applyRenderings(directory);
         }
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void aParentFoundsWhenItEnablesTheChartAndKeepsItsName(@TempDir Path directory)
+            throws Exception {
+        Path parent = Files.createDirectories(directory.resolve("shop/charts")).getParent();
+        Files.writeString(parent.resolve("Chart.yaml"), """
+                {apiVersion: v2, name: shop, version: 1.0.0,
+                 dependencies: [{name: kvd, version: 1.x, condition: kvd.enabled}]}""");
+        Command.of("cp", "-r", Release.CHART, parent.resolve("charts/kvd")).succeed();
+        String release = " shop " + parent + " --set "
+                + ("kvd." + ChartCluster.VALUES + ",members=1,fullnameOverride=kvd,")
+                        .replace(",", ",kvd.");
+        try (var started = new ChartCluster(directory)) {
+            cluster = started;
+            cluster.succeed("helm install" + release + "enabled=false");
+            cluster.succeed("helm upgrade" + release + "enabled=true");
+            cluster.awaitMembers(1, 0);
+            cluster.requireRefusal(
+                    "helm upgrade" + release + "fullnameOverride=", "set fullnameOverride=kvd");
+            requireRefusedName("helm template" + release + "fullnameOverride=new");
+            cluster.succeed("helm upgrade" + release + "enabled=true");
+            cluster.requireEmptyVolumeWaits();
+        }
+    }
+
+    /// As under Argo CD, where the rendering cannot see the cluster.
+    private void requireRefusedName(String rendering) throws IOException {
+        cluster.succeed(rendering + " | sed -n '/^# Source.*hooks.yaml/,$p' | kubectl apply -f -"
+                + "\nkubectl wait job/new-shrink --for condition=Failed --timeout 90s"
+                + "\nkubectl logs job/new-shrink | grep 'Set fullnameOverride=kvd'");
     }
 
     private void mendFailedInstallation() throws IOException {
@@ -112,6 +146,8 @@ class ChartFoundingIT {
             cluster.succeed("STATE=new,members=3; " + hooks
                     + "\nkubectl wait job/kvd-shrink --for condition=Failed --timeout 90s"
                     + "\nkubectl logs job/kvd-shrink | grep 'a second cluster'");
+            requireRefusedName("helm template kvd jlink/deploy/chart --set image=kvd,"
+                    + "fullnameOverride=new");
             String change = String.join("\n", hooks, page.take(KUBECTL), page.take(KUBECTL));
             page.requireAllRun(KUBECTL);
             for (String state : List.of("existing", "new")) {

@@ -92,11 +92,41 @@ class ChartIT {
         Manifest present = Release.render("image=kvd").statefulSet();
         for (Path chart : Release.RELEASED_CHARTS) {
             Manifest released = Release.render(chart, "image=kvd").statefulSet();
-            for (String part : List.of(
-                    "selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates")) {
+            for (String part : List.of("selector", "serviceName", "podManagementPolicy")) {
                 assertEquals(released.at("spec." + part), present.at("spec." + part));
             }
+            for (String part : List.of("metadata", "spec")) {
+                assertEquals(claim(released).at(part), claim(present).at(part));
+            }
         }
+        assertEquals("v1", claim(present).text("apiVersion"));
+        assertEquals("PersistentVolumeClaim", claim(present).text("kind"));
+    }
+
+    private static Manifest claim(Manifest statefulSet) {
+        return statefulSet.list("spec.volumeClaimTemplates").getFirst();
+    }
+
+    @Test
+    void worksAsADependencyUnderTwoNames(@TempDir Path parent) throws IOException {
+        Files.writeString(parent.resolve("Chart.yaml"), """
+                {apiVersion: v2, name: shop, version: 1.0.0, dependencies: [
+                  {name: kvd, version: "1.x", alias: one, condition: one.enabled},
+                  {name: kvd, version: "1.x", alias: two, condition: two.enabled}]}""");
+        Command.of("cp", "-rT", Release.CHART,
+                Files.createDirectory(parent.resolve("charts")).resolve("kvd")).succeed();
+        String values = "global.team=a,one.image=kvd,one.fullnameOverride=store,one.enabled=true,"
+                + "two.image=kvd,two.nameOverride=locks,two.replicas=1,two.enabled=";
+        Release both = Release.render(parent, values + true);
+        List<String> names = both.objects().stream()
+                .map(object -> object.text("kind") + "/" + object.text("metadata.name")).toList();
+
+        assertEquals(names.stream().distinct().toList(), names);
+        assertFalse(names.stream().anyMatch(name -> name.endsWith("/kvd")), names::toString);
+        assertFalse(both.objects().toString().contains("kvd-peers"));
+        assertNotEquals(both.object("Service", "store").map("spec.selector"),
+                both.object("Service", "kvd-locks").map("spec.selector"));
+        assertFalse(Release.render(parent, values + false).objects().toString().contains("locks"));
     }
 
     /// Argo CD compares no hooks, kustomize refuses two objects with one name, and kubectl would

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ChartLifeIT {
 
     private static final String QUORUM = "Recover from a lost quorum";
+    private static final String PEER_TLS = "Add peer TLS";
+    private static final String VOLUMES = "Grow the volumes";
 
     private ChartCluster cluster;
 
@@ -62,6 +65,63 @@ class ChartLifeIT {
             cluster.requireAllWrites();
             recoverFromOneVolume(directory);
         }
+    }
+
+    @Test
+    @ExtendWith(OwnNetwork.class)
+    void neverCutsItsMembersOff(@TempDir Path directory) throws Exception {
+        try (var started = new ChartCluster(directory);
+                var page = new PageCommands("docs/kubernetes.md", directory)) {
+            cluster = started;
+            cluster.succeed(INSTALL + "tls.peerSecret=,'extraArgs={" + find("(--listen-admin.*?)]",
+                    Files.readString(ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md")))
+                    + "}'");
+            cluster.awaitMembers(3, 0);
+            cluster.awaitLine(0, "http://127.0.0.1:2390: admin");
+            cluster.writer().start();
+            refuseOtherPeerUrlsAndNames();
+            mendAnUpgradeWithoutHooks();
+            addPeerTls(page.replace("$NAMESPACE", "default"));
+            Pod running = cluster.pod(2);
+            page.take(VOLUMES); // the claims are bound to no volume that could grow
+            cluster.step("larger claims", page.take(VOLUMES) + "\n" + page.take(VOLUMES), 3, 0);
+            assertFalse(running.deleted());
+            cluster.requireAllWrites();
+        }
+    }
+
+    private void refuseOtherPeerUrlsAndNames() throws IOException {
+        Pod last = cluster.pod(2);
+        for (String values : List.of("tls.peerSecret=peer", "clusterDomain=other.local",
+                "'extraArgs={--listen-peer-urls,http://0.0.0.0:2390}'",
+                "'extraArgs={--listen-peer-urls=http://127.0.0.1:2380}'")) {
+            cluster.requireRefusalByJob(UPGRADE + values, "refused: the peers use http://kvd-");
+        }
+        cluster.requireRefusal(UPGRADE + "nameOverride=new --no-hooks", "set fullnameOverride=kvd");
+        assertFalse(last.deleted());
+    }
+
+    /// The pod that nobody reaches has a quorum, and must still hold up the rollout.
+    private void mendAnUpgradeWithoutHooks() throws IOException {
+        Pod next = cluster.pod(1);
+        cluster.succeed(UPGRADE + "tls.peerSecret=peer --no-hooks");
+        cluster.awaitLine(2, "[+]linearizable_read ok\\n[+]non_learner ok\\n[-]peer_port failed");
+        cluster.step("the rollback", "helm rollback kvd 1", 3, 0);
+        assertFalse(next.deleted());
+    }
+
+    private void addPeerTls(PageCommands page) throws IOException {
+        cluster.step("both schemes", page.take(PEER_TLS), 3, 0);
+        String updates = page.take(PEER_TLS).replace("kubectl exec kvd-0 --", "echo");
+        String last = page.take(PEER_TLS);
+        cluster.requireRefusalByJob(last, "refused: the peers use http://kvd-");
+        for (String update : cluster.succeed(updates).lines().toList()) {
+            cluster.node().exec(cluster.pod(0).container(), update).succeeded();
+        }
+        cluster.step("only TLS", last, 3, 0);
+        cluster.requireRefusalByJob("helm rollback kvd 1", "refused: the peers use https://kvd-");
+        cluster.succeed("helm rollback kvd --no-hooks");
+        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
     }
 
     private void install(ChartCluster started) throws IOException {

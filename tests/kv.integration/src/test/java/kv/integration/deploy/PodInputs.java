@@ -67,8 +67,10 @@ record PodInputs(ControlPlane api, Manifest pod, Path directory) {
     private Map<String, String> variables(Manifest container) {
         Map<String, String> variables = new HashMap<>();
         for (Manifest source : container.list("envFrom")) {
-            variables.putAll(source.has("secretRef") ? secret(source.text("secretRef.name"))
-                    : api.get("configmaps/" + source.text("configMapRef.name")).map("data"));
+            String prefix = source.has("prefix") ? source.text("prefix") : "";
+            (source.has("secretRef") ? secret(source.text("secretRef.name"))
+                    : api.get("configmaps/" + source.text("configMapRef.name")).map("data"))
+                    .forEach((name, value) -> variables.put(prefix + name, value));
         }
         for (Manifest variable : container.list("env")) {
             variables.put(variable.text("name"), variable.has("valueFrom")
