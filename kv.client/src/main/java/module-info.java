@@ -40,8 +40,8 @@ module kv.client {
     // The commands `completion` and `manual` of both programs.
     exports kv.client.manual to kv.shell, kv.daemon;
     // The pages of the console: members, leases, access and advice.
-    exports kv.client.metrics to kv.admin;
-    exports kv.client.members to kv.admin;
+    exports kv.client.metrics to kv.admin, kv.shell;
+    exports kv.client.members to kv.admin, kv.shell;
     exports kv.client.leases to kv.shell, kv.admin;
     exports kv.client.access to kv.shell, kv.admin;
     exports kv.client.advice to kv.admin;

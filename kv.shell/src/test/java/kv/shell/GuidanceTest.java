@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import kv.api.spi.client.ClientOptions;
+import kv.shell.line.Command;
+import kv.shell.line.Loss;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +61,12 @@ class GuidanceTest {
     void saysWhatHasHappened(String command, String hint) {
         shell.run(command);
         shell.assertPrinted(hint);
+    }
+
+    @Test
+    void aScriptWarnsOfADroppedBackslashToo() {
+        assertEquals(Set.of(Loss.BACKSLASH),
+                Command.at("put a C:\\temp", 0, Map.of(), false).losses());
     }
 
     @Test

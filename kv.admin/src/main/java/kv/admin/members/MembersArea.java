@@ -32,6 +32,7 @@ public record MembersArea(Readings readings) {
 
     /// One member. Values that it did not return are omitted.
     ///
+    /// @param release that of kvd; `version` is the one of etcd's API
     /// @param lag number of log entries that it has not received yet
     /// @param syncMillis 99th percentile of log syncs
     /// @param commitMillis 99th percentile of commits to the storage engine
@@ -39,9 +40,10 @@ public record MembersArea(Readings readings) {
     /// @param certificateExpiry when its first certificate expires
     /// @param silence the reason why it did not respond
     record Row(String id, String name, String role, List<String> clientUrls,
-            Optional<String> version, Optional<Long> lag, Optional<Double> syncMillis,
-            Optional<Double> commitMillis, Map<String, Double> tripMillis,
-            Optional<String> certificateExpiry, Optional<String> silence) {
+            Optional<String> version, Optional<String> release, Optional<Long> lag,
+            Optional<Double> syncMillis, Optional<Double> commitMillis,
+            Map<String, Double> tripMillis, Optional<String> certificateExpiry,
+            Optional<String> silence) {
     }
 
     /// The page with its calls.
@@ -83,7 +85,7 @@ public record MembersArea(Readings readings) {
                 .filter(other -> other.hexId().equals(id) && other.silence().isEmpty()).findFirst()
                 .ifPresent(other -> trips.put(other.shownName(), millis(seconds))));
         return new Row(member.hexId(), member.name(), view.role(member), member.clientUrls(),
-                member.status().map(StatusResponse::getVersion),
+                member.status().map(StatusResponse::getVersion), reading.now(member.id()).release(),
                 view.lag(member).stream().boxed().findFirst(), millis(figures.syncSeconds()),
                 millis(figures.commitSeconds()), trips,
                 figures.certificateExpiry().map(Object::toString), member.silence());

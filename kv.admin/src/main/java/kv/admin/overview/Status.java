@@ -49,9 +49,11 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
     }
 
     /// What a member says about itself.
-    record Report(Optional<String> version, Optional<Long> dbBytes, Optional<Long> dbUsedBytes,
-            Optional<Long> quotaBytes, Optional<Long> quotaUsedBytes, Optional<Long> raftIndex,
-            Optional<Long> appliedIndex, Optional<List<String>> errors) {
+    ///
+    /// @param release that of kvd; `version` is the one of etcd's API
+    record Report(Optional<String> version, Optional<String> release, Optional<Long> dbBytes,
+            Optional<Long> dbUsedBytes, Optional<Long> quotaBytes, Optional<Long> quotaUsedBytes,
+            Optional<Long> raftIndex, Optional<Long> appliedIndex, Optional<List<String>> errors) {
     }
 
     /// @param member the name of the member that has raised it

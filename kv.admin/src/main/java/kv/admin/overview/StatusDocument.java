@@ -111,9 +111,15 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                         .map(scrape -> new Measurements(scrape).calls());
     }
 
-    private static Status.Report report(MemberView member) {
+    private Optional<Scrape> scrape(MemberView member) {
+        return measured.memberId().equals(Optional.of(member.id())) ? Optional.of(measured.scrape())
+                : Optional.ofNullable(others.get(member.id()));
+    }
+
+    private Status.Report report(MemberView member) {
         Optional<StatusResponse> status = member.status();
         return new Status.Report(status.map(StatusResponse::getVersion),
+                scrape(member).filter(_ -> status.isPresent()).flatMap(Scrape::release),
                 status.map(StatusResponse::getDbSize), status.map(StatusResponse::getDbSizeInUse),
                 status.map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0),
                 member.quotaUsedBytes(), status.map(StatusResponse::getRaftIndex),

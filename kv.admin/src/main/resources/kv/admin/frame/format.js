@@ -46,3 +46,6 @@ export function millis(ms) {
 
 /** A local date and time, such as 2026-03-01 14:05:09. @param {string | Date} time */
 export const moment = time => new Date(time).toLocaleString("sv");
+
+/** The same with its time zone, for a text beside the server's times in UTC. @param {string | Date} time */
+export const zonedMoment = time => moment(time) + " " + new Date(time).toLocaleString("en", { timeZoneName: "short" }).split(" ").pop();

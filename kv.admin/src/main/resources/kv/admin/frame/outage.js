@@ -1,7 +1,7 @@
 // Says at the top of a page that a member or the quorum is lost.
 
 import { at, element, fill } from "./dom.js";
-import { moment } from "./format.js";
+import { zonedMoment } from "./format.js";
 import { request, urlOf } from "./http.js";
 import { whoIsThere } from "./login.js";
 
@@ -12,7 +12,7 @@ let used = true;
 
 /** @param {{id: string, name: string, downSince?: string}[]} members */
 export const downSince = (members = []) => members.flatMap(member => member.downSince
-  ? (member.name || member.id) + " has been down since " + moment(member.downSince) + "." : []).sort().join(" ");
+  ? (member.name || member.id) + " has been down since " + zonedMoment(member.downSince) + "." : []).sort().join(" ");
 
 async function look() {
   const { user, login } = await whoIsThere();

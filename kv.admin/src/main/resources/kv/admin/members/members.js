@@ -13,6 +13,7 @@ import { byName, keepFresh, reporter } from "../cluster/page.js";
  * @property {string} role
  * @property {string[]} clientUrls
  * @property {string} [version]
+ * @property {string} [release]
  * @property {number} [lag]
  * @property {number} [syncMillis]
  * @property {number} [commitMillis]
@@ -73,7 +74,7 @@ const columns = [
   { title: "Role", cell: member => element("span", {},
     element("span", { class: "role", "data-role": member.role }, member.role),
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
-  { title: "Version", cell: member => member.version ?? "–" },
+  { title: "Version", cell: member => member.release ? "kvd " + member.release : member.version ?? "–" },
   { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
   { title: "Disk write", help: "Time to make the log durable (fsync)", type: "number", cell: sync },
   { title: "Commit", help: "Time to commit changes to the storage engine", type: "number", cell: member => time(member.commitMillis) },

@@ -3,7 +3,7 @@
 
 import { changeIfConfirmed, follow } from "../frame/api.js";
 import { at, element, explain, fill, input, report, run, say } from "../frame/dom.js";
-import { bytes, count, duration, millis, moment, number, rate } from "../frame/format.js";
+import { bytes, count, duration, millis, number, rate, zonedMoment } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
 import { fragment } from "../frame/key.js";
 import { whoIsThere } from "../frame/login.js";
@@ -22,6 +22,7 @@ import { drawHour, markEvents } from "./hour.js";
  * @property {string} [silence] the reason why it does not respond
  * @property {string} [downSince]
  * @property {string} [version]
+ * @property {string} [release]
  * @property {number} [dbBytes]
  * @property {number} [dbUsedBytes]
  * @property {number} [quotaBytes]
@@ -185,7 +186,7 @@ const memberColumns = seconds => [
   { title: "Role", cell: member => element("span", { class: "role", "data-role": member.role }, member.role) },
   { title: "Client URL", type: "url", cell: member => element("span", {}, member.clientUrls.join(", ") || "–",
     ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
-  { title: "Version", cell: member => member.version ?? "–" },
+  { title: "Version", cell: member => member.release ? "kvd " + member.release : member.version ?? "–" },
   { title: "Requests/s", type: "number", cell: member => rate(callRate(member, seconds)) },
   { title: "Database", type: "number", cell: member => bytes(member.dbBytes) },
   { title: "Applied", help: "The last log entry that this member has executed", type: "number", cell: member => number(member.appliedIndex) },
@@ -250,7 +251,7 @@ function lose() {
   drawVerdict({
     level: "down",
     sentence: "This server is not reachable.",
-    advice: (lastAnswer ? "Last update: " + moment(lastAnswer) + ". " : "")
+    advice: (lastAnswer ? "Last update: " + zonedMoment(lastAnswer) + ". " : "")
       + "Trying again. If the server was stopped, start it again."
   });
   say("freshness", "not connected");
@@ -266,7 +267,7 @@ follow("status/live", {}, {
     refreshWarnings().catch(() => { at("warnings").hidden = true; });
     lastAnswer = new Date();
     say("freshness", (now.cluster ? "Live from " + (self || "this member") + ", " : "last attempt ")
-      + moment(lastAnswer));
+      + zonedMoment(lastAnswer));
   }
 });
 

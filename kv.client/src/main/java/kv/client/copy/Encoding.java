@@ -6,6 +6,7 @@ import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.Set;
 
 /// How a record holds its fields `key` and `value`. kvsh and etcdctl use the same names.
 public enum Encoding {
@@ -16,26 +17,45 @@ public enum Encoding {
     BASE64;
 
     private static final int GROUP = 4;
+    private static final Set<String> OWN_FIELDS = Set.of("key", "key_base64", "value");
 
     /// Finds the encoding of a record; empty if it is ambiguous.
     ///
     /// @param earlier that of the file's earlier records, which decides in case of doubt
     static Optional<Encoding> of(JsonObject record, Optional<Encoding> earlier) {
         Optional<ByteString> key = decoded(record.get("key")).filter(name -> !name.isEmpty());
-        // The HTTP gateway writes all numbers as texts, kvsh only the lease.
         if (key.isEmpty() || record.has("value") && decoded(record.get("value")).isEmpty()
-                || isText(record.get("lease")) && !isText(record.get("mod_revision"))
+                || isOfKvsh(record)
                 || record.keySet().stream().anyMatch(name -> name.startsWith("value_"))) {
             return Optional.of(TEXT);
         }
         // A word such as "name" is base64 too, but rarely that of a text.
-        boolean likely = isPadded(record.get("key")) || key.get().isValidUtf8()
-                && key.get().toStringUtf8().chars().noneMatch(Character::isISOControl);
+        boolean likely = isPadded(record.get("key")) || isPrintable(key.get());
         if (record.has("create_revision") && record.has("mod_revision")) {
             return likely ? Optional.of(BASE64) : earlier;
         }
         return likely || isPadded(record.get("value"))
                 ? earlier : earlier.or(() -> Optional.of(TEXT));
+    }
+
+    /// Whether a record that seems to be text has fields of another tool, and a value that may be
+    /// base64. Consul encodes only the value, and so does etcdctl once the keys are decoded.
+    static boolean mayHaveEncodedValue(JsonObject record) {
+        return !isOfKvsh(record) && !OWN_FIELDS.containsAll(record.keySet())
+                && decoded(record.get("value")).filter(bytes -> !bytes.isEmpty())
+                        // One group is often a word, such as "true".
+                        .filter(bytes -> bytes.size() != GROUP - 1 || isPrintable(bytes))
+                        .isPresent();
+    }
+
+    /// The HTTP gateway writes all numbers as texts, kvsh only the lease.
+    private static boolean isOfKvsh(JsonObject record) {
+        return isText(record.get("lease")) && !isText(record.get("mod_revision"));
+    }
+
+    private static boolean isPrintable(ByteString bytes) {
+        return bytes.isValidUtf8()
+                && bytes.toStringUtf8().chars().noneMatch(Character::isISOControl);
     }
 
     private static boolean isPadded(JsonElement field) {

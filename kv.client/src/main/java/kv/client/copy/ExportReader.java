@@ -58,10 +58,10 @@ public final class ExportReader {
         records = new JsonRecords(file);
         stated = encoding;
         ahead = records.next();
-        if (ahead == null) {
+        if (records.isBlank()) {
             throw new IOException("the file is empty");
         }
-        if (ahead.has("kvsh_export")) {
+        if (ahead != null && ahead.has("kvsh_export")) {
             begin(ahead);
             ahead = null;
         }
@@ -201,6 +201,12 @@ public final class ExportReader {
         if (own.isEmpty() || found.isPresent() && !found.equals(own)) {
             throw new IOException("keys and values may be text, or base64 as etcdctl writes them"
                     + place() + ": import them with --base64 or --base64=false");
+        }
+        if (stated.isEmpty() && own.get() == Encoding.TEXT
+                && Encoding.mayHaveEncodedValue(object)) {
+            throw new IOException("another tool has written this record, and its value may be"
+                    + " base64" + place() + ": if so, rename the fields value to value_base64;"
+                    + " otherwise import with --base64=false");
         }
         found = own;
         return own.get();

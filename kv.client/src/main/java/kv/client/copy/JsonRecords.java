@@ -16,6 +16,7 @@ import kv.api.text.SavedText;
 final class JsonRecords {
 
     private final JsonReader reader;
+    private boolean blank = true;
     private boolean inList;
     private boolean inResponse;
 
@@ -52,9 +53,14 @@ final class JsonRecords {
             reader.setStrictness(Strictness.STRICT);
             if (token == JsonToken.END_DOCUMENT) {
                 return null;
-            } else if (token == JsonToken.BEGIN_OBJECT) {
+            }
+            blank = false;
+            if (token == JsonToken.BEGIN_OBJECT) {
                 reader.beginObject();
                 object = fields();
+                object = object != null && isEmptyResponse(object) ? null : object;
+            } else if (token == JsonToken.NULL && !inList) {
+                reader.nextNull(); // jq prints that for the keys of an empty response
             } else if (token == JsonToken.BEGIN_ARRAY && !inList) {
                 reader.beginArray();
                 inList = true;
@@ -65,6 +71,13 @@ final class JsonRecords {
             }
         }
         return object;
+    }
+
+    /// etcdctl leaves out an empty list of keys, and a count of 0.
+    private static boolean isEmptyResponse(JsonObject object) {
+        return object.has("header") && object.entrySet().stream().allMatch(field ->
+                field.getKey().equals("header") || field.getValue().isJsonNull()
+                        || field.getValue().toString().matches("0|\"0\"|false"));
     }
 
     /// Reads the rest of an object; null at the keys of a response, which may not fit in memory.
@@ -90,6 +103,11 @@ final class JsonRecords {
         }
         inList = false;
         inResponse = false;
+    }
+
+    /// Whether nothing but white space has been read.
+    boolean isBlank() {
+        return blank;
     }
 
     /// Whether the last object was part of a response.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -67,6 +68,11 @@ public final class Scrape {
     /// Whether the member has no metrics, or they could not be read.
     public boolean isEmpty() {
         return byName.isEmpty();
+    }
+
+    /// The release of kvd that the member runs; empty for etcd. The API has etcd's version.
+    public Optional<String> release() {
+        return by("kvd_version", "kvd_server_version", _ -> true).keySet().stream().findFirst();
     }
 
     /// The sum of all series of a metric; empty if there are none.

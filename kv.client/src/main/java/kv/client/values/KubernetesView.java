@@ -55,7 +55,7 @@ public final class KubernetesView {
             metadata.remove(MANAGED);
             shown.put(METADATA, metadata);
         }
-        return ValueForms.yaml(shown);
+        return YamlText.of(shown);
     }
 
     /// Returns the paths of the fields that differ, such as `spec.containers[0].image`. Those in

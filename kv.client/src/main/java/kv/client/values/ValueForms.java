@@ -18,10 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.Dump;
-import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -61,7 +58,7 @@ public final class ValueForms {
             });
             parsed(value).ifPresent(object -> {
                 forms.put("JSON", GSON.toJson(object));
-                forms.put("YAML", yaml(plain(object)));
+                forms.put("YAML", YamlText.of(plain(object)));
             });
         }
         if (isPrintable(value)) {
@@ -138,11 +135,6 @@ public final class ValueForms {
             return text;
         }
         return text.matches("-?[0-9]+") ? new BigInteger(text) : new BigDecimal(text);
-    }
-
-    static String yaml(Object object) {
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build())
-                .dumpToString(object);
     }
 
     /// Whether a text is a YAML document with fields or a list. Any line is a valid YAML text too.

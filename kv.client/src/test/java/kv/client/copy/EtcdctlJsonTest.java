@@ -64,6 +64,31 @@ class EtcdctlJsonTest {
     }
 
     @Test
+    void takesEmptyResponses() throws IOException {
+        for (String none : List.of("{'header':{'revision':3}}", "{'header':{},'count':'0'}",
+                "{'header':{},'kvs':[]}", "[]", "null\n")) {
+            assertEquals(List.of(), read(none));
+            assertEquals(List.of("/a= 0", "/bb=red 16"), read(none + WHOLE + none));
+        }
+        assertRefused("no key", "{'header':{},'count':2}");
+    }
+
+    @Test
+    void refusesRecordsOfOtherToolsWhoseValueMayBeEncoded() throws IOException {
+        for (String value : List.of("cmVk", "MQ==", "AAECAwQF")) {
+            for (String key : List.of("'app/db','flags':0", "'app/host','flags':0",
+                    "'/bb'," + REVISIONS)) {
+                assertRefused("value_base64", "{'key':'a/b','flags':0,'value':''}"
+                        + "{'key':" + key + ",'value':'" + value + "'}");
+            }
+        }
+        String consul = "{'key':'app/db','flags':0,'value':'cmVk'}";
+        assertEquals(List.of("app/db=red 0"), read(consul.replace("value", "value_base64")));
+        assertEquals(List.of("app/db=cmVk 0"), read(consul, Encoding.TEXT));
+        assertEquals(List.of("app/db=true 0"), read(consul.replace("cmVk", "true")));
+    }
+
+    @Test
     void refusesWhatIsIncomplete() {
         assertRefused("the file is empty", "");
         assertRefused("--keys-only", EMPTY + EMPTY);

@@ -27,7 +27,20 @@ class ValueFormsTest {
         Map<String, String> forms = forms("{\"id\":12345678901234567890,\"on\":null}");
         assertEquals(List.of("JSON", "YAML", "Text", "Hex"), List.copyOf(forms.keySet()));
         assertEquals("{\n  \"id\": 12345678901234567890,\n  \"on\": null\n}", forms.get("JSON"));
-        assertEquals("id: 12345678901234567890\non: null\n", forms.get("YAML"));
+        assertEquals("id: 12345678901234567890\n\"on\": null\n", forms.get("YAML"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"on", "True", "N", "0644", "0x1F", "1_000", "12:30", "1e3", ".5", "~",
+        "-.INF", "2026-01-31", "2026-01-31T09:41:07Z", "<<", "=", "", "a\\u2028b"})
+    void quotesATextThatAnyVersionOfYamlWouldMisread(String text) {
+        assertEquals("- \"" + text + "\"\n", forms("[\"" + text + "\"]").get("YAML"));
+    }
+
+    @Test
+    void leavesOtherTextsBareAndGivesAFloatItsPoint() {
+        assertEquals("- 100m\n- 10.0.0.1\n- e1\n- only\n- 1.0E+3\n",
+                forms("[\"100m\",\"10.0.0.1\",\"e1\",\"only\",1e3]").get("YAML"));
     }
 
     @Test
@@ -94,7 +107,7 @@ class ValueFormsTest {
                 apiVersion: v1
                 kind: Pod
                 metadata:
-                  creationTimestamp: 1970-01-01T00:00:00Z
+                  creationTimestamp: "1970-01-01T00:00:00Z"
                   labels:
                     app: web
                   name: web-1

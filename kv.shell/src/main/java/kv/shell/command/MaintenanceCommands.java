@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kv.api.KvException;
@@ -29,6 +30,8 @@ import kv.client.events.ConnectionFaults;
 import kv.client.events.LostMembers;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
+import kv.client.members.MemberMetrics;
+import kv.client.metrics.Scrape;
 import kv.client.safety.Backup;
 import kv.client.safety.Safety;
 import kv.shell.render.StatusText;
@@ -60,7 +63,7 @@ final class MaintenanceCommands {
             }
             ClusterView view = kvsh.connection().cluster(LIMIT);
             Verdict verdict = Verdict.of(view);
-            StatusText.print(view, kvsh.out());
+            StatusText.print(view, metrics(view), kvsh.out());
             kvsh.out().println();
             List<Verdict> more = Stream.of(JoinStatus.of(kvsh.connection(), view),
                     LoadStatus.of(kvsh.connection(), kvsh.place(), view),
@@ -73,6 +76,15 @@ final class MaintenanceCommands {
                     .forEach(kvsh.out()::println);
             more.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
             return verdict.level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
+        }
+
+        private Map<Long, Scrape> metrics(ClusterView view) {
+            try {
+                return view.silence().isPresent() ? Map.of() : kvsh.connection()
+                        .atMembers(calls -> new MemberMetrics(calls.session()).read(view));
+            } catch (KvException | CommandFailure _) {
+                return Map.of();
+            }
         }
 
         private LostMembers lost(ClusterView view) {

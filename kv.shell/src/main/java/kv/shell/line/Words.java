@@ -265,7 +265,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
                 return;
             }
             begin(false);
-            if (typed && quote == NONE && Character.isLetter(next)) {
+            if (quote == NONE && Character.isLetter(next)) {
                 losses.add(Loss.BACKSLASH);
             }
             if (quote == NONE || next == '"' || next == '\\'
