@@ -33,8 +33,8 @@ final class ClusterChanges {
                 member.alarms().active(), member.consensus().commitIndex());
     }
 
-    /// @param beforeNs the time of the look before. A change gets it, so that it is listed before
-    ///     its effects
+    /// @param beforeNs one interval ago. A change gets that time, so that it is listed before its
+    ///     effects
     void look(long beforeNs) {
         State now = read();
         Change change = (kind, subject, detail) -> events.add(beforeNs, kind, subject,

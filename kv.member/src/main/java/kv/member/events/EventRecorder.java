@@ -44,7 +44,6 @@ public final class EventRecorder {
     private volatile OptionalLong stopNs = OptionalLong.empty();
     private Optional<ClusterChanges> changes = Optional.empty();
     private Optional<ClusterTroubles> troubles = Optional.empty();
-    private long lookNs;
     /// As of the look before, for the name of a member that was just removed.
     private Membership known = Membership.EMPTY;
 
@@ -85,8 +84,7 @@ public final class EventRecorder {
         if (forced) {
             add(startNs, EventKind.FORCED, member.id());
         }
-        lookNs = clock.nowNs();
-        lookout = Optional.of(new Lookout(member, this::add, lookNs));
+        lookout = Optional.of(new Lookout(member, this::add, clock.nowNs()));
         troubles = Optional.of(new ClusterTroubles(member, this::add, this::openSinceNs));
     }
 
@@ -109,23 +107,24 @@ public final class EventRecorder {
         if (stopNs.isEmpty()) {
             Membership members = member.cluster().membership();
             long nowNs = clock.nowNs();
-            followClock();
-            changes.ifPresent(one -> one.look(lookNs));
+            // Not the time of the last look, since which the process may have stood still.
+            long beforeNs = nowNs - TimeUnit.MILLISECONDS.toNanos(Lookout.EVERY_MS);
+            followClock(beforeNs);
+            changes.ifPresent(one -> one.look(beforeNs));
             lookout.ifPresent(one -> one.look(nowNs));
-            troubles.ifPresent(one -> one.look(lookNs, nowNs));
+            troubles.ifPresent(one -> one.look(beforeNs, nowNs));
             known = members;
-            lookNs = nowNs;
         }
     }
 
     /// The reader corrects all times by how far the clock is off today, so they must move with it.
-    private void followClock() {
+    private void followClock(long atNs) {
         Duration step = clock.takeStep();
         if (step.abs().compareTo(MAX_DRIFT) > 0) {
             log.moveEventsOfThisRun(step);
         }
         if (!step.isZero()) {
-            add(lookNs, EventKind.CLOCK_SET, member.id(), "ms", step.toMillis());
+            add(atNs, EventKind.CLOCK_SET, member.id(), "ms", step.toMillis());
         }
     }
 
@@ -193,7 +192,7 @@ public final class EventRecorder {
         CompletableFuture.runAsync(logged(() -> {
             long atNs = stopNs.orElseThrow();
             lookout.ifPresent(one -> one.elections(stopNs));
-            changes.ifPresent(one -> one.look(lookNs));
+            changes.ifPresent(one -> one.look(atNs));
             failure.ifPresentOrElse(cause -> add(atNs, EventKind.FAILURE, member.id(), "detail",
                             Objects.requireNonNullElse(cause.getMessage(), cause)),
                     () -> add(atNs, EventKind.STOP, member.id()));
