@@ -31,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import kv.transport.TestPort;
@@ -382,13 +383,25 @@ class PeerClientTest {
             authority.issue("client", "new");
             Reloads.await(() -> tls.expiry().get().isAfter(now));
             var renewal = client.renew(PeerRequest.get(url, "/trial", PATIENCE_MS));
-            try (Socket after = server.accept()) {
-                echo(after);
+            try (Socket after = echoOnValidConnection()) {
                 renewal.join();
                 assertClosed(before);
                 var last = get("/last");
                 echo(after);
                 assertEquals("/last", last.join().text());
+            }
+        }
+    }
+
+    /// A request that found the old connection busy has left one with the expired certificate.
+    private Socket echoOnValidConnection() throws IOException {
+        while (true) {
+            Socket next = server.accept();
+            try {
+                echo(next);
+                return next;
+            } catch (SSLHandshakeException expired) {
+                next.close();
             }
         }
     }
