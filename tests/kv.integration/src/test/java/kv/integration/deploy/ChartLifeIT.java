@@ -120,7 +120,8 @@ class ChartLifeIT {
         }
         cluster.step("only TLS", last, 3, 0);
         cluster.requireRefusalByJob("helm rollback kvd 1", "refused: the peers use https://kvd-");
-        cluster.succeed("helm rollback kvd --no-hooks");
+        cluster.succeed("helm rollback kvd --no-hooks "
+                + find("(?m)^(\\d+).*deployed", cluster.succeed("helm history kvd")));
         cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
     }
 
