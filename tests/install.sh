@@ -3,7 +3,7 @@
 # package, lets systemd start it, upgrades, removes and purges it, and runs the tarball as a user
 # without rights. Takes two minutes. Ends with "ok", or shows what failed.
 #
-# Needs root, debootstrap with a mirror, and systemd-nspawn (Debian package systemd-container).
+# Needs root, etcd, debootstrap with a mirror, and systemd-nspawn (Debian package systemd-container).
 # Argument: the Debian package of an older build to upgrade from; otherwise the same one is installed
 # again.
 set -eu
@@ -116,6 +116,29 @@ expect hello kvsh get greeting
 expect 0 systemctl show --property=NRestarts --value kvd
 rm -r "$root/etc/systemd/system/kvd.service.d"
 inside systemctl daemon-reload
+
+say "kvd check finds the unit of a running etcd"
+cp "$(command -v etcd)" "$root/root/etcd"
+flags='--data-dir /root/old.etcd --listen-peer-urls http://127.0.0.1:12380'
+flags="$flags --listen-client-urls http://127.0.0.1:12379 --advertise-client-urls http://127.0.0.1:12379"
+# shellcheck disable=SC2086
+inside systemd-run --quiet --unit=old-etcd --service-type=notify \
+    --property=MemoryDenyWriteExecute=yes /root/etcd $flags
+inside sh -c "kvd check $flags" | tee "$work/check.log"
+grep -q MemoryDenyWriteExecute "$work/check.log" || fail "kvd check says nothing of the unit"
+inside systemctl stop old-etcd
+
+say "kvd init, with the steps that it prints"
+cp "$root/etc/default/kvd" "$work/settings"
+inside kvd init --dir /root/secure m1=192.0.2.1 >"$work/steps"
+inside sh -ec "mkdir /etc/kvd; cp -r /root/secure/members/m1 /etc/kvd
+    $(sed -n '/as root:$/,/systemctl/p' "$work/steps" | tail -n +2)"
+inside systemctl start kvd
+printf 'secret\nsecret\n' | expect "Authentication Enabled" /root/secure/admin/enable-auth
+expect OK /root/secure/admin/run kvsh put greeting secure
+cp "$work/settings" "$root/etc/default/kvd"
+inside systemctl stop kvd
+rm -r "$root/etc/kvd" "$root/var/lib/kvd/m1"
 
 say "remove: data and settings stay"
 inside dpkg --remove kvd
