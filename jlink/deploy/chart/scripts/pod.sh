@@ -131,11 +131,14 @@ surplus() {
 
 # remove_surplus NAME SIZE CHECK: removes one member after the other, each after the command CHECK.
 remove_surplus() {
-    local members id deadline=$((SECONDS + 90))
-    while [ "$SECONDS" -lt "$deadline" ]; do
+    local members id='' deadline=$((SECONDS + 90))
+    # The list is read once more after a removal, which may have been the last.
+    while [[ $SECONDS -lt $deadline || -n $id ]]; do
+        id=''
         if members=$(ask member list); then
             id=$(surplus "$1" "$2" <<<"$members" | head -n 1)
             [ -n "$id" ] || return 0
+            [ "$SECONDS" -lt "$deadline" ] || break
             "$3"
             # Members refuse a change until they have been connected for five seconds.
             ! ask member remove "$id" || continue
