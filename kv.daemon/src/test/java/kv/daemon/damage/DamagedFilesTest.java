@@ -124,8 +124,10 @@ class DamagedFilesTest {
         } catch (KvException unread) {
             Map<Path, String> stopped = Directories.state(place);
             assertTrue(stopped.containsKey(damage.file()));
-            assertRefusedCleanly(assertThrows(StartException.class,
-                    () -> new LocalServer(place, engine).close()), stopped, place);
+            if (past == Past.STOPPED) {
+                assertRefusedCleanly(assertThrows(StartException.class,
+                        () -> new LocalServer(place, engine).close()), stopped, place);
+            }
         }
         DiskFiles.INSTANCE.deleteTree(place);
     }
@@ -136,7 +138,9 @@ class DamagedFilesTest {
             try {
                 return server.keys();
             } catch (KvException unread) {
-                assertEquals(Past.STOPPED, past, () -> server.failure().cause().toString());
+                // A start reads no free page of MapDB, to which the replayed entries may go.
+                assertTrue(past == Past.STOPPED || past == Past.KILLED && engine.equals("mapdb"),
+                        () -> server.failure().cause().toString());
                 assertInstanceOf(StorageException.class, server.failure().cause());
                 throw unread;
             }
