@@ -13,12 +13,15 @@ final class PeerStatus {
 
     /// A peer may start a little later than this member, which is no reason for a warning.
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    /// Longer than the interval of the links' heartbeats, each of which makes the peer active.
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final String peer;
     private final LongSupplier nowNs;
     private final Runnable lost;
     private volatile long activeSinceNs = PeerLinks.NEVER;
+    private volatile long inactiveSinceNs;
     /// When the peer was last reported, or first known, and the reason in that report.
     private long reportedNs;
     private String reported = "";
@@ -32,6 +35,7 @@ final class PeerStatus {
     PeerStatus(long id, Runnable lost, LongSupplier nowNs) {
         this.nowNs = nowNs;
         this.reportedNs = nowNs.getAsLong();
+        this.inactiveSinceNs = reportedNs;
         this.peer = Long.toHexString(id);
         this.lost = lost;
     }
@@ -58,6 +62,7 @@ final class PeerStatus {
                     "failed to reach peer " + peer + " by " + way + ": " + reason);
             return;
         }
+        inactiveSinceNs = nowNs.getAsLong();
         activeSinceNs = PeerLinks.NEVER;
         LOG.log(System.Logger.Level.WARNING,
                 "peer became inactive: " + peer + ", by " + way + ": " + reason);
@@ -85,6 +90,12 @@ final class PeerStatus {
             activeSinceNs = PeerLinks.NEVER;
             lost.run();
         }
+    }
+
+    /// Whether the peer has stayed inactive, unlike after one failed request. A process that hangs
+    /// keeps its streams open, and sends nothing.
+    boolean silent() {
+        return !active() && nowNs.getAsLong() - inactiveSinceNs >= SILENCE_NS;
     }
 
     /// Limits the warnings about an unreachable peer, which is tried many times a second.

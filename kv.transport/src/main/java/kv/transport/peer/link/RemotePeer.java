@@ -33,7 +33,7 @@ final class RemotePeer {
         posts = new PostLane(context);
         appendReader = new StreamReader(context, StreamKind.MSGAPP, this::refused);
         otherReader = new StreamReader(context, StreamKind.MESSAGE, this::refused);
-        prober = new Prober(context, this::reached);
+        prober = new Prober(context, () -> reached() && !status().silent());
     }
 
     void start() {

@@ -23,6 +23,20 @@ class PeerStatusTest {
         return status.isNews(reason);
     }
 
+    /// Its failing connections would otherwise count as a fault that forbids its restart.
+    @Test
+    void aPeerThatStaysInactiveIsSilent() {
+        status.activate();
+        seconds = 100;
+        status.deactivate("streamMsg", "no response in time");
+        assertFalse(status.silent());
+        seconds = 103;
+        status.deactivate("streamMsg", "no response in time");
+        assertTrue(status.silent());
+        status.activate();
+        assertFalse(status.silent());
+    }
+
     @Test
     void blamesALibraryAndNotThePeerForAnErrorOfLinkage() {
         List<String> logged = new ArrayList<>();
