@@ -170,12 +170,14 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 + (others.isEmpty() ? "" : " For " + names(others) + ": " + remedy(others));
     }
 
-    /// A member that has ended refuses connections at once. One that hangs lets calls time out.
+    /// A member that has ended refuses connections at once. One that hangs lets calls and
+    /// handshakes time out.
     private static String remedy(List<MemberView> silent) {
         if (silent.size() > 1) {
             return "Start them again, or replace them if they are lost.";
         }
-        return silent.getFirst().silence().orElseThrow().contains("deadline exceeded")
+        String reason = silent.getFirst().silence().orElseThrow();
+        return reason.matches("(?s).*(deadline exceeded|timed out).*")
                 ? "It hangs or is cut off. Check its machine and its log, then restart it."
                 : "Start it again, or replace it if it is lost.";
     }

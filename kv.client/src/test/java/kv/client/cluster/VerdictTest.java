@@ -67,10 +67,12 @@ class VerdictTest {
 
     @Test
     void doesNotAdviseStartingAMemberThatHangs() {
-        var hung = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),
-                Optional.empty(), Optional.of("context deadline exceeded"));
-        assertTrue(Verdict.of(view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), hung)))
-                .advice().startsWith("It hangs"));
+        for (String reason : List.of("context deadline exceeded", "tls: handshake timed out")) {
+            var hung = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),
+                    Optional.empty(), Optional.of(reason));
+            assertTrue(Verdict.of(view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), hung)))
+                    .advice().startsWith("It hangs"));
+        }
     }
 
     @Test
