@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,12 @@ public final class Contest {
     private String peer;
 
     @Option(
+            names = "--previous",
+            description = "An earlier build of kvd. It takes turns too, and a second table compares"
+                    + " kvd with it.")
+    private String previous;
+
+    @Option(
             names = "--directory",
             description = "Parent of the data directories; /dev/shm is in memory (tmpfs).",
             defaultValue = "/dev/shm")
@@ -57,6 +64,9 @@ public final class Contest {
 
     private Results known;
     private Path own;
+
+    private record Server(String binary, Readings readings) {
+    }
 
     /// The defaults of a command whose data belongs on a disk.
     public static class OnDisk implements IDefaultValueProvider {
@@ -131,12 +141,13 @@ public final class Contest {
             throws IOException, InterruptedException {
         Results all = known();
         Results now = new Results();
+        Results progress = new Results(new Readings(), now.kvd());
         Path files = directory();
         int failures = 0;
         for (Trial trial : trials) {
-            for (char server : order().toCharArray()) {
-                Turn turn = new Turn(server == 'k' ? kvd : peer, files.resolve("trial" + failures),
-                        server == 'k' ? now.kvd() : now.peer(), line -> {
+            for (Server server : order(now, progress.peer())) {
+                Turn turn = new Turn(server.binary(), files.resolve("trial" + failures),
+                        server.readings(), line -> {
                             out.println(line);
                             out.flush();
                         });
@@ -149,6 +160,10 @@ public final class Contest {
         }
         out.println();
         all.show(out, chart);
+        if (previous != null) {
+            out.println(RatioTable.besidePrevious(progress));
+            out.flush();
+        }
         if (failures > 0) {
             err.println("bench: failed turns: " + failures + "; their files are in " + files);
             return 1;
@@ -196,9 +211,20 @@ public final class Contest {
         }
     }
 
-    private String order() {
-        String order = rounds == 0 ? "pk" : "pkkp".repeat(rounds);
-        return alone ? order.replace("p", "") : order;
+    private List<Server> order(Results now, Readings ofPrevious) {
+        List<Server> once = new ArrayList<>();
+        if (!alone) {
+            once.add(new Server(peer, now.peer()));
+        }
+        if (previous != null) {
+            once.add(new Server(previous, ofPrevious));
+        }
+        once.add(new Server(kvd, now.kvd()));
+        List<Server> order = new ArrayList<>();
+        for (int half = 0; half < Math.max(1, 2 * rounds); half++) {
+            order.addAll(half % 2 == 0 ? once : once.reversed());
+        }
+        return order;
     }
 
     /// Deletes the directory of a run with all its files.

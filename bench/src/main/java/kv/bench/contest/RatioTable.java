@@ -19,6 +19,15 @@ final class RatioTable {
     }
 
     static String of(Results results) {
+        return of(results, "peer", true);
+    }
+
+    /// The table for an earlier build of kvd in the place of the peer. The targets do not apply.
+    static String besidePrevious(Results results) {
+        return of(results, "previous", false);
+    }
+
+    private static String of(Results results, String other, boolean withTargets) {
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(Ansi.OFF),
                 new Column(TITLE_WIDTH, 0, Overflow.TRUNCATE),
@@ -28,7 +37,8 @@ final class RatioTable {
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE),
                 new Column(NUMBER_WIDTH, 1, Overflow.TRUNCATE));
-        table.addRowValues("medians", "peer", "kvd", "ratio", "from-to", "target", "");
+        table.addRowValues("medians", other, "kvd", "ratio", "from-to",
+                withTargets ? "target" : "", "");
         for (Measure measure : Measure.values()) {
             OptionalDouble theirs = results.peer().median(measure);
             OptionalDouble ours = results.kvd().median(measure);
@@ -40,8 +50,8 @@ final class RatioTable {
                         number(ours, measure.unit()),
                         ratio.map(known -> Ratio.text(known.value())).orElse("-"),
                         ratio.map(Ratio::spread).orElse("-"),
-                        measure.target(),
-                        ratio.map(Ratio::verdict).orElse(""));
+                        withTargets ? measure.target() : "",
+                        withTargets ? ratio.map(Ratio::verdict).orElse("") : "");
             }
         }
         return table.toString();

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /// The groups of rows that `--only` selects.
 enum Group {
-    APISERVER, START, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, SILENT, GAP,
-    VALUES, CONNECTIONS, WATCHERS, SHELL, RESTART;
+    APISERVER, START, FRESH, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, SILENT,
+    GAP, VALUES, CONNECTIONS, LIST, WATCHERS, SHELL, RESTART;
 
     @Override
     public String toString() {

@@ -13,6 +13,7 @@ import kv.bench.load.KeySpace;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 import kv.bench.secure.Handshakes;
+import kv.bench.secure.Lists;
 import kv.bench.watch.IdleWatches;
 import picocli.CommandLine.Option;
 
@@ -27,6 +28,8 @@ final class MemberTrial {
     private static final int WRITERS = 4;
     /// Values in each range beside the watch.
     private static final int GAP_VALUES = 1000;
+    private static final int LIST_VALUES = 20_000;
+    private static final int LISTS = 10;
     private static final int SETTLING_CLIENTS = 100;
     private static final int SETTLING_GETS = 100_000;
 
@@ -91,6 +94,26 @@ final class MemberTrial {
         double cpu = member.costs().cpuSeconds();
         Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
         site.read(Measure.CONNECTION_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / count);
+    }
+
+    /// Lists all values in one response, at a member of its own that has no TLS.
+    void list(Site site) throws IOException, InterruptedException {
+        try (ServerProcess member = new ServerProcess(site.turn().binary(), site.newDirectory())) {
+            member.start();
+            try (Clients clients = Clients.connect(List.of(member.endpoint()), 1)) {
+                new BulkLoad(clients, site.turn().progress())
+                        .keys(new KeySpace(LIST_VALUES, KEY_BYTES, VALUE_BYTES));
+            }
+            member.pause(2000);
+            double cpu = member.costs().cpuSeconds();
+            for (int i = 0; i < LISTS; i++) {
+                long bytes = Lists.read(member.endpoint(), 1).getFirst();
+                if (bytes < (long) LIST_VALUES * VALUE_BYTES) {
+                    throw new IllegalStateException("the list has only " + bytes + " bytes");
+                }
+            }
+            site.read(Measure.LARGE_LIST_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / LISTS);
+        }
     }
 
     /// Measures the memory of idle connections, on a member of its own: memory that other loads

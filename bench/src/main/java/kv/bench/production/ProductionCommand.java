@@ -68,9 +68,11 @@ public final class ProductionCommand implements Callable<Integer> {
         // The trials whose times depend on a warm client come after those that measure CPU time.
         add(RequestsTrial.GROUPS, site -> requests.run(site, groups));
         add(List.of(Group.START), start::firstWrite);
+        add(List.of(Group.FRESH), new FreshClusterTrial()::run);
         add(List.of(Group.FAILOVER), failover::killedLeader);
         add(List.of(Group.SILENT), failover::silentLeader);
         add(MemberTrial.GROUPS, site -> member.run(site, groups));
+        add(List.of(Group.LIST), member::list);
         add(List.of(Group.WATCHERS), member::watchers);
         add(List.of(Group.SHELL), shell::run);
         if (api.possible()) {

@@ -1,6 +1,7 @@
 package kv.bench.production;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -22,6 +23,8 @@ final class StartTrial {
     private static final int CONNECTIONS = 10;
     private static final int CLIENTS = 500;
     private static final int PUTS_BEFORE_KILL = 25_000;
+    private static final int RENEWING_CLIENTS = 50;
+    private static final int RENEWALS = 30_000;
 
     @Option(names = "--starts", description = "New clusters. Their median counts, because the time"
             + " of an election is random.", defaultValue = "3")
@@ -36,6 +39,7 @@ final class StartTrial {
 
     void firstWrite(Site site) throws IOException, InterruptedException {
         List<Double> seconds = new ArrayList<>();
+        List<Double> cpuSeconds = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             long from = System.nanoTime();
             try (ServerCluster cluster = site.launch()) {
@@ -44,10 +48,27 @@ final class StartTrial {
                 try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
                     LoadRun.fill(clients, new KeySpace(1, KEY_BYTES, 1), 1);
                     seconds.add((System.nanoTime() - from) / 1e9);
+                    cpuSeconds.add(cluster.cpuSeconds() / cluster.members().size());
+                }
+                if (i == starts - 1) {
+                    firstRenewals(site, cluster.healthy());
                 }
             }
         }
         site.read(Measure.FIRST_WRITE, Site.median(seconds));
+        site.read(Measure.FIRST_WRITE_CPU, Site.median(cpuSeconds));
+    }
+
+    private static void firstRenewals(Site site, ServerCluster cluster) {
+        double cpu = cluster.cpuSeconds();
+        try (Clients clients = site.connect(cluster.endpoints(), cluster.members().size())) {
+            Renewals renewals = new Renewals(clients, RENEWING_CLIENTS);
+            long count = 0;
+            while (count < RENEWALS) {
+                count += renewals.run(Duration.ofMillis(500));
+            }
+            site.read(Measure.FIRST_RENEWALS_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
+        }
     }
 
     /// The member has never stopped in order, so it has only what it saves while it runs.

@@ -31,6 +31,17 @@ class ContestTest {
     }
 
     @Test
+    void aPreviousBuildTakesTurnsBetweenThePeerAndKvd() throws Exception {
+        printed = new StringWriter();
+        CommandLine.populateCommand(new Contest(), "--directory=" + directory, "--previous=old")
+                .run(new PrintWriter(printed), new PrintWriter(printed),
+                        reads(Measure.IDLE_CPU, 10, 8, 4, 6, 8, 10));
+        assertEquals(
+                List.of("10 ms 5.00 ms 0.50 0.40-0.60 1 met", "8.00 ms 5.00 ms 0.63 0.50-0.75"),
+                rows(Measure.IDLE_CPU));
+    }
+
+    @Test
     void aFailedTrialLosesNoOtherRow() throws Exception {
         assertEquals(1, run(turn -> {
             throw new IOException("no server");
@@ -80,8 +91,12 @@ class ContestTest {
 
     /// The cells of a row of the table, after its title.
     private String row(Measure measure) {
+        return rows(measure).getFirst();
+    }
+
+    private List<String> rows(Measure measure) {
         return printed.toString().lines().filter(line -> line.startsWith(measure.title()))
-                .findFirst().orElseThrow()
-                .substring(measure.title().length()).strip().replaceAll(" +", " ");
+                .map(line -> line.substring(measure.title().length()).strip().replaceAll(" +", " "))
+                .toList();
     }
 }
