@@ -21,6 +21,8 @@
 module kv.api {
     // Not `requires transitive`, so that a plugin can bring its own version of protobuf.
     requires com.google.protobuf;
+    // Only for kv.api.report, whose users require it themselves.
+    requires static com.google.gson;
 
     exports kv.api;
     exports kv.api.method;
@@ -52,6 +54,9 @@ module kv.api {
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
     exports kv.api.process to kv.admin, kv.daemon, kv.server, kv.store, kv.transport,
             kv.plugin.proxy.tcp, kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
+    exports kv.api.report to kv.client, kv.member, kv.server;
     exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell, kv.transport,
             kv.plugin.auth.oidc, kv.plugin.protocol.http2;
+
+    opens kv.api.report to com.google.gson;
 }

@@ -258,7 +258,7 @@ class TrackedCallsTest {
     void refusesWhatIsNoCallOfThisMember() {
         assertEquals(StatusCode.UNIMPLEMENTED, refusal(as(root), "other", "{}").status());
         assertEquals(StatusCode.UNAVAILABLE, refusal(as(root), "slow?member=1", "{}").status());
-        for (String json : List.of("[]", "{", "{limit:x}", "{revisions:1}", "{limit:null}")) {
+        for (String json : List.of("[]", "{", "{limit:x}", "{revisions:1}", "{limit:[]}")) {
             assertEquals(StatusCode.INVALID_ARGUMENT, refusal(as(root), "audit", json).status());
         }
     }

@@ -1,9 +1,10 @@
 package kv.client.audit;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import kv.api.report.AuditReport;
 
 /// One record of a member's audit file. Texts that do not apply are empty.
 ///
@@ -22,19 +23,17 @@ public record AuditEntry(Instant time, String member, String user, String addres
         String forwardedFor, String call, List<String> keys, long keyCount, String detail,
         long revision, String result) {
 
-    static AuditEntry of(JsonObject json, String member) {
-        return new AuditEntry(Instant.parse(text(json, "time")), member, text(json, "user"),
-                text(json, "address"), text(json, "forwarded_for"), text(json, "call"),
-                json.has("keys") ? json.getAsJsonArray("keys").asList().stream()
-                        .map(JsonElement::getAsJsonObject).map(AuditEntry::keys).toList()
-                        : List.of(),
-                number(json, "changed"), text(json, "detail"), number(json, "revision"),
-                text(json, "result"));
+    static AuditEntry of(AuditReport.Line line, String member) {
+        return new AuditEntry(Instant.parse(line.time()), member, text(line.user()),
+                text(line.address()), text(line.forwardedFor()), text(line.call()),
+                Stream.ofNullable(line.keys()).flatMap(List::stream).map(AuditEntry::keys).toList(),
+                Objects.requireNonNullElse(line.changed(), 0L), text(line.detail()),
+                Objects.requireNonNullElse(line.revision(), 0L), text(line.result()));
     }
 
-    private static String keys(JsonObject range) {
-        String key = text(range, "key");
-        String end = text(range, "end");
+    private static String keys(AuditReport.Keys range) {
+        String key = text(range.key());
+        String end = text(range.end());
         int last = key.length() - 1;
         if (end.equals("\\x00")) {
             return key.equals(end) ? "*" : key + " ..";
@@ -45,12 +44,8 @@ public record AuditEntry(Instant time, String member, String user, String addres
         return end.isEmpty() ? key : key + " .. " + end;
     }
 
-    private static String text(JsonObject json, String field) {
-        return json.has(field) ? json.get(field).getAsString() : "";
-    }
-
-    private static long number(JsonObject json, String field) {
-        return json.has(field) ? json.get(field).getAsLong() : 0;
+    private static String text(String field) {
+        return Objects.requireNonNullElse(field, "");
     }
 
     /// Who has made the call, such as `alice from 10.0.0.7:41022`.

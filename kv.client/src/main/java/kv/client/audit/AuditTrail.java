@@ -1,11 +1,11 @@
 package kv.client.audit;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.AuditQuery;
+import kv.api.report.AuditReport;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -25,7 +25,7 @@ public record AuditTrail(List<AuditEntry> entries, long lost,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static AuditTrail latest(MemberCalls calls, int most) {
-        return read(calls, new JsonObject(), most);
+        return read(calls, null, most);
     }
 
     /// Reads the records of the calls that have created these revisions, for the first
@@ -33,26 +33,22 @@ public record AuditTrail(List<AuditEntry> entries, long lost,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static AuditTrail ofRevisions(MemberCalls calls, Collection<Long> revisions) {
-        var wanted = new JsonArray();
-        revisions.stream().distinct().limit(MAX_ENTRIES).forEach(wanted::add);
-        var request = new JsonObject();
-        request.add("revisions", wanted);
-        return read(calls, request, MAX_ENTRIES);
+        return read(calls, revisions.stream().distinct().limit(MAX_ENTRIES).toList(), MAX_ENTRIES);
     }
 
-    private static AuditTrail read(MemberCalls calls, JsonObject request, int most) {
-        request.addProperty("limit", most);
-        Answers<AuditTrail> answers = calls.askAll("audit", request, AuditTrail::ofMember);
+    private static AuditTrail read(MemberCalls calls, List<Long> revisions, int most) {
+        Answers<AuditTrail> answers = calls.askAll("audit", new AuditQuery((long) most, revisions),
+                AuditReport.class, AuditTrail::ofMember);
         List<AuditTrail> each = answers.values();
         return new AuditTrail(each.stream().flatMap(one -> one.entries.stream())
                 .sorted(Comparator.comparing(AuditEntry::time).reversed()).limit(most).toList(),
                 each.stream().mapToLong(AuditTrail::lost).sum(), each.size(), answers.unknown());
     }
 
-    private static AuditTrail ofMember(String member, JsonObject json) {
-        return new AuditTrail(json.getAsJsonArray("records").asList().stream()
-                .map(one -> AuditEntry.of(one.getAsJsonObject(), member)).toList(),
-                json.get("lost").getAsLong(), 1, List.of());
+    private static AuditTrail ofMember(String member, AuditReport report) {
+        return new AuditTrail(
+                report.records().stream().map(line -> AuditEntry.of(line, member)).toList(),
+                report.lost(), 1, List.of());
     }
 
     /// The record of the call that has created a revision.

@@ -9,6 +9,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kv.api.KvException;
+import kv.api.report.JoinStatusReport;
+import kv.api.report.ReportJson;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 
@@ -36,9 +38,10 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
     }
 
     private Optional<Learning> own(MemberView learner) {
-        return ask(learner, "join", json -> new Learning(text(json, "state"), text(json, "error"),
-                text(json, "nextStep"), OptionalLong.empty()))
-                .filter(learning -> !learning.state().isEmpty());
+        return ask(learner, "join", json -> ReportJson.read(json, JoinStatusReport.class))
+                .filter(join -> join.state() != null && !join.state().isEmpty())
+                .map(join -> new Learning(
+                        join.state(), join.error(), join.nextStep(), OptionalLong.empty()));
     }
 
     /// A learner publishes its name and its URLs only when it has caught up.
@@ -56,9 +59,5 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
         } catch (KvException | JsonParseException | IllegalStateException etcdOrEarlierKvd) {
             return Optional.empty();
         }
-    }
-
-    private static String text(JsonObject json, String field) {
-        return json.has(field) ? json.get(field).getAsString() : "";
     }
 }

@@ -1,6 +1,5 @@
 package kv.client.cluster;
 
-import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.report.IntegrityReport;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
@@ -108,8 +108,8 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf,
     /// Asks a member for the size of the tombstones at the compact revision, which its quota leaves
     /// out. Returns 0 if it does not tell, as etcd and kvd up to 0.5.0, whose quota counts them.
     public static long keptTombstoneBytes(MemberCalls calls, long memberId) {
-        return calls.askSome(id -> id == memberId, "integrity", new JsonObject(),
-                        (_, report) -> report.get("keptTombstoneBytes").getAsLong())
+        return calls.askSome(id -> id == memberId, "integrity", IntegrityReport.class,
+                        (_, report) -> report.keptTombstoneBytes())
                 .values().stream().findFirst().orElse(0L);
     }
 

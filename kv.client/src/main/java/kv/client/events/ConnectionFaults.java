@@ -1,9 +1,7 @@
 package kv.client.events;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.List;
-import java.util.stream.Stream;
+import kv.api.report.LostMembersReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
@@ -11,8 +9,6 @@ import kv.client.local.MemberCalls;
 
 /// The members that depend on old connections, because new ones between them fail. Stateless.
 public final class ConnectionFaults {
-
-    private static final String FIELD = "connection_faults";
 
     private ConnectionFaults() {
     }
@@ -23,7 +19,8 @@ public final class ConnectionFaults {
     public static List<Verdict> read(MemberCalls calls, ClusterView view) {
         return view.members().size() < 2 ? List.of() : verdicts(calls.askSome(
                 id -> view.member(id).flatMap(MemberView::status).isPresent(), "lost-members",
-                new JsonObject(), (member, json) -> sentences(member, json, view).toList())
+                LostMembersReport.class, (member, report) -> report.connectionFaults().stream()
+                        .map(fault -> sentence(member, fault, view)).toList())
                 .values().stream().flatMap(List::stream).toList());
     }
 
@@ -35,16 +32,10 @@ public final class ConnectionFaults {
                         + " the cause first; new certificates need no restart.", List.of()));
     }
 
-    static Stream<String> sentences(String member, JsonObject json, ClusterView view) {
-        return !json.has(FIELD) ? Stream.empty() : json.getAsJsonArray(FIELD).asList().stream()
-                .map(JsonElement::getAsJsonObject).map(fault -> {
-                    String id = fault.get("peer").getAsString();
-                    String peer = view.member(Long.parseUnsignedLong(id, 16))
-                            .map(MemberView::shownName).orElse(id);
-                    boolean outgoing = fault.get("outgoing").getAsBoolean();
-                    return (outgoing ? member : peer) + " cannot open new connections to "
-                            + (outgoing ? peer : member) + ": "
-                            + fault.get("reason").getAsString() + ".";
-                });
+    private static String sentence(String member, LostMembersReport.Fault fault, ClusterView view) {
+        String peer = view.member(Long.parseUnsignedLong(fault.peer(), 16))
+                .map(MemberView::shownName).orElse(fault.peer());
+        return (fault.outgoing() ? member : peer) + " cannot open new connections to "
+                + (fault.outgoing() ? peer : member) + ": " + fault.reason() + ".";
     }
 }

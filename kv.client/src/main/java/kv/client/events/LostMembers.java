@@ -1,6 +1,5 @@
 package kv.client.events;
 
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kv.api.KvException;
+import kv.api.report.LostMembersReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.local.MemberCalls;
@@ -29,7 +29,7 @@ public record LostMembers(Map<Long, Instant> since) {
         try {
             return new LostMembers(calls.askSome(
                     id -> view.member(id).flatMap(MemberView::status).isPresent(), "lost-members",
-                    new JsonObject(), (_, json) -> times(json, view, clock.instant()))
+                    LostMembersReport.class, (_, report) -> times(report, view, clock.instant()))
                     .values().stream().flatMap(one -> one.entrySet().stream())
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue,
                             (one, other) -> one.isAfter(other) ? one : other)));
@@ -38,11 +38,12 @@ public record LostMembers(Map<Long, Instant> since) {
         }
     }
 
-    private static Map<Long, Instant> times(JsonObject json, ClusterView view, Instant now) {
-        JsonObject lost = json.getAsJsonObject("lost_ms");
-        return view.silentMembers().stream().filter(member -> lost.has(member.hexId()))
+    private static Map<Long, Instant> times(
+            LostMembersReport report, ClusterView view, Instant now) {
+        return view.silentMembers().stream()
+                .filter(member -> report.lostMs().containsKey(member.hexId()))
                 .collect(Collectors.toMap(MemberView::id,
-                        member -> now.minusMillis(lost.get(member.hexId()).getAsLong())));
+                        member -> now.minusMillis(report.lostMs().get(member.hexId()))));
     }
 
     /// One for each member, in the order of their names.

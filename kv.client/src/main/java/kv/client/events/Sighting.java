@@ -1,14 +1,12 @@
 package kv.client.events;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
 
 /// One member's record of an event. Fields that its kind lacks are empty or 0.
 ///
@@ -38,27 +36,21 @@ record Sighting(String id, Instant time, String witness, String kindName, String
     /// Empty for a damaged record.
     ///
     /// @param ahead how far the clock of the witness is ahead
-    static Optional<Sighting> of(JsonElement record, String witness, Duration ahead) {
-        try {
-            JsonObject json = record.getAsJsonObject();
-            String id = String.join(" ", witness, text(json, "kind"), text(json, "subject"),
-                    text(json, json.has("recorded") ? "recorded" : "time"), text(json, "detail"));
-            return Optional.of(new Sighting(id, Instant.parse(text(json, "time")).minus(ahead),
-                    witness, text(json, "kind"), text(json, "subject"), text(json, "name"),
-                    text(json, "detail"), EventCause.of(text(json, "cause")), text(json, "before"),
-                    number(json, "term"), number(json, "ms"),
-                    new IndexRange(number(json, "first"), number(json, "last"))));
-        } catch (DateTimeException | IllegalStateException | NumberFormatException _) {
-            return Optional.empty();
-        }
+    static Optional<Sighting> of(EventRecord event, String witness, Duration ahead) {
+        String id = String.join(" ", witness, event.kind(), event.subject(), event.originalTime(),
+                text(event.detail()));
+        return event.instant().map(time -> new Sighting(id, time.minus(ahead), witness,
+                event.kind(), event.subject(), text(event.name()), text(event.detail()),
+                EventCause.of(event.cause()), text(event.before()), number(event.term()),
+                number(event.ms()), new IndexRange(number(event.first()), number(event.last()))));
     }
 
-    private static String text(JsonObject json, String field) {
-        return json.get(field) instanceof JsonPrimitive value ? value.getAsString() : "";
+    private static String text(String field) {
+        return Objects.requireNonNullElse(field, "");
     }
 
-    private static long number(JsonObject json, String field) {
-        return json.get(field) instanceof JsonPrimitive value ? value.getAsLong() : 0;
+    private static long number(Long field) {
+        return Objects.requireNonNullElse(field, 0L);
     }
 
     EventKind kind() {

@@ -1,6 +1,5 @@
 package kv.client.events;
 
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kv.api.events.EventKind;
+import kv.api.report.EventsReport;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -39,14 +39,14 @@ public record Timeline(
     record Report(String member, Duration ahead, List<Sighting> sightings) {
 
         /// A clock is taken to be right if its time lies between the question and the answer.
-        static Report of(String member, JsonObject json, Instant asked, Instant answered) {
-            Instant now = Instant.parse(json.get("now").getAsString());
+        static Report of(String member, EventsReport report, Instant asked, Instant answered) {
+            Instant now = Instant.parse(report.now());
             Duration ahead = now.isBefore(asked.minus(TOLERANCE))
                     || now.isAfter(answered.plus(TOLERANCE))
                     ? Duration.ofMillis(now.toEpochMilli() - answered.toEpochMilli())
                     : Duration.ZERO;
-            return new Report(member, ahead, json.getAsJsonArray("events").asList().reversed()
-                    .stream().flatMap(one -> Sighting.of(one, member, ahead).stream()).toList());
+            return new Report(member, ahead, report.events().reversed().stream()
+                    .flatMap(one -> Sighting.of(one, member, ahead).stream()).toList());
         }
 
         private String clock() {
@@ -60,8 +60,8 @@ public record Timeline(
     /// @throws kv.api.KvException if the caller is not root
     public static Timeline read(MemberCalls calls, InstantSource clock) {
         Instant asked = clock.instant();
-        return of(calls.askAll("events", new JsonObject(),
-                (member, json) -> Report.of(member, json, asked, clock.instant())));
+        return of(calls.askAll("events", MemberCalls.NO_REQUEST, EventsReport.class,
+                (member, report) -> Report.of(member, report, asked, clock.instant())));
     }
 
     static Timeline of(Answers<Report> answers) {

@@ -1,15 +1,14 @@
 package kv.client.history;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import kv.api.report.RevisionTimesReport;
 
 /// What one member knows about the times of revisions. Immutable.
 ///
@@ -26,20 +25,16 @@ record MemberTimeline(Instant now, Instant complete, NavigableMap<Long, TimeSpan
     record Found(long revision, Duration doubt, Optional<Map.Entry<Long, TimeSpan>> next) {
     }
 
-    static MemberTimeline of(JsonObject report) {
+    static MemberTimeline of(RevisionTimesReport report) {
         NavigableMap<Long, TimeSpan> spans = new TreeMap<>();
-        for (JsonElement element : report.getAsJsonArray("spans")) {
-            JsonArray span = element.getAsJsonArray();
-            spans.put(span.get(0).getAsLong(), new TimeSpan(
-                    Optional.of(time(span.get(1))).filter(Instant.EPOCH::isBefore),
-                    time(span.get(2))));
+        for (List<Long> span : report.spans()) {
+            spans.put(span.get(0), new TimeSpan(
+                    Optional.of(Instant.ofEpochMilli(span.get(1))).filter(Instant.EPOCH::isBefore),
+                    Instant.ofEpochMilli(span.get(2))));
         }
-        return new MemberTimeline(time(report.get("now")), time(report.get("complete")),
+        return new MemberTimeline(Instant.ofEpochMilli(report.now()),
+                Instant.ofEpochMilli(report.complete()),
                 Collections.unmodifiableNavigableMap(spans));
-    }
-
-    private static Instant time(JsonElement milliseconds) {
-        return Instant.ofEpochMilli(milliseconds.getAsLong());
     }
 
     Optional<TimeSpan> timeOf(long revision) {

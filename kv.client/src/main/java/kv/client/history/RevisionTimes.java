@@ -1,6 +1,5 @@
 package kv.client.history;
 
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.report.RevisionTimesReport;
 import kv.client.local.MemberCalls;
 
 /// When revisions were made, approximately. Each kvd member has its own notes, which are vague for
@@ -32,8 +32,8 @@ public final class RevisionTimes {
     ///
     /// @throws KvException if the login is refused
     public static RevisionTimes read(MemberCalls calls) {
-        var answers = calls.askAll(
-                "revision-times", new JsonObject(), (_, json) -> MemberTimeline.of(json));
+        var answers = calls.askAll("revision-times", MemberCalls.NO_REQUEST,
+                RevisionTimesReport.class, (_, report) -> MemberTimeline.of(report));
         return new RevisionTimes(answers.values(), answers.unknown().stream()
                 .map(unknown -> unknown.member() + ": " + unknown.reason())
                 .collect(Collectors.joining("; ")));

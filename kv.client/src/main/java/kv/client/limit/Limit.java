@@ -1,8 +1,8 @@
 package kv.client.limit;
 
-import com.google.gson.JsonObject;
 import java.util.Locale;
 import java.util.OptionalLong;
+import kv.api.report.LimitRecord;
 
 /// What a user or an address may use at each member.
 ///
@@ -10,9 +10,6 @@ import java.util.OptionalLong;
 /// @param requestsPerSecond empty for any number; 0 refuses all calls
 /// @param bytesPerSecond of requests and responses together; empty for any number
 public record Limit(Subject subject, OptionalLong requestsPerSecond, OptionalLong bytesPerSecond) {
-
-    private static final String REQUESTS = "requests_per_second";
-    private static final String BYTES = "bytes_per_second";
 
     /// What the name of a [Subject] is.
     public enum Kind {
@@ -29,33 +26,24 @@ public record Limit(Subject subject, OptionalLong requestsPerSecond, OptionalLon
     /// @param name a user's name, or an IP address
     public record Subject(Kind kind, String name) {
 
-        JsonObject json() {
-            JsonObject json = new JsonObject();
-            json.addProperty(kind.toString(), name);
-            return json;
-        }
-
         @Override
         public String toString() {
             return kind + " " + name;
         }
     }
 
-    static Limit of(JsonObject json) {
-        Kind kind = json.has(Kind.USER.toString()) ? Kind.USER : Kind.ADDRESS;
-        return new Limit(new Subject(kind, json.get(kind.toString()).getAsString()),
-                rate(json, REQUESTS), rate(json, BYTES));
+    static Limit of(LimitRecord given) {
+        return new Limit(given.user() != null
+                ? new Subject(Kind.USER, given.user()) : new Subject(Kind.ADDRESS, given.address()),
+                rate(given.requestsPerSecond()), rate(given.bytesPerSecond()));
     }
 
-    private static OptionalLong rate(JsonObject json, String field) {
-        return json.has(field)
-                ? OptionalLong.of(json.get(field).getAsLong()) : OptionalLong.empty();
+    private static OptionalLong rate(Number given) {
+        return given == null ? OptionalLong.empty() : OptionalLong.of(given.longValue());
     }
 
-    JsonObject json() {
-        JsonObject json = subject.json();
-        requestsPerSecond.ifPresent(rate -> json.addProperty(REQUESTS, rate));
-        bytesPerSecond.ifPresent(rate -> json.addProperty(BYTES, rate));
-        return json;
+    LimitRecord toRecord() {
+        return LimitRecord.of(
+                subject.kind() == Kind.USER, subject.name(), requestsPerSecond, bytesPerSecond);
     }
 }

@@ -1,13 +1,13 @@
 package kv.client.limit;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import kv.api.report.LimitsReport;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -35,36 +35,35 @@ public record Limits(List<Entry> entries, List<String> members, List<Unknown> un
 
     /// Asks all members.
     public static Limits read(MemberCalls calls) {
-        return ask(calls, "limits", new JsonObject());
+        return ask(calls, "limits", MemberCalls.NO_REQUEST);
     }
 
     /// Sets a limit at all members, in place of the one that its subject has.
     public static Limits set(MemberCalls calls, Limit limit) {
-        return ask(calls, "set-limit", limit.json());
+        return ask(calls, "set-limit", limit.toRecord());
     }
 
     /// Lifts a limit at all members that have it.
     public static Limits lift(MemberCalls calls, Limit.Subject subject) {
-        return ask(calls, "lift-limit", subject.json());
+        return ask(calls, "lift-limit",
+                new Limit(subject, OptionalLong.empty(), OptionalLong.empty()).toRecord());
     }
 
     /// Lifts all limits at all members.
     public static Limits liftAll(MemberCalls calls) {
-        return ask(calls, "lift-all-limits", new JsonObject());
+        return ask(calls, "lift-all-limits", MemberCalls.NO_REQUEST);
     }
 
-    private static Limits ask(MemberCalls calls, String name, JsonObject request) {
-        return of(calls.askAll(name, request, Limits::ofMember));
+    private static Limits ask(MemberCalls calls, String name, Object request) {
+        return of(calls.askAll(name, request, LimitsReport.class, Limits::ofMember));
     }
 
-    static Limits ofMember(String member, JsonObject json) {
-        List<Entry> entries = json.getAsJsonArray("limits").asList().stream()
-                .map(JsonElement::getAsJsonObject).map(row ->
-                        new Entry(Limit.of(row), List.of(member), row.get("refused").getAsLong()))
-                .toList();
-        return new Limits(entries, List.of(member), !json.has("unsaved") ? List.of()
+    static Limits ofMember(String member, LimitsReport report) {
+        List<Entry> entries = report.limits().stream()
+                .map(row -> new Entry(Limit.of(row), List.of(member), row.refused())).toList();
+        return new Limits(entries, List.of(member), report.unsaved() == null ? List.of()
                 : List.of(new Unknown(member, "it applies its limits, but a restart would undo"
-                        + " the last change: " + json.get("unsaved").getAsString())));
+                        + " the last change: " + report.unsaved())));
     }
 
     static Limits of(Answers<Limits> answers) {

@@ -1,8 +1,5 @@
 package kv.client.local;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +21,8 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.report.MemberListReport;
+import kv.api.report.ReportJson;
 import kv.api.service.ClientCall;
 import kv.api.service.ClusterService;
 import kv.api.spi.client.ClientSession;
@@ -44,6 +43,8 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
 
     /// A first call also loads classes and connects, which is slow on a busy machine.
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(10);
+    /// For a call that takes no parameters.
+    public static final Object NO_REQUEST = Map.of();
 
     private static final long AFTER_FIRST_MS = 2_000;
     private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
@@ -66,18 +67,26 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     /// Asks all members.
     ///
     /// @param name the path after `/kvd/`
-    /// @param parse reads all of one member's answer, and is given that member's name. If it
-    ///     throws, the member is unknown
+    /// @param request a record of [kv.api.report], or [#NO_REQUEST]
+    /// @param type the record of a member's answer
+    /// @param convert is given a member's name and its answer. If it throws, the member is unknown
     /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
     ///     caller or the request
-    public <T> Answers<T> askAll(
-            String name, JsonObject request, BiFunction<String, JsonObject, T> parse) {
-        return askSome(_ -> true, name, request, parse);
+    public <R, T> Answers<T> askAll(
+            String name, Object request, Class<R> type, BiFunction<String, R, T> convert) {
+        return ask(_ -> true, name, request,
+                (member, json) -> convert.apply(member, ReportJson.read(json, type)));
     }
 
-    /// Like [#askAll], but asks only the members with certain ids.
-    public <T> Answers<T> askSome(LongPredicate ids, String name, JsonObject request,
-            BiFunction<String, JsonObject, T> parse) {
+    /// Like [#askAll] without a request, but asks only the members with certain ids.
+    public <R, T> Answers<T> askSome(
+            LongPredicate ids, String name, Class<R> type, BiFunction<String, R, T> convert) {
+        return ask(ids, name, NO_REQUEST,
+                (member, json) -> convert.apply(member, ReportJson.read(json, type)));
+    }
+
+    private <T> Answers<T> ask(LongPredicate ids, String name, Object request,
+            BiFunction<String, String, T> parse) {
         ClientCall call = context.get();
         List<Member> members = members(call).stream().filter(member -> ids.test(member.getID()))
                 .sorted(Comparator.comparing(MemberCalls::name)).toList();
@@ -136,17 +145,15 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     }
 
     private List<Member> members(String endpoint, ClientCall call) {
-        return JsonParser.parseString(session.post(endpoint, "/kvd/members", "{}", call))
-                .getAsJsonObject().getAsJsonArray("members").asList().stream()
-                .map(JsonElement::getAsJsonObject).map(json -> Member.newBuilder()
-                        .setID(Long.parseUnsignedLong(json.get("id").getAsString(), 16))
-                        .setName(json.get("name").getAsString())
-                        .addAllClientURLs(json.getAsJsonArray("client_urls").asList().stream()
-                                .map(JsonElement::getAsString).toList()).build()).toList();
+        String json = session.post(endpoint, "/kvd/members", "{}", call);
+        return ReportJson.read(json, MemberListReport.class).members().stream()
+                .map(entry -> Member.newBuilder().setID(Long.parseUnsignedLong(entry.id(), 16))
+                        .setName(entry.name()).addAllClientURLs(entry.clientUrls()).build())
+                .toList();
     }
 
     /// Tries the URLs of a member, and then the endpoints, until the time is over.
-    private JsonObject ask(Member member, String name, JsonObject request, ClientCall call) {
+    private String ask(Member member, String name, Object request, ClientCall call) {
         if (member.getClientURLsCount() == 0) {
             throw new KvException(StatusCode.UNAVAILABLE, "it has not started yet");
         }
@@ -157,8 +164,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
         KvException first = null;
         for (String url : urls) {
             try {
-                return JsonParser.parseString(session.post(url, path, request.toString(), limited))
-                        .getAsJsonObject();
+                return session.post(url, path, ReportJson.text(request), limited);
             } catch (KvException refusal) {
                 first = first == null || aboutCall(refusal) ? refusal : first;
                 if (aboutCall(refusal) || limited.deadlineNs() - System.nanoTime() <= 0) {

@@ -1,12 +1,11 @@
 package kv.client.safety;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.BackupReport;
 import kv.api.text.GoDuration;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
@@ -41,27 +40,20 @@ public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, l
     ///
     /// @return whether there is such a member
     public static boolean orderSnapshot(MemberCalls calls) {
-        return calls.askAll("order-snapshot", new JsonObject(), (_, json) -> of(json)).values()
-                .stream().anyMatch(Backup::writing);
+        return calls.askAll("order-snapshot", MemberCalls.NO_REQUEST, BackupReport.class,
+                (_, report) -> report.writing()).values().contains(true);
     }
 
-    static Backup of(JsonObject json) {
-        return new Backup(json.get("writing").getAsBoolean(),
-                flag(json, "ageUnknown") ? Optional.empty()
-                        : Optional.of(Duration.ofMillis(json.get("ageMs").getAsLong())),
-                Duration.ofMillis(json.get("maxLagMs").getAsLong()),
-                json.get("revision").getAsLong(), json.get("error").getAsString(),
-                flag(json, "differs"), time(json, "snapshotTimeMs"), time(json, "checkedTimeMs"));
+    static Backup of(BackupReport report) {
+        return new Backup(report.writing(),
+                Optional.of(Duration.ofMillis(report.ageMs())).filter(_ -> !report.ageUnknown()),
+                Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
+                report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()));
     }
 
-    private static Optional<Instant> time(JsonObject json, String name) {
-        return Optional.ofNullable(json.get(name)).map(JsonElement::getAsLong).filter(ms -> ms > 0)
-                .map(ms -> Instant.ofEpochMilli(ms).truncatedTo(ChronoUnit.SECONDS));
-    }
-
-    /// Older members lack some.
-    private static boolean flag(JsonObject json, String name) {
-        return json.has(name) && json.get(name).getAsBoolean();
+    private static Optional<Instant> time(long unixMs) {
+        return Optional.of(Instant.ofEpochMilli(unixMs).truncatedTo(ChronoUnit.SECONDS))
+                .filter(_ -> unixMs > 0);
     }
 
     /// The state in a sentence.

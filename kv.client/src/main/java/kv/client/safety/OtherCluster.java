@@ -1,8 +1,8 @@
 package kv.client.safety;
 
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.JoinStatusReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
@@ -20,13 +20,13 @@ public final class OtherCluster {
     /// @throws kv.api.KvException if they refuse the caller
     public static List<Verdict> read(MemberCalls calls, ClusterView view) {
         return calls.askSome(id -> view.member(id).flatMap(MemberView::status).isPresent(), "join",
-                new JsonObject(), OtherCluster::finding).values().stream()
+                JoinStatusReport.class, OtherCluster::finding).values().stream()
                 .flatMap(Optional::stream).toList();
     }
 
-    static Optional<Verdict> finding(String member, JsonObject report) {
-        return Optional.ofNullable(report.get("otherCluster")).map(id -> new Verdict(
-                Verdict.Level.CONCERN, member + " has not joined cluster " + id.getAsString()
+    static Optional<Verdict> finding(String member, JoinStatusReport report) {
+        return Optional.ofNullable(report.otherCluster()).map(id -> new Verdict(
+                Verdict.Level.CONCERN, member + " has not joined cluster " + id
                         + ", which its --join names, because it has the data of this one.",
                 "Correct --join. Or, to join that cluster, stop " + member + " and move its data"
                         + " directory away.", List.of()));

@@ -1,15 +1,14 @@
 package kv.client.safety;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.report.BackupReport;
+import kv.api.report.IntegrityReport;
 import kv.api.text.SizeText;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
@@ -36,9 +35,10 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
             return UNKNOWN;
         }
         try {
-            return of(calls.askSome(responding, "backup", new JsonObject(),
-                            (_, json) -> Backup.of(json)),
-                    calls.askSome(responding, "integrity", new JsonObject(), Safety::findings));
+            return of(calls.askSome(responding, "backup", BackupReport.class,
+                            (_, report) -> Backup.of(report)),
+                    calls.askSome(
+                            responding, "integrity", IntegrityReport.class, Safety::findings));
         } catch (KvException _) {
             return UNKNOWN;
         }
@@ -49,22 +49,22 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
                 findings.values().stream().flatMap(List::stream).toList());
     }
 
-    static List<Verdict> findings(String member, JsonObject report) {
+    static List<Verdict> findings(String member, IntegrityReport report) {
         List<Verdict> found = new ArrayList<>();
-        if (isSet(report, "contradicted")) {
+        if (report.contradicted()) {
             found.add(new Verdict(Level.CONCERN, "A majority contradicts the data of " + member
                     + ", so it gives up the leadership and sends no snapshot.", "Replace it. If its"
                     + " data is the right one, see Members differ in docs/recovery.md.",
                     List.of()));
         }
-        if (isSet(report, "trusted")) {
+        if (report.trusted()) {
             found.add(new Verdict(Level.CONCERN, "An operator trusts the data of " + member
                     + ", whatever the others have.", "Make it the leader, and replace the members"
                     + " that differ from it. This ends when a majority agrees after a compaction.",
                     List.of()));
         }
         difference(report).ifPresent(found::add);
-        if (report.get("logDamaged").getAsBoolean()) {
+        if (report.logDamaged()) {
             found.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it may"
                     + " not start again.", "Replace it, or save a snapshot if it is the only"
                     + " member.", List.of()));
@@ -73,24 +73,18 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
         return found;
     }
 
-    private static Optional<Verdict> shortage(String member, JsonObject report) {
-        return Optional.ofNullable(report.get("missingBytes")).map(JsonElement::getAsLong)
+    private static Optional<Verdict> shortage(String member, IntegrityReport report) {
+        return Optional.of(report.missingBytes())
                 .filter(missing -> missing > 0).map(missing -> new Verdict(Level.CONCERN,
                         "The disk of " + member + " lacks " + SizeText.of(missing)
                                 + " for freeing deleted data, so it may fill up.",
                         "Enlarge the disk, or remove other files from it.", List.of()));
     }
 
-    /// Earlier releases lack some fields.
-    private static boolean isSet(JsonObject report, String field) {
-        return report.has(field) && report.get(field).getAsBoolean();
-    }
-
-    private static Optional<Verdict> difference(JsonObject report) {
-        String members = report.getAsJsonArray("different").asList().stream()
-                .map(JsonElement::getAsString).collect(Collectors.joining(", "));
-        String at = " at revision " + report.get("revision").getAsLong() + ".";
-        return Optional.of(report.get("majority").getAsBoolean()
+    private static Optional<Verdict> difference(IntegrityReport report) {
+        String members = String.join(", ", report.different());
+        String at = " at revision " + report.revision() + ".";
+        return Optional.of(report.majority()
                 ? new Verdict(Level.CONCERN, "The data of " + members + " differs from that of the"
                         + " others" + at, "Remove it, and add it again without data.", List.of())
                 : new Verdict(Level.CONCERN, "The data of " + members + " differs" + at,

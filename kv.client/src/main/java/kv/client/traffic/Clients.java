@@ -1,13 +1,12 @@
 package kv.client.traffic;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kv.api.report.ClientsReport;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -59,7 +58,8 @@ public record Clients(Table users, Table addresses, Table prefixes,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static Clients read(MemberCalls calls) {
-        Answers<Clients> answers = calls.askAll("clients", new JsonObject(), Clients::ofMember);
+        Answers<Clients> answers = calls.askAll(
+                "clients", MemberCalls.NO_REQUEST, ClientsReport.class, Clients::ofMember);
         List<Clients> each = answers.values();
         return new Clients(sum(each, Clients::users), sum(each, Clients::addresses),
                 sum(each, Clients::prefixes), each.size(), answers.unknown());
@@ -74,38 +74,26 @@ public record Clients(Table users, Table addresses, Table prefixes,
                 each.stream().map(table).mapToDouble(Table::errorPerSecond).sum());
     }
 
-    private static Clients ofMember(String member, JsonObject json) {
-        return new Clients(table(member, json, "users", "user"),
-                table(member, json, "addresses", "address"),
-                table(member, json, "prefixes", "prefix"), 1, List.of());
+    private static Clients ofMember(String member, ClientsReport report) {
+        return new Clients(
+                table(member, report, ClientsReport.Tables::users, ClientsReport.Row::user),
+                table(member, report, ClientsReport.Tables::addresses, ClientsReport.Row::address),
+                table(member, report, ClientsReport.Tables::prefixes, ClientsReport.Row::prefix),
+                1, List.of());
     }
 
-    private static Table table(String member, JsonObject json, String table, String nameField) {
-        double seconds = Math.max(1, json.get("period_ns").getAsLong() / NS_PER_SECOND);
-        JsonObject requests = json.getAsJsonObject("requests").getAsJsonObject(table);
-        JsonObject watchers = json.getAsJsonObject("watchers").getAsJsonObject(table);
-        return new Table(Stream.concat(
-                rows(requests).map(row -> requests(row, nameField, seconds, member)),
-                rows(watchers).map(row -> watchers(row, nameField, member))).toList(),
-                requests.get("error").getAsLong() / seconds);
-    }
-
-    private static Stream<JsonObject> rows(JsonObject table) {
-        return table.getAsJsonArray("rows").asList().stream().map(JsonElement::getAsJsonObject);
-    }
-
-    private static Row requests(JsonObject row, String nameField, double seconds, String member) {
-        return new Row(row.get(nameField).getAsString(), row.get("count").getAsLong() / seconds,
-                row.get("received_bytes").getAsLong() / seconds,
-                row.get("sent_bytes").getAsLong() / seconds,
-                row.get("busy_ns").getAsLong() / NS_PER_SECOND / seconds,
-                row.get("errors").getAsLong() / seconds, 0, row.get("user").getAsString(),
-                row.get("address").getAsString(), List.of(member));
-    }
-
-    private static Row watchers(JsonObject row, String nameField, String member) {
-        return new Row(row.get(nameField).getAsString(), 0, 0, 0, 0, 0,
-                row.get("count").getAsLong(), row.get("user").getAsString(),
-                row.get("address").getAsString(), List.of(member));
+    private static Table table(String member, ClientsReport report,
+            Function<ClientsReport.Tables, ClientsReport.Table> table,
+            Function<ClientsReport.Row, String> name) {
+        double seconds = Math.max(1, report.periodNs() / NS_PER_SECOND);
+        ClientsReport.Table counted = table.apply(report.requests());
+        Stream<Row> requests = counted.rows().stream().map(row -> new Row(name.apply(row),
+                row.count() / seconds, row.receivedBytes() / seconds, row.sentBytes() / seconds,
+                row.busyNs() / NS_PER_SECOND / seconds, row.errors() / seconds, 0, row.user(),
+                row.address(), List.of(member)));
+        Stream<Row> watchers = table.apply(report.watchers()).rows().stream()
+                .map(row -> new Row(name.apply(row), 0, 0, 0, 0, 0, row.count(), row.user(),
+                        row.address(), List.of(member)));
+        return new Table(Stream.concat(requests, watchers).toList(), counted.error() / seconds);
     }
 }

@@ -1,6 +1,5 @@
 package kv.client.traffic;
 
-import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kv.api.report.SlowRequestsReport;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
@@ -47,7 +47,8 @@ public record SlowGroups(List<Group> groups, long dropped,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static SlowGroups read(MemberCalls calls) {
-        Answers<SlowGroups> answers = calls.askAll("slow", new JsonObject(), SlowGroups::ofMember);
+        Answers<SlowGroups> answers = calls.askAll(
+                "slow", MemberCalls.NO_REQUEST, SlowRequestsReport.class, SlowGroups::ofMember);
         Map<List<String>, Group> groups = new LinkedHashMap<>();
         answers.values().stream().flatMap(one -> one.groups.stream()).forEach(group -> groups.merge(
                 List.of(group.call, group.prefix, group.user, group.address), group, Group::plus));
@@ -58,21 +59,17 @@ public record SlowGroups(List<Group> groups, long dropped,
                 answers.values().size(), answers.unknown());
     }
 
-    private static SlowGroups ofMember(String member, JsonObject json) {
-        return new SlowGroups(json.getAsJsonArray("groups").asList().stream()
-                .map(one -> group(one.getAsJsonObject(), member)).toList(),
-                json.get("dropped").getAsLong(), 1, List.of());
+    private static SlowGroups ofMember(String member, SlowRequestsReport report) {
+        return new SlowGroups(report.groups().stream().map(one -> group(one, member)).toList(),
+                report.dropped(), 1, List.of());
     }
 
-    private static Group group(JsonObject json, String member) {
+    private static Group group(SlowRequestsReport.Group given, String member) {
         Map<String, Duration> stages = new LinkedHashMap<>();
-        json.getAsJsonObject("stages_ns").asMap()
-                .forEach((stage, time) -> stages.put(stage, Duration.ofNanos(time.getAsLong())));
-        return new Group(json.get("call").getAsString(), json.get("prefix").getAsString(),
-                json.get("user").getAsString(), json.get("address").getAsString(),
-                json.get("count").getAsLong(),
+        given.stagesNs().forEach((stage, ns) -> stages.put(stage, Duration.ofNanos(ns)));
+        return new Group(given.call(), given.prefix(), given.user(), given.address(), given.count(),
                 stages.values().stream().reduce(Duration.ZERO, Duration::plus),
-                Duration.ofNanos(json.get("longest_ns").getAsLong()),
-                Instant.parse(json.get("latest").getAsString()), stages, List.of(member));
+                Duration.ofNanos(given.longestNs()), Instant.parse(given.latest()), stages,
+                List.of(member));
     }
 }

@@ -2,11 +2,12 @@ package kv.client.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.EventsReport;
+import kv.api.report.ReportJson;
 import kv.client.local.Answer;
 import kv.client.local.Answers;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class TimelineTest {
                         "{time:'" + Instant.ofEpochSecond(Long.parseLong(parts[0]) + aheadSeconds)
                         + "'," + parts[1] + "}").toList() + "}";
         answers.add(new Answer<>(id, "m" + id, Optional.of(Timeline.Report.of("m" + id,
-                JsonParser.parseString(json).getAsJsonObject(), NOW, NOW)), Optional.empty()));
+                ReportJson.read(json, EventsReport.class), NOW, NOW)), Optional.empty()));
     }
 
     private Timeline timeline() {

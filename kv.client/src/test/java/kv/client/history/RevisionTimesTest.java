@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonParser;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import kv.api.KvException;
+import kv.api.report.ReportJson;
+import kv.api.report.RevisionTimesReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +26,8 @@ class RevisionTimesTest {
     private static final MemberTimeline AWAY = member("[5,0,3600000],[12,4200000,6000000]");
 
     private static MemberTimeline member(String spans) {
-        return MemberTimeline.of(JsonParser.parseString(
-                "{now:7200000,complete:7199000,spans:[" + spans + "]}").getAsJsonObject());
+        return MemberTimeline.of(ReportJson.read(
+                "{now:7200000,complete:7199000,spans:[" + spans + "]}", RevisionTimesReport.class));
     }
 
     private static long revision(String moment, MemberTimeline... members) {

@@ -2,10 +2,10 @@ package kv.client.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.LimitsReport;
+import kv.api.report.ReportJson;
 import kv.client.local.Answer;
 import kv.client.local.Answers;
 import kv.client.local.Unknown;
@@ -51,8 +51,8 @@ class LimitsTest {
     }
 
     private static Answer<Limits> answer(String member, int requests, String more) {
-        JsonObject json = JsonParser.parseString("{limits: [{user: a, refused: 2,"
-                + " requests_per_second: " + requests + "}]" + more + "}").getAsJsonObject();
+        LimitsReport json = ReportJson.read("{limits: [{user: a, refused: 2,"
+                + " requests_per_second: " + requests + "}]" + more + "}", LimitsReport.class);
         return new Answer<>(
                 1, member, Optional.of(Limits.ofMember(member, json)), Optional.empty());
     }

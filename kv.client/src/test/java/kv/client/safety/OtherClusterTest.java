@@ -3,8 +3,9 @@ package kv.client.safety;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonObject;
 import java.util.Optional;
+import kv.api.report.JoinStatusReport;
+import kv.api.report.ReportJson;
 import kv.client.cluster.Verdict;
 import org.junit.jupiter.api.Test;
 
@@ -12,10 +13,10 @@ class OtherClusterTest {
 
     @Test
     void onlyAMemberThatNamesAnotherClusterIsAConcern() {
-        var report = new JsonObject();
+        var report = ReportJson.read("{}", JoinStatusReport.class);
         assertEquals(Optional.empty(), OtherCluster.finding("m1", report));
 
-        report.addProperty("otherCluster", "c2");
+        report = ReportJson.read("{otherCluster: c2}", JoinStatusReport.class);
         Verdict verdict = OtherCluster.finding("m1", report).orElseThrow();
         assertEquals(Verdict.Level.CONCERN, verdict.level());
         assertTrue(verdict.sentence().startsWith("m1 has not joined cluster c2"));

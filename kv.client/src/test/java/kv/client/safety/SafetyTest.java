@@ -2,11 +2,13 @@ package kv.client.safety;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonParser;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.api.report.BackupReport;
+import kv.api.report.IntegrityReport;
+import kv.api.report.ReportJson;
 import kv.client.cluster.Verdict;
 import kv.client.local.Answer;
 import kv.client.local.Answers;
@@ -36,9 +38,9 @@ class SafetyTest {
     void saysWhenTheBackupWasReadBack() {
         assertEquals("Backup: it can be restored up to revision 7, 0s ago. Its newest snapshot is"
                 + " from 1970-01-01T00:00:01Z, and was read back with the log at"
-                + " 1970-01-01T00:00:02Z.", Backup.of(JsonParser.parseString("""
+                + " 1970-01-01T00:00:02Z.", Backup.of(ReportJson.read("""
                         {writing: true, ageMs: 0, maxLagMs: 5000, revision: 7, error: "",
-                         snapshotTimeMs: 1500, checkedTimeMs: 2500}""").getAsJsonObject())
+                         snapshotTimeMs: 1500, checkedTimeMs: 2500}""", BackupReport.class))
                 .verdict().sentence());
     }
 
@@ -54,8 +56,8 @@ class SafetyTest {
     }
 
     private static Backup reported(String more) {
-        return Backup.of(JsonParser.parseString("{writing: true, ageMs: 0, maxLagMs: 5000,"
-                + " revision: 7, error: ''" + more + "}").getAsJsonObject());
+        return Backup.of(ReportJson.read("{writing: true, ageMs: 0, maxLagMs: 5000,"
+                + " revision: 7, error: ''" + more + "}", BackupReport.class));
     }
 
     @Test
@@ -85,9 +87,9 @@ class SafetyTest {
         assertEquals(List.of("A majority contradicts the data of m1, so it gives up the leadership"
                         + " and sends no snapshot.",
                 "An operator trusts the data of m1, whatever the others have."),
-                Stream.of("contradicted", "trusted").map(field -> JsonParser.parseString(
+                Stream.of("contradicted", "trusted").map(field -> ReportJson.read(
                         "{revision: 0, different: [], majority: true, logDamaged: false, " + field
-                                + ": true}").getAsJsonObject())
+                                + ": true}", IntegrityReport.class))
                         .flatMap(json -> Safety.findings("m1", json).stream())
                         .map(Verdict::sentence).toList());
     }
@@ -96,9 +98,9 @@ class SafetyTest {
     void aMemberTellsThatItsDiskLacksRoom() {
         assertEquals(List.of("The disk of m1 lacks 50 MB for freeing deleted data, so it may fill"
                         + " up."),
-                Stream.of(0, 50_000_000).map(bytes -> JsonParser.parseString(
+                Stream.of(0, 50_000_000).map(bytes -> ReportJson.read(
                         "{revision: 0, different: [], majority: true, logDamaged: false,"
-                                + " missingBytes: " + bytes + "}").getAsJsonObject())
+                                + " missingBytes: " + bytes + "}", IntegrityReport.class))
                         .flatMap(json -> Safety.findings("m1", json).stream())
                         .map(Verdict::sentence).toList());
     }
@@ -109,7 +111,7 @@ class SafetyTest {
                         "{revision: 9, different: [], majority: true, logDamaged: false}",
                         "{revision: 9, different: [m3], majority: true, logDamaged: true}",
                         "{revision: 9, different: [m2, m3], majority: false, logDamaged: false}")
-                .map(text -> JsonParser.parseString(text).getAsJsonObject())
+                .map(text -> ReportJson.read(text, IntegrityReport.class))
                 .map(json -> Safety.findings("m1", json)).toList();
         assertEquals(List.of("The data of m3 differs from that of the others at revision 9.",
                 "The log of m1 is damaged, so it may not start again.",

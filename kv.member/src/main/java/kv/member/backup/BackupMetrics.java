@@ -1,10 +1,10 @@
 package kv.member.backup;
 
-import com.google.gson.JsonObject;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import kv.api.report.BackupReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.BackupConfig;
 import kv.member.loop.Clock;
@@ -78,18 +78,10 @@ public final class BackupMetrics {
     }
 
     /// The response to the call `/kvd/backup`. Its error is that of a step which still fails.
-    public JsonObject report() {
-        JsonObject report = new JsonObject();
-        report.addProperty("writing", writing);
-        report.addProperty("ageMs", ageMs());
-        report.addProperty("ageUnknown", ageUnknown());
-        report.addProperty("differs", writing && differs);
-        report.addProperty("maxLagMs", maxLagMs);
-        report.addProperty("revision", revision());
-        report.addProperty("snapshotTimeMs", check().snapshotMs());
-        report.addProperty("checkedTimeMs", check().passMs());
-        report.addProperty("error", writing ? error().orElse("") : "");
-        return report;
+    public BackupReport report() {
+        return new BackupReport(writing, ageMs(), ageUnknown(), writing && differs, maxLagMs,
+                revision(), check().snapshotMs(), check().passMs(),
+                writing ? error().orElse("") : "");
     }
 
     /// The age of the newest restorable moment; 0 if this member does not write. While the age is

@@ -3,6 +3,7 @@ package kv.member.events;
 import java.util.List;
 import kv.api.events.EventKind;
 import kv.api.pb.etcdserverpb.AlarmMember;
+import kv.api.report.EventRecord;
 import kv.member.cluster.Membership;
 import kv.member.consensus.apply.Alarms;
 import kv.store.schema.MemberRow;
@@ -37,8 +38,9 @@ final class ClusterChanges {
     ///     effects
     void look(long beforeNs) {
         State now = read();
-        Change change = (kind, subject, detail) -> events.add(beforeNs, kind, subject,
-                "detail", detail, "first", known.applied() + 1, "last", now.commit());
+        Change change = (kind, subject, detail) -> events.add(beforeNs,
+                EventRecord.of(kind, subject).withDetail(detail)
+                        .withEntries(known.applied() + 1, now.commit()));
         if (known.members() != now.members()) {
             members(known.members(), now.members(), change);
         }

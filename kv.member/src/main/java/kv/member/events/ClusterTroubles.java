@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
 import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Membership;
 import kv.store.schema.MemberRow;
@@ -58,7 +59,7 @@ final class ClusterTroubles {
         }
         data.keySet().removeIf(id -> members.find(id).isEmpty());
         member.data().disputed().ifPresent(names -> dispute.look(
-                !names.isEmpty(), beforeNs, nowNs, "detail", String.join(", ", names)));
+                !names.isEmpty(), beforeNs, nowNs, String.join(", ", names)));
         member.backup().ifPresent(metrics -> lookAtBackup(metrics, beforeNs, nowNs));
     }
 
@@ -73,12 +74,12 @@ final class ClusterTroubles {
             trouble.look(failing.get(), beforeNs, nowNs);
             if (!backupWorked && !failing.get() && trouble.sinceNs().isEmpty()) {
                 backupWorked = true;
-                events.add(nowNs, EventKind.BACKUP_WRITTEN, member.id());
+                events.add(nowNs, EventRecord.of(EventKind.BACKUP_WRITTEN, member.id()));
             }
         }
         if (metrics.gaps() > backupGaps) {
             backupGaps = metrics.gaps();
-            events.add(nowNs, EventKind.BACKUP_GAP, member.id());
+            events.add(nowNs, EventRecord.of(EventKind.BACKUP_GAP, member.id()));
         }
     }
 }

@@ -1,10 +1,5 @@
 package kv.member.events;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,16 +9,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
+import kv.api.report.ReportJson;
 import kv.member.log.Log;
 import kv.member.log.OutputQueue;
 
@@ -40,8 +35,8 @@ final class EventLog implements AutoCloseable {
 
     private final Path file;
     private final OutputQueue<String> queue;
-    /// Guarded by this object's lock. An event is never changed.
-    private final List<JsonObject> events = new ArrayList<>();
+    /// Guarded by this object's lock.
+    private final List<EventRecord> events = new ArrayList<>();
     /// Whether the file lacks a change, so that it must be written anew.
     private final AtomicBoolean obsolete = new AtomicBoolean();
     /// The lines of the file that may be obsolete.
@@ -61,7 +56,8 @@ final class EventLog implements AutoCloseable {
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
             // An event that waited while the file was written anew is in it twice.
-            text.lines().distinct().forEach(this::read);
+            text.lines().distinct().forEach(
+                    line -> ReportJson.readLine(line, EventRecord.class).ifPresent(this::keep));
             appended = (int) text.lines().count() - all().size();
             obsolete.set(!text.endsWith("\n"));
         } catch (IOException e) {
@@ -69,27 +65,16 @@ final class EventLog implements AutoCloseable {
         }
     }
 
-    private void read(String line) {
-        try {
-            if (JsonParser.parseString(line) instanceof JsonObject event
-                    && event.get("kind") instanceof JsonPrimitive && event.has("subject")) {
-                keep(event);
-            }
-        } catch (JsonParseException cut) {
-            // a crash or a full disk has left a part of a line
-        }
-    }
-
-    void add(JsonObject event) {
+    void add(EventRecord event) {
         keep(event);
-        String line = event.toString();
+        String line = ReportJson.text(event);
         queue.offer(line, line.length(), true);
     }
 
-    private synchronized void keep(JsonObject event) {
+    private synchronized void keep(EventRecord event) {
         events.add(event);
-        List<JsonObject> ofKind = like(event, "kind", events);
-        List<JsonObject> ofSubject = like(event, "subject", ofKind);
+        List<EventRecord> ofKind = like(event, EventRecord::kind, events);
+        List<EventRecord> ofSubject = like(event, EventRecord::subject, ofKind);
         if (ofSubject.size() > MAX_OF_SUBJECT) {
             events.remove(ofSubject.getFirst());
         } else if (ofKind.size() > MAX_OF_KIND) {
@@ -97,51 +82,32 @@ final class EventLog implements AutoCloseable {
         }
     }
 
-    private static List<JsonObject> like(JsonObject event, String field, List<JsonObject> all) {
-        JsonElement value = event.get(field);
-        return all.stream().filter(other -> value.equals(other.get(field))).toList();
+    private static List<EventRecord> like(
+            EventRecord event, Function<EventRecord, String> field, List<EventRecord> all) {
+        return all.stream().filter(other -> field.apply(event).equals(field.apply(other))).toList();
     }
 
-    /// Moves the times of the events since the last start, after the clock was set. The first time
-    /// of each stays as `recorded`, by which a reader knows it again. The next event saves them.
+    /// Moves the times of the events since the last start, after the clock was set. The next event
+    /// saves them.
     synchronized void moveEventsOfThisRun(Duration step) {
         boolean ofThisRun = true;
         for (int at = events.size() - 1; ofThisRun && at >= 0; at--) {
-            JsonObject moved = events.get(at).deepCopy();
-            if (!moved.has("recorded")) {
-                moved.add("recorded", moved.get("time"));
-            }
-            time(moved).ifPresent(time -> moved.addProperty("time", time.plus(step).toString()));
-            events.set(at, moved);
-            ofThisRun = kind(moved) != EventKind.START;
+            EventRecord event = events.get(at);
+            events.set(at, event.instant().map(time -> event.movedTo(time.plus(step)))
+                    .orElse(event));
+            ofThisRun = EventKind.of(event.kind()) != EventKind.START;
         }
         obsolete.set(true);
     }
 
     /// The newest event of some kinds that is about a member.
-    Optional<JsonObject> newest(Set<EventKind> kinds, long subject) {
-        var id = new JsonPrimitive(Long.toHexString(subject));
-        return all().reversed().stream().filter(
-                event -> kinds.contains(kind(event)) && id.equals(event.get("subject")))
-                .findFirst();
-    }
-
-    static EventKind kind(JsonObject event) {
-        return EventKind.of(event.get("kind").getAsString());
-    }
-
-    /// Empty if it is damaged.
-    static Optional<Instant> time(JsonObject event) {
-        try {
-            return event.get("time") instanceof JsonPrimitive time
-                    ? Optional.of(Instant.parse(time.getAsString())) : Optional.empty();
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
+    Optional<EventRecord> newest(Set<EventKind> kinds, long subject) {
+        return all().reversed().stream().filter(event -> kinds.contains(EventKind.of(event.kind()))
+                && event.subject().equals(Long.toHexString(subject))).findFirst();
     }
 
     /// In the order in which they were added.
-    synchronized List<JsonObject> all() {
+    synchronized List<EventRecord> all() {
         return List.copyOf(events);
     }
 
@@ -168,15 +134,14 @@ final class EventLog implements AutoCloseable {
             Files.createFile(next, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rw-------")));
             // Without a sync, a power failure could leave an empty file in place of the old one.
-            Files.write(next, bytes(all()),
+            Files.write(next, bytes(all().stream().map(ReportJson::text).toList()),
                     Files.exists(file) ? StandardOpenOption.DSYNC : StandardOpenOption.WRITE);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             appended = 0;
         }
 
-        private static byte[] bytes(List<?> lines) {
-            return lines.stream().map(Object::toString).collect(Collectors.joining("\n", "", "\n"))
-                    .getBytes(StandardCharsets.UTF_8);
+        private static byte[] bytes(List<String> lines) {
+            return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         }
 
         /// The lost lines are still in memory, so the file is written anew instead.

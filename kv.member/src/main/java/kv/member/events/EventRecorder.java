@@ -1,11 +1,9 @@
 package kv.member.events;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +14,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
+import kv.api.report.EventsReport;
+import kv.api.report.LostMembersReport;
 import kv.api.text.Secrets;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.Membership;
@@ -23,7 +24,6 @@ import kv.member.config.Version;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.net.FileThreads;
-import kv.transport.peer.ConnectionFault;
 
 /// Records the events of one run of a member, on the thread `kvd-events`, and answers the calls
 /// about them from memory. A fault in it is logged and does not stop the member. Any thread.
@@ -79,10 +79,10 @@ public final class EventRecorder {
 
     private void started(long startNs, boolean forced) {
         log.load();
-        add(startNs, EventKind.START, member.id(), "detail", Version.own(),
-                "cause", endOfRunBefore().text());
+        add(startNs, aboutSelf(EventKind.START).withDetail(Version.own())
+                .withCause(endOfRunBefore()));
         if (forced) {
-            add(startNs, EventKind.FORCED, member.id());
+            add(startNs, aboutSelf(EventKind.FORCED));
         }
         lookout = Optional.of(new Lookout(member, this::add, clock.nowNs()));
         troubles = Optional.of(new ClusterTroubles(member, this::add, this::openSinceNs));
@@ -90,7 +90,7 @@ public final class EventRecorder {
 
     private EventCause endOfRunBefore() {
         return log.all().isEmpty() ? EventCause.UNKNOWN
-                : switch (EventLog.kind(log.all().getLast())) {
+                : switch (EventKind.of(log.all().getLast().kind())) {
                     case STOP -> EventCause.STOP;
                     case FAILURE -> EventCause.FAILURE;
                     default -> EventCause.CRASH;
@@ -99,8 +99,8 @@ public final class EventRecorder {
 
     private OptionalLong openSinceNs(Trouble.Kind kind, long subject) {
         return log.newest(Set.of(kind.begin(), kind.end()), subject)
-                .filter(event -> EventLog.kind(event) == kind.begin()).flatMap(EventLog::time)
-                .stream().mapToLong(clock::monotonicNs).findAny();
+                .filter(event -> EventKind.of(event.kind()) == kind.begin())
+                .flatMap(EventRecord::instant).stream().mapToLong(clock::monotonicNs).findAny();
     }
 
     private void look() {
@@ -124,27 +124,26 @@ public final class EventRecorder {
             log.moveEventsOfThisRun(step);
         }
         if (!step.isZero()) {
-            add(atNs, EventKind.CLOCK_SET, member.id(), "ms", step.toMillis());
+            add(atNs, aboutSelf(EventKind.CLOCK_SET).withMs(step.toMillis()));
         }
     }
 
-    private void add(long atNs, EventKind kind, long subject, Object... fields) {
-        var event = new JsonObject();
-        event.addProperty("time", clock.date(atNs).toString());
-        event.addProperty("kind", kind.text());
-        event.addProperty("subject", Long.toHexString(subject));
-        member.cluster().membership().find(subject).or(() -> known.find(subject))
-                .ifPresent(row -> event.add("name", value(row.name())));
-        for (int at = 0; at < fields.length; at += 2) {
-            event.add(fields[at].toString(), value(fields[at + 1]));
-        }
-        log.add(event);
+    private EventRecord aboutSelf(EventKind kind) {
+        return EventRecord.of(kind, member.id());
     }
 
-    private static JsonPrimitive value(Object field) {
-        String text = Secrets.inText(field.toString());
-        return field instanceof Number number ? new JsonPrimitive(number)
-                : new JsonPrimitive(text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)));
+    private void add(long atNs, EventRecord event) {
+        long subject = Long.parseUnsignedLong(event.subject(), 16);
+        String name = member.cluster().membership().find(subject).or(() -> known.find(subject))
+                .map(row -> safeText(row.name())).orElse(null);
+        log.add(event.withTimeAndName(clock.date(atNs), name)
+                .withDetail(event.detail() == null ? null : safeText(event.detail())));
+    }
+
+    /// Hides secrets in a text, and limits its length.
+    private static String safeText(String given) {
+        String text = Secrets.inText(given);
+        return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
     }
 
     /// The calls `events` and `lost-members`.
@@ -153,28 +152,15 @@ public final class EventRecorder {
                 LocalCall.forUsers("lost-members", (_, _) -> lost()));
     }
 
-    private JsonObject report() {
-        var events = new JsonArray();
-        log.all().reversed().forEach(events::add);
-        var report = new JsonObject();
-        report.addProperty("now", clock.date(clock.nowNs()).toString());
-        report.add("events", events);
-        return report;
+    private EventsReport report() {
+        return new EventsReport(clock.date(clock.nowNs()).toString(), log.all().reversed());
     }
 
-    private JsonObject lost() {
-        var report = new JsonObject();
-        report.add("lost_ms", lookout.map(one -> one.lost(clock.nowNs())).orElse(new JsonObject()));
-        var faults = new JsonArray();
-        for (ConnectionFault fault : member.links().connectionFaults()) {
-            var json = new JsonObject();
-            json.addProperty("peer", Long.toHexString(fault.peer()));
-            json.addProperty("outgoing", fault.outgoing());
-            json.add("reason", value(fault.reason()));
-            faults.add(json);
-        }
-        report.add("connection_faults", faults);
-        return report;
+    private LostMembersReport lost() {
+        return new LostMembersReport(lookout.map(one -> one.lost(clock.nowNs())).orElse(Map.of()),
+                member.links().connectionFaults().stream().map(fault -> new LostMembersReport.Fault(
+                        Long.toHexString(fault.peer()), fault.outgoing(), safeText(fault.reason())))
+                        .toList());
     }
 
     /// Called when the member begins to stop. The links that it then closes are no events.
@@ -193,9 +179,9 @@ public final class EventRecorder {
             long atNs = stopNs.orElseThrow();
             lookout.ifPresent(one -> one.elections(stopNs));
             changes.ifPresent(one -> one.look(atNs));
-            failure.ifPresentOrElse(cause -> add(atNs, EventKind.FAILURE, member.id(), "detail",
-                            Objects.requireNonNullElse(cause.getMessage(), cause)),
-                    () -> add(atNs, EventKind.STOP, member.id()));
+            add(atNs, failure.map(cause -> aboutSelf(EventKind.FAILURE)
+                            .withDetail(Objects.toString(cause.getMessage(), cause.toString())))
+                    .orElse(aboutSelf(EventKind.STOP)));
             log.close();
         }), thread).completeOnTimeout(null, STOP_MS, TimeUnit.MILLISECONDS).join();
         thread.shutdown();

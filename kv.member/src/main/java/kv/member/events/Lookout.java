@@ -1,6 +1,5 @@
 package kv.member.events;
 
-import com.google.gson.JsonObject;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
 import kv.member.cluster.Membership;
 import kv.member.consensus.ElectionHistory;
 import kv.store.schema.MemberRow;
@@ -57,7 +57,7 @@ final class Lookout {
     void look(long nowNs) {
         long pauseMs = TimeUnit.NANOSECONDS.toMillis(nowNs - beforeNs) - EVERY_MS;
         if (pauseMs >= PAUSE_MS) {
-            events.add(beforeNs, EventKind.PAUSED, member.id(), "ms", pauseMs);
+            events.add(beforeNs, EventRecord.of(EventKind.PAUSED, member.id()).withMs(pauseMs));
             beforeNs = nowNs;
         }
         elections(OptionalLong.empty());
@@ -70,7 +70,7 @@ final class Lookout {
         member.snapshots().installed().filter(one -> one.snapshot().index() > snapshotIndex)
                 .ifPresent(one -> {
                     snapshotIndex = one.snapshot().index();
-                    events.add(nowNs, EventKind.SNAPSHOT, one.from());
+                    events.add(nowNs, EventRecord.of(EventKind.SNAPSHOT, one.from()));
                 });
         beforeNs = nowNs;
     }
@@ -88,10 +88,10 @@ final class Lookout {
                 boolean stops = stopNs.isPresent() && one.atNs() - stopNs.getAsLong() > 0
                         && one.before() == member.id()
                         && one.cause() == EventCause.TRANSFER;
-                events.add(one.atNs(), EventKind.ELECTION, one.leader(), "term", term,
-                        "before", Long.toHexString(one.before()),
-                        "cause", (stops ? EventCause.STOP : one.cause()).text(),
-                        "ms", TimeUnit.NANOSECONDS.toMillis(one.leaderlessNs()));
+                events.add(one.atNs(), EventRecord.of(EventKind.ELECTION, one.leader())
+                        .withElection(term, one.before())
+                        .withCause(stops ? EventCause.STOP : one.cause())
+                        .withMs(TimeUnit.NANOSECONDS.toMillis(one.leaderlessNs())));
             }
         }
     }
@@ -120,7 +120,7 @@ final class Lookout {
                 .filter(fault -> fault.peer() == id && fault.outgoing())
                 .map(ConnectionFault::reason).findAny();
         connecting.computeIfAbsent(id, _ -> new Trouble(CONNECTING, id, events))
-                .look(reason.isPresent(), beforeNs, nowNs, "detail", reason.orElse(""));
+                .look(reason.isPresent(), beforeNs, nowNs, reason.orElse(""));
     }
 
     private boolean reaches(long id) {
@@ -128,9 +128,9 @@ final class Lookout {
     }
 
     /// For how many milliseconds each lost member has been lost, by its id. Any thread.
-    JsonObject lost(long nowNs) {
-        var lost = new JsonObject();
-        contacts.forEach((id, contact) -> contact.sinceNs().ifPresent(sinceNs -> lost.addProperty(
+    Map<String, Long> lost(long nowNs) {
+        Map<String, Long> lost = new HashMap<>();
+        contacts.forEach((id, contact) -> contact.sinceNs().ifPresent(sinceNs -> lost.put(
                 Long.toHexString(id), TimeUnit.NANOSECONDS.toMillis(nowNs - sinceNs))));
         return lost;
     }

@@ -3,6 +3,7 @@ package kv.member.events;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import kv.api.events.EventKind;
+import kv.api.report.EventRecord;
 
 /// A bad state whose beginning and end are events. Each counts only after some looks in a row, so
 /// that a state which comes and goes is one trouble. Written on kvd-events; any thread may read.
@@ -32,9 +33,12 @@ final class Trouble {
     }
 
     /// A beginning gets the time of the look before, so that it is listed before its effects.
-    ///
-    /// @param fields of the beginning, as alternating names and values
-    void look(boolean bad, long beforeNs, long nowNs, Object... fields) {
+    void look(boolean bad, long beforeNs, long nowNs) {
+        look(bad, beforeNs, nowNs, null);
+    }
+
+    /// @param detail for the event of the beginning; null if it has none
+    void look(boolean bad, long beforeNs, long nowNs, String detail) {
         looks = bad == sinceNs.isPresent() ? 0 : looks + 1;
         if (looks == 1) {
             changeNs = bad ? beforeNs : nowNs;
@@ -43,10 +47,10 @@ final class Trouble {
             return;
         }
         if (bad) {
-            events.add(changeNs, kind.begin(), subject, fields);
+            events.add(changeNs, EventRecord.of(kind.begin(), subject).withDetail(detail));
         } else {
-            events.add(changeNs, kind.end(), subject,
-                    "ms", TimeUnit.NANOSECONDS.toMillis(changeNs - sinceNs.getAsLong()));
+            events.add(changeNs, EventRecord.of(kind.end(), subject)
+                    .withMs(TimeUnit.NANOSECONDS.toMillis(changeNs - sinceNs.getAsLong())));
         }
         sinceNs = bad ? OptionalLong.of(changeNs) : OptionalLong.empty();
         looks = 0;

@@ -1,7 +1,5 @@
 package kv.member.upkeep;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import kv.api.report.IntegrityReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine.Garbage;
 import kv.member.config.CorruptionConfig;
@@ -83,21 +82,12 @@ public final class Integrity {
     }
 
     /// The answer to `/kvd/integrity`.
-    public JsonObject report() {
+    public IntegrityReport report() {
         HashWatch.Result result = hashes.result();
-        var different = new JsonArray();
-        result.different().forEach(different::add);
-        var json = new JsonObject();
-        json.addProperty("revision", result.revision());
-        json.add("different", different);
-        json.addProperty("majority", result.majority());
-        json.addProperty("contradicted", quarantine.contradicted());
-        json.addProperty("trusted", quarantine.trusted());
-        json.addProperty("logDamaged", files.flatMap(FileVerification::damage).isPresent());
         Garbage waiting = garbage.get();
-        json.addProperty("garbageBytes", waiting.bytes());
-        json.addProperty("missingBytes", waiting.missingBytes());
-        json.addProperty("keptTombstoneBytes", store.tombstones().storedBytes());
-        return json;
+        return new IntegrityReport(result.revision(), List.copyOf(result.different()),
+                result.majority(), quarantine.contradicted(), quarantine.trusted(),
+                files.flatMap(FileVerification::damage).isPresent(), waiting.bytes(),
+                waiting.missingBytes(), store.tombstones().storedBytes());
     }
 }

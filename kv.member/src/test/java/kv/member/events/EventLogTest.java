@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import kv.api.report.EventRecord;
+import kv.api.report.ReportJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,15 +36,15 @@ class EventLogTest {
         return log;
     }
 
-    private JsonObject event(String kind, int subject) {
-        return JsonParser.parseString("{kind:%s,subject:'%d',ms:%d}"
-                .formatted(kind, subject, number++)).getAsJsonObject();
+    private EventRecord event(String kind, int subject) {
+        return ReportJson.read("{kind:%s,subject:'%d',ms:%d}".formatted(kind, subject, number++),
+                EventRecord.class);
     }
 
     @Test
     void aFlappingMemberPushesOutOnlyItsOwnEvents() throws IOException {
         EventLog log = open();
-        List<JsonObject> rare = List.of(event("alarm", 1), event("lost", 2));
+        List<EventRecord> rare = List.of(event("alarm", 1), event("lost", 2));
         rare.forEach(log::add);
         for (int run = 0; run < 6; run++) {
             log = open();
@@ -69,14 +69,15 @@ class EventLogTest {
     @Test
     void aTornOrDamagedLineCostsNoOtherEvent() throws IOException {
         var random = new Random(1);
-        JsonObject first = event("start", 1);
+        EventRecord first = event("start", 1);
         for (int round = 0; round < 60; round++) {
-            byte[] line = (event("lost", 2) + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] line = (ReportJson.text(event("lost", 2)) + "\n")
+                    .getBytes(StandardCharsets.UTF_8);
             line[random.nextInt(line.length)] = (byte) random.nextInt();
-            Files.writeString(file(), first + "\n");
+            Files.writeString(file(), ReportJson.text(first) + "\n");
             Files.write(file(), Arrays.copyOf(line, Math.min(round, line.length)),
                     StandardOpenOption.APPEND);
-            JsonObject last = event("stop", 1);
+            EventRecord last = event("stop", 1);
             open().add(last);
             assertTrue(open().all().containsAll(List.of(first, last)), "round " + round);
         }
@@ -97,18 +98,16 @@ class EventLogTest {
     void aStepOfTheClockMovesTheEventsOfThisRunForGood() {
         EventLog log = open();
         for (String kind : List.of("start", "stop", "start", "lost")) {
-            JsonObject event = event(kind, 1);
-            event.addProperty("time", Instant.ofEpochSecond(number).toString());
-            log.add(event);
+            log.add(event(kind, 1).withTimeAndName(Instant.ofEpochSecond(number), "m1"));
         }
         log.moveEventsOfThisRun(Duration.ofSeconds(50));
         log.moveEventsOfThisRun(Duration.ofSeconds(-10));
         log.add(event("clock-set", 1));
 
         assertEquals(List.of(1L, 2L, 43L, 44L), open().all().stream()
-                .flatMap(event -> EventLog.time(event).stream()).map(Instant::getEpochSecond)
+                .flatMap(event -> event.instant().stream()).map(Instant::getEpochSecond)
                 .toList());
-        assertEquals("1970-01-01T00:00:04Z", log.all().get(3).get("recorded").getAsString());
+        assertEquals("1970-01-01T00:00:04Z", log.all().get(3).recorded());
     }
 
     @Test

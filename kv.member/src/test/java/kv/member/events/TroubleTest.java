@@ -15,12 +15,11 @@ class TroubleTest {
         List<String> found = new ArrayList<>();
         var trouble = new Trouble(
                 new Trouble.Kind(EventKind.CONTACT_LOST, 2, EventKind.CONTACT_BACK, 3), 1,
-                (atNs, kind, _, fields) ->
-                        found.add(kind.text() + " " + atNs / msNs + List.of(fields)));
+                (atNs, event) -> found.add(event.kind() + " " + atNs / msNs + " " + event.ms()));
         String looks = ".x.xx..x.x....x.";
         for (int at = 0; at < looks.length(); at++) {
             trouble.look(looks.charAt(at) == 'x', (at - 1) * msNs, at * msNs);
         }
-        assertEquals(List.of("lost 2[]", "back 10[ms, 8]"), found);
+        assertEquals(List.of("lost 2 null", "back 10 8"), found);
     }
 }

@@ -175,7 +175,7 @@ public final class Join implements AutoCloseable {
                 Clock.SYSTEM, this::wantsVote, () -> limits.replica() && member.learner());
         report.export(metrics);
         member.localCalls().add(LocalCall.forUsers(
-                "join", (_, _) -> report.json(comparison.otherCluster())));
+                "join", (_, _) -> report.status(comparison.otherCluster())));
         member.ready().thenRun(report::serves);
         if (cluster.isPresent() && !fresh) {
             comparison.start(member);

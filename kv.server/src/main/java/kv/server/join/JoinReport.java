@@ -1,12 +1,12 @@
 package kv.server.join;
 
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import kv.api.report.JoinStatusReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 
@@ -49,14 +49,11 @@ final class JoinReport {
     /// The response to the call `/kvd/join`.
     ///
     /// @param otherCluster the cluster that `--join` names, if the data belongs to another
-    JsonObject json(Optional<Long> otherCluster) {
+    JoinStatusReport status(Optional<Long> otherCluster) {
         Optional<Obstacle> shown = obstacle.filter(_ -> joins.getAsBoolean());
-        var json = new JsonObject();
-        json.addProperty("state", state());
-        json.addProperty("error", shown.map(Obstacle::getMessage).orElse(""));
-        json.addProperty("nextStep", shown.map(Obstacle::nextStep).orElse(""));
-        otherCluster.ifPresent(id -> json.addProperty("otherCluster", Long.toHexString(id)));
-        return json;
+        return new JoinStatusReport(state(), shown.map(Obstacle::getMessage).orElse(""),
+                shown.map(Obstacle::nextStep).orElse(""),
+                otherCluster.map(Long::toHexString).orElse(null));
     }
 
     void export(MetricRegistry metrics) {

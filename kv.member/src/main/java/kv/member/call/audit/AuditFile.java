@@ -1,7 +1,5 @@
 package kv.member.call.audit;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -12,6 +10,8 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import kv.api.report.AuditReport;
+import kv.api.report.ReportJson;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.audit.AuditSink;
 import kv.member.config.LogRotation;
@@ -90,42 +90,22 @@ public final class AuditFile implements AuditSink {
 
     /// The size of a record's line.
     static int sizeBytes(AuditRecord record) {
-        return json(record).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+        return json(record).getBytes(StandardCharsets.UTF_8).length + 1;
     }
 
     /// Leaves out the fields that do not apply.
-    private static JsonObject json(AuditRecord record) {
-        var json = new JsonObject();
-        json.addProperty("time", record.time().toString());
-        json.addProperty("member", record.member());
-        json.addProperty("user", record.user());
-        json.addProperty("address", record.address());
-        addUnlessEmpty(json, "forwarded_for", record.forwardedFor());
-        json.addProperty("call", record.call());
-        if (!record.keys().isEmpty()) {
-            var keys = new JsonArray();
-            record.keys().forEach(range -> keys.add(json(range)));
-            json.add("keys", keys);
-        }
-        addUnlessEmpty(json, "detail", record.detail());
-        if (record.revision() != 0) {
-            json.addProperty("changed", record.changed());
-            json.addProperty("revision", record.revision());
-        }
-        json.addProperty("result", record.result());
-        return json;
+    private static String json(AuditRecord record) {
+        List<AuditReport.Keys> keys = record.keys().stream()
+                .map(range -> new AuditReport.Keys(range.key(), nullIfEmpty(range.end()))).toList();
+        boolean hasRevision = record.revision() != 0;
+        return ReportJson.text(new AuditReport.Line(record.time().toString(), record.member(),
+                record.user(), record.address(), nullIfEmpty(record.forwardedFor()), record.call(),
+                keys.isEmpty() ? null : keys, nullIfEmpty(record.detail()),
+                hasRevision ? record.changed() : null, hasRevision ? record.revision() : null,
+                record.result()));
     }
 
-    private static JsonObject json(AuditRecord.Keys range) {
-        var json = new JsonObject();
-        json.addProperty("key", range.key());
-        addUnlessEmpty(json, "end", range.end());
-        return json;
-    }
-
-    private static void addUnlessEmpty(JsonObject json, String field, String text) {
-        if (!text.isEmpty()) {
-            json.addProperty(field, text);
-        }
+    private static String nullIfEmpty(String text) {
+        return text.isEmpty() ? null : text;
     }
 }

@@ -1,10 +1,6 @@
 package kv.member.call.audit;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,6 +14,9 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.report.AuditQuery;
+import kv.api.report.AuditReport;
+import kv.api.report.ReportJson;
 import kv.member.log.OutputQueue;
 import kv.member.log.RotatingFile;
 
@@ -32,23 +31,22 @@ public final class AuditSearch {
 
     /// Null for all records.
     private final NavigableSet<Long> revisions;
-    private final JsonArray found = new JsonArray();
+    private final List<AuditReport.Line> found = new ArrayList<>();
     private int roomRecords;
     private int roomChars = MAX_CHARS;
 
-    private AuditSearch(JsonObject request) {
-        roomRecords = request.has("limit")
-                ? Math.clamp(request.get("limit").getAsLong(), 0, MAX_RECORDS) : DEFAULT_RECORDS;
-        revisions = request.has("revisions") ? new TreeSet<>(request.getAsJsonArray("revisions")
-                .asList().stream().map(JsonElement::getAsLong).toList()) : null;
+    private AuditSearch(AuditQuery query) {
+        roomRecords =
+                query.limit() == null ? DEFAULT_RECORDS : Math.clamp(query.limit(), 0, MAX_RECORDS);
+        revisions = query.revisions() == null ? null : new TreeSet<>(query.revisions());
     }
 
     /// Answers the call `audit`: the newest `limit` records, or those that have changed keys at
     /// one of `revisions`. Blocks.
     ///
     /// @param queue that of the file
-    public static JsonObject answer(Path file, OutputQueue<?> queue, JsonObject request) {
-        var search = new AuditSearch(request);
+    public static AuditReport answer(Path file, OutputQueue<?> queue, JsonObject request) {
+        var search = new AuditSearch(ReportJson.read(request, AuditQuery.class));
         queue.await(WAIT_MS);
         try {
             if (RotatingFile.isStream(file)) {
@@ -59,10 +57,7 @@ public final class AuditSearch {
         } catch (IOException e) {
             throw new KvException(StatusCode.DATA_LOSS, "kvd: cannot read the audit file: " + e);
         }
-        var json = new JsonObject();
-        json.addProperty("lost", queue.lost());
-        json.add("records", search.found);
-        return json;
+        return new AuditReport(queue.lost(), search.found);
     }
 
     private void readAll(Path current) throws IOException {
@@ -117,14 +112,11 @@ public final class AuditSearch {
     }
 
     private void add(String line) {
-        try {
-            if (JsonParser.parseString(line) instanceof JsonObject record && record.has("time")) {
-                found.add(record);
-                roomRecords--;
-                roomChars -= line.length();
-            }
-        } catch (JsonParseException cut) {
-            // a crash or a full disk has left a part of a line
-        }
+        ReportJson.readLine(line, AuditReport.Line.class).filter(record -> record.time() != null)
+                .ifPresent(record -> {
+                    found.add(record);
+                    roomRecords--;
+                    roomChars -= line.length();
+                });
     }
 }

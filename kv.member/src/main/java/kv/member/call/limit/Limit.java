@@ -1,7 +1,7 @@
 package kv.member.call.limit;
 
-import com.google.gson.JsonObject;
 import java.util.OptionalLong;
+import kv.api.report.LimitRecord;
 
 /// What a user or an address may use at this member.
 ///
@@ -10,35 +10,28 @@ import java.util.OptionalLong;
 /// @param bytes bytes of requests and responses in a second; empty for any number
 record Limit(Subject subject, OptionalLong requests, OptionalLong bytes) {
 
-    private static final String REQUESTS = "requests_per_second";
-    private static final String BYTES = "bytes_per_second";
-
-    /// Reads what [#json] writes.
+    /// Checks a limit from a request or from the file.
     ///
     /// @throws kv.api.KvException if it is no valid limit
-    static Limit of(JsonObject json) {
-        if (!json.has(REQUESTS) && !json.has(BYTES)) {
+    static Limit of(LimitRecord given) {
+        if (given.requestsPerSecond() == null && given.bytesPerSecond() == null) {
             throw Subject.invalid("a limit needs a number of requests or of bytes");
         }
-        return new Limit(Subject.of(json), rate(json, REQUESTS), rate(json, BYTES));
+        return new Limit(Subject.of(given), rate(given.requestsPerSecond(), "requests_per_second"),
+                rate(given.bytesPerSecond(), "bytes_per_second"));
     }
 
-    private static OptionalLong rate(JsonObject json, String field) {
-        if (!json.has(field)) {
+    private static OptionalLong rate(Number given, String field) {
+        if (given == null) {
             return OptionalLong.empty();
         }
-        String text = json.get(field).getAsString();
-        if (!text.matches("[0-9]{1,18}")) {
+        if (!given.toString().matches("[0-9]{1,18}")) {
             throw Subject.invalid(field + " must be a whole number of at least 0");
         }
-        return OptionalLong.of(Long.parseLong(text));
+        return OptionalLong.of(given.longValue());
     }
 
-    JsonObject json() {
-        JsonObject json = new JsonObject();
-        json.addProperty(subject.kind().toString(), subject.name());
-        requests.ifPresent(rate -> json.addProperty(REQUESTS, rate));
-        bytes.ifPresent(rate -> json.addProperty(BYTES, rate));
-        return json;
+    LimitRecord toRecord() {
+        return LimitRecord.of(subject.kind() == Subject.Kind.USER, subject.name(), requests, bytes);
     }
 }

@@ -1,12 +1,14 @@
 package kv.member.call.limit;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kv.api.report.LimitRecord;
+import kv.api.report.LimitsReport;
+import kv.api.report.ReportJson;
 import kv.member.call.local.LocalCall;
 import kv.member.log.Log;
 import kv.store.file.FileAccess;
@@ -41,34 +43,38 @@ public final class LimitCalls {
     /// The calls, which are for root alone.
     public List<LocalCall> calls() {
         return List.of(LocalCall.forRoot("limits", (_, _) -> list()),
-                LocalCall.change("set-limit", (request, _) -> set(Limit.of(request))),
-                LocalCall.change("lift-limit", (request, _) -> lift(Subject.of(request))),
+                LocalCall.change("set-limit", (request, _) -> set(Limit.of(read(request)))),
+                LocalCall.change("lift-limit", (request, _) -> lift(Subject.of(read(request)))),
                 LocalCall.change("lift-all-limits", (_, _) -> liftAll()));
     }
 
-    private synchronized JsonObject set(Limit limit) {
+    private static LimitRecord read(JsonObject request) {
+        return ReportJson.read(request, LimitRecord.class);
+    }
+
+    private synchronized LimitsReport set(Limit limit) {
         if (limits.size() >= MAX_LIMITS && !limits.containsKey(limit.subject())) {
             throw Subject.invalid("there are " + MAX_LIMITS + " limits already; lift some");
         }
         limits.put(limit.subject(), admission.allow(limit));
-        LOG.info("set a limit", "limit", limit.json());
+        LOG.info("set a limit", "limit", ReportJson.tree(limit.toRecord()));
         return changed();
     }
 
-    private synchronized JsonObject lift(Subject subject) {
+    private synchronized LimitsReport lift(Subject subject) {
         if (limits.remove(subject) != null) {
             LOG.info("lifted a limit", subject.kind().toString(), subject.name());
         }
         return changed();
     }
 
-    private synchronized JsonObject liftAll() {
+    private synchronized LimitsReport liftAll() {
         LOG.info("lifted all limits", "limits", limits.size());
         limits.clear();
         return changed();
     }
 
-    private JsonObject changed() {
+    private LimitsReport changed() {
         admission.use(limits.values());
         try {
             file.write(limits.values().stream().map(Allowance::limit).toList());
@@ -81,18 +87,9 @@ public final class LimitCalls {
         return list();
     }
 
-    private synchronized JsonObject list() {
-        JsonArray all = new JsonArray();
-        for (Allowance allowance : limits.values()) {
-            JsonObject json = allowance.limit().json();
-            json.addProperty("refused", allowance.refused());
-            all.add(json);
-        }
-        JsonObject answer = new JsonObject();
-        answer.add("limits", all);
-        if (unsaved != null) {
-            answer.addProperty("unsaved", unsaved);
-        }
-        return answer;
+    private synchronized LimitsReport list() {
+        return new LimitsReport(limits.values().stream()
+                .map(allowance -> allowance.limit().toRecord().withRefused(allowance.refused()))
+                .toList(), unsaved);
     }
 }

@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import kv.api.report.LimitRecord;
+import kv.api.report.ReportJson;
 import kv.api.text.SavedText;
 import kv.member.log.Log;
 import kv.store.file.BrokenStore;
@@ -34,7 +36,7 @@ record LimitFile(FileAccess files, Path path) {
             file.read(content, 0);
             return JsonParser.parseString(SavedText.decode(content.array()))
                     .getAsJsonArray().asList().stream()
-                    .map(limit -> Limit.of(limit.getAsJsonObject())).toList();
+                    .map(limit -> Limit.of(ReportJson.read(limit, LimitRecord.class))).toList();
         } catch (IOException | RuntimeException unreadable) {
             LOG.warn("ignoring the unreadable limits of clients", "path", path,
                     "error", unreadable.getMessage(),
@@ -64,7 +66,7 @@ record LimitFile(FileAccess files, Path path) {
 
     private void create(Path target, List<Limit> limits) throws IOException {
         JsonArray all = new JsonArray();
-        limits.forEach(limit -> all.add(limit.json()));
+        limits.forEach(limit -> all.add(ReportJson.tree(limit.toRecord())));
         try (StoreFile file = files.open(target, OpenMode.CREATE_NEW)) {
             file.write(StandardCharsets.UTF_8.encode(all + "\n"), 0);
             file.syncAll();

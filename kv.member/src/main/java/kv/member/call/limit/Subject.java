@@ -1,10 +1,10 @@
 package kv.member.call.limit;
 
-import com.google.gson.JsonObject;
 import java.net.InetAddress;
 import java.util.Locale;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.report.LimitRecord;
 
 /// The clients to which a limit applies.
 ///
@@ -26,12 +26,12 @@ record Subject(Kind kind, String name) {
     /// Reads the field `user` or `address`.
     ///
     /// @throws KvException unless there is exactly one, and it is valid
-    static Subject of(JsonObject json) {
-        if (json.has("user") == json.has("address")) {
+    static Subject of(LimitRecord given) {
+        if ((given.user() == null) == (given.address() == null)) {
             throw invalid("a limit is for either a user or an address");
         }
-        Kind kind = json.has("user") ? Kind.USER : Kind.ADDRESS;
-        String name = json.get(kind.toString()).getAsString();
+        Kind kind = given.user() != null ? Kind.USER : Kind.ADDRESS;
+        String name = kind == Kind.USER ? given.user() : given.address();
         if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
             throw invalid("the " + kind + " must have 1 to " + MAX_NAME_LENGTH + " characters");
         }

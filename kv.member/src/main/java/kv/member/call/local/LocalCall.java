@@ -1,9 +1,9 @@
 package kv.member.call.local;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.function.Supplier;
+import kv.api.report.MemberListReport;
 import kv.store.schema.MemberRow;
 
 /// One of kvd's own calls. A client may repeat it, so it must be idempotent.
@@ -22,8 +22,9 @@ public record LocalCall(String name, Rights rights, boolean changes, Handler han
     public interface Handler {
         /// @param request the body, or the parameters of the query as strings
         /// @param user the caller; empty while authentication is off
+        /// @return a record of [kv.api.report], or a map
         /// @throws kv.api.KvException to refuse the call
-        JsonObject answer(JsonObject request, String user);
+        Object answer(JsonObject request, String user);
     }
 
     /// A question that only root may ask.
@@ -44,22 +45,8 @@ public record LocalCall(String name, Rights rights, boolean changes, Handler han
 
     /// The list of members. etcd's needs a token, which nobody gets without a quorum.
     public static LocalCall members(Supplier<List<MemberRow>> members) {
-        return forUsers("members", (_, _) -> json(members.get()));
-    }
-
-    private static JsonObject json(List<MemberRow> rows) {
-        var members = new JsonArray();
-        rows.forEach(row -> {
-            var urls = new JsonArray();
-            row.clientUrls().forEach(urls::add);
-            var json = new JsonObject();
-            json.addProperty("id", Long.toHexString(row.id()));
-            json.addProperty("name", row.name());
-            json.add("client_urls", urls);
-            members.add(json);
-        });
-        var json = new JsonObject();
-        json.add("members", members);
-        return json;
+        return forUsers("members", (_, _) -> new MemberListReport(members.get().stream()
+                .map(row -> new MemberListReport.Entry(
+                        Long.toHexString(row.id()), row.name(), row.clientUrls())).toList()));
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.report.ReportJson;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
@@ -146,6 +147,7 @@ public final class LocalCalls implements HttpHandler {
         }
         CompletableFuture.supplyAsync(
                 () -> call.handler().answer(request(exchange), caller.user()), threads)
+                .thenApply(ReportJson::tree)
                 .thenApply(answer -> root ? body(answer) : forUser(exchange, caller, answer))
                 .whenComplete((body, failure) -> {
                     permits.release();
@@ -163,9 +165,7 @@ public final class LocalCalls implements HttpHandler {
         }
     }
 
-    private byte[] forUser(HttpExchange exchange, Identity user, JsonObject answer) {
-        JsonObject shown = new JsonObject();
-        answer.asMap().forEach(shown::add);
+    private byte[] forUser(HttpExchange exchange, Identity user, JsonObject shown) {
         if (shown.has("error") && !shown.get("error").getAsString().isEmpty()) {
             shown.addProperty("error", FaultText.HIDDEN);
         }

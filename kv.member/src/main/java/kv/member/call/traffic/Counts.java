@@ -1,6 +1,6 @@
 package kv.member.call.traffic;
 
-import com.google.gson.JsonObject;
+import kv.api.report.ClientsReport;
 
 /// Numbers by user, by address and by prefix. Not thread-safe.
 public final class Counts {
@@ -59,11 +59,7 @@ public final class Counts {
                 .mapToDouble(Tally::load).max().orElse(0);
     }
 
-    JsonObject json() {
-        var json = new JsonObject();
-        json.add("users", users.json());
-        json.add("addresses", addresses.json());
-        json.add("prefixes", prefixes.json());
-        return json;
+    ClientsReport.Tables report() {
+        return new ClientsReport.Tables(users.report(), addresses.report(), prefixes.report());
     }
 }

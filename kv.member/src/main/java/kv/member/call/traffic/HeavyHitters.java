@@ -1,9 +1,8 @@
 package kv.member.call.traffic;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import kv.api.report.ClientsReport;
 
 /// The tallies of the names with the most load, by the algorithm of Misra and Gries. Not
 /// thread-safe.
@@ -93,12 +92,7 @@ final class HeavyHitters {
         return Arrays.stream(tallies, 0, size);
     }
 
-    JsonObject json() {
-        var rows = new JsonArray();
-        tallies().forEach(tally -> rows.add(tally.json()));
-        var json = new JsonObject();
-        json.addProperty("error", error);
-        json.add("rows", rows);
-        return json;
+    ClientsReport.Table report() {
+        return new ClientsReport.Table(error, tallies().map(Tally::report).toList());
     }
 }

@@ -1,13 +1,13 @@
 package kv.member.call.traffic;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
+import kv.api.report.SlowRequestsReport;
 import kv.member.log.KeyText;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
@@ -83,32 +83,19 @@ final class SlowGroups {
         }
     }
 
-    synchronized JsonObject json() {
+    synchronized SlowRequestsReport report() {
         expire();
-        var list = new JsonArray();
-        groups.forEach((name, group) -> list.add(json(name, group)));
-        var json = new JsonObject();
-        json.addProperty("limit_ns", limitNs);
-        json.addProperty("dropped", dropped);
-        json.add("groups", list);
-        return json;
+        return new SlowRequestsReport(limitNs, dropped, groups.entrySet().stream()
+                .map(entry -> report(entry.getKey(), entry.getValue())).toList());
     }
 
-    private static JsonObject json(Name name, Group group) {
-        var stages = new JsonObject();
+    private static SlowRequestsReport.Group report(Name name, Group group) {
+        Map<String, Long> stagesNs = new LinkedHashMap<>();
         for (Stage stage : Stage.values()) {
-            stages.addProperty(
-                    stage.name().toLowerCase(Locale.ROOT), group.stageNs[stage.ordinal()]);
+            stagesNs.put(stage.name().toLowerCase(Locale.ROOT), group.stageNs[stage.ordinal()]);
         }
-        var json = new JsonObject();
-        json.addProperty("call", RequestText.method(name.method()));
-        json.addProperty("prefix", name.prefix());
-        json.addProperty("user", name.user());
-        json.addProperty("address", name.address());
-        json.addProperty("count", group.count);
-        json.addProperty("longest_ns", group.longestNs);
-        json.addProperty("latest", Instant.ofEpochMilli(group.latestMs).toString());
-        json.add("stages_ns", stages);
-        return json;
+        return new SlowRequestsReport.Group(RequestText.method(name.method()), name.prefix(),
+                name.user(), name.address(), group.count, group.longestNs,
+                Instant.ofEpochMilli(group.latestMs).toString(), stagesNs);
     }
 }

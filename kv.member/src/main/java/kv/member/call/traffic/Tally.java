@@ -1,7 +1,7 @@
 package kv.member.call.traffic;
 
-import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import kv.api.report.ClientsReport;
 import kv.member.log.KeyText;
 
 /// The numbers of one user, address or prefix. Mutable, so that its table can use it again.
@@ -71,18 +71,9 @@ final class Tally {
                 ? ByteString.EMPTY : ByteString.copyFrom(prefix, 0, prefixBytes), prefixBytes);
     }
 
-    JsonObject json() {
-        var json = new JsonObject();
-        json.addProperty("user", user);
-        json.addProperty("address", Source.host(peer));
-        if (prefix != null) {
-            json.addProperty("prefix", KeyText.of(source().key()));
-        }
-        json.addProperty("count", requests);
-        json.addProperty("received_bytes", receivedBytes);
-        json.addProperty("sent_bytes", sentBytes);
-        json.addProperty("busy_ns", busyNs);
-        json.addProperty("errors", errors);
-        return json;
+    ClientsReport.Row report() {
+        return new ClientsReport.Row(user, Source.host(peer),
+                prefix == null ? null : KeyText.of(source().key()),
+                requests, receivedBytes, sentBytes, busyNs, errors);
     }
 }

@@ -1,6 +1,5 @@
 package kv.member.call.traffic;
 
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +9,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import kv.api.method.ElectionMethods;
 import kv.api.method.LockMethods;
+import kv.api.report.ClientsReport;
+import kv.api.report.SlowRequestsReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 
@@ -55,13 +56,9 @@ public final class Traffic {
     /// The report on clients.
     ///
     /// @param watchers those that exist now
-    public JsonObject clients(Counts watchers) {
+    public ClientsReport clients(Counts watchers) {
         long nowNs = clock.nowNs();
-        var json = new JsonObject();
-        json.addProperty("period_ns", countedNs(nowNs));
-        json.add("requests", all(nowNs).json());
-        json.add("watchers", watchers.json());
-        return json;
+        return new ClientsReport(countedNs(nowNs), all(nowNs).report(), watchers.report());
     }
 
     private Counts all(long nowNs) {
@@ -98,8 +95,8 @@ public final class Traffic {
     }
 
     /// The report on slow requests.
-    public JsonObject slow() {
-        return slow.json();
+    public SlowRequestsReport slow() {
+        return slow.report();
     }
 
     /// The numbers of one event loop.

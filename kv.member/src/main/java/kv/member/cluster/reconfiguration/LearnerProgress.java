@@ -1,6 +1,7 @@
 package kv.member.cluster.reconfiguration;
 
-import com.google.gson.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,13 +19,13 @@ public record LearnerProgress(Consumer<RaftEvent> raft, LongPredicate connected)
 
     /// The response to the call `/kvd/learners`: by the id of each connected learner, the number of
     /// committed entries that it lacks. Empty unless this member leads. Blocks.
-    public JsonObject report() {
+    public Map<String, Long> report() {
         var asked = new CompletableFuture<Status>();
         raft.accept(new RaftEvent.Inspect(asked::complete));
         Status status = asked.orTimeout(TIMEOUT_S, TimeUnit.SECONDS).join();
-        var lags = new JsonObject();
+        Map<String, Long> lags = new LinkedHashMap<>();
         status.peers().stream().filter(peer -> peer.learner() && connected.test(peer.id()))
-                .forEach(peer -> lags.addProperty(Long.toHexString(peer.id()),
+                .forEach(peer -> lags.put(Long.toHexString(peer.id()),
                         Math.max(0, status.hardState().commit() - peer.match())));
         return lags;
     }

@@ -1,11 +1,12 @@
 package kv.member.upkeep.timeline;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import kv.api.report.RevisionTimesReport;
 import kv.member.consensus.LeaderContact;
 import kv.member.consensus.LeaderContact.Heard;
 import kv.member.loop.Clock;
@@ -165,29 +166,20 @@ public final class RevisionSampler implements Loop {
         return timeline.madeBy(clock.unixMs() - age.toMillis());
     }
 
-    /// The answer to clients: the member's time `now`, `spans` of three numbers as in [Span], and
-    /// the time `complete`, before which no later revision was made. Any thread.
-    public JsonObject report() {
+    /// The response to `/kvd/revision-times`. Any thread.
+    public RevisionTimesReport report() {
         Content content = timeline.content();
         long revision = member.revision();
         long nowMs = clock.unixMs();
-        JsonArray spans = new JsonArray();
+        List<List<Long>> spans = new ArrayList<>();
         content.spans().forEach(span -> spans.add(numbers(span)));
         if (content.spans().isEmpty() || content.spans().getLast().revision() < revision) {
             spans.add(numbers(new Span(revision, Math.min(content.notBeforeMs(), nowMs), nowMs)));
         }
-        JsonObject report = new JsonObject();
-        report.addProperty("now", nowMs);
-        report.addProperty("complete", Math.min(content.notBeforeMs(), nowMs));
-        report.add("spans", spans);
-        return report;
+        return new RevisionTimesReport(nowMs, Math.min(content.notBeforeMs(), nowMs), spans);
     }
 
-    private static JsonArray numbers(Span span) {
-        JsonArray numbers = new JsonArray();
-        numbers.add(span.revision());
-        numbers.add(span.earliestMs());
-        numbers.add(span.latestMs());
-        return numbers;
+    private static List<Long> numbers(Span span) {
+        return List.of(span.revision(), span.earliestMs(), span.latestMs());
     }
 }

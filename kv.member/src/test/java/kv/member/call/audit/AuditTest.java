@@ -31,6 +31,7 @@ import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.report.AuditReport;
 import kv.api.spi.audit.AuditRecord;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.OutputQueue;
@@ -142,9 +143,8 @@ class AuditTest implements Clock {
 
     private List<Long> search(OutputQueue<AuditRecord> queue, String request) {
         return AuditSearch.answer(directory.resolve("audit.log"), queue,
-                JsonParser.parseString(request).getAsJsonObject()).getAsJsonArray("records")
-                .asList().stream().map(one -> one.getAsJsonObject().get("revision").getAsLong())
-                .toList();
+                JsonParser.parseString(request).getAsJsonObject())
+                .records().stream().map(AuditReport.Line::revision).toList();
     }
 
     private OutputQueue<AuditRecord> toFile(long maxBytes) {

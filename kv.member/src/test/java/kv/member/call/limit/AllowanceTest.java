@@ -3,9 +3,10 @@ package kv.member.call.limit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.google.gson.JsonParser;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.report.LimitRecord;
+import kv.api.report.ReportJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ class AllowanceTest {
     private static final long START = -5 * SECOND;
 
     private static Limit limit(String fields) {
-        return Limit.of(JsonParser.parseString("{" + fields + "}").getAsJsonObject());
+        return Limit.of(ReportJson.read("{" + fields + "}", LimitRecord.class));
     }
 
     private static int admitted(Allowance allowance, int calls, long nowNs) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +12,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kv.api.report.ReportJson;
+import kv.api.report.SlowRequestsReport;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,8 @@ class TrafficTest implements Clock {
     }
 
     private JsonObject table(String name) {
-        return traffic.clients(new Counts()).getAsJsonObject("requests").getAsJsonObject(name);
+        return ReportJson.tree(traffic.clients(new Counts()))
+                .getAsJsonObject("requests").getAsJsonObject(name);
     }
 
     private Map<String, Long> counts(String table, String field) {
@@ -100,7 +102,7 @@ class TrafficTest implements Clock {
         nowNs += 19 * SECOND_NS;
         count(source("late", "a:1", ""));
         assertEquals(Map.of("early", 1L, "late", 1L), counts("users", "user"));
-        assertEquals(19 * SECOND_NS, traffic.clients(new Counts()).get("period_ns").getAsLong());
+        assertEquals(19 * SECOND_NS, traffic.clients(new Counts()).periodNs());
         nowNs += 2 * SECOND_NS;
         assertEquals(Map.of("late", 1L), counts("users", "user"));
         count(source("last", "a:1", ""));
@@ -122,21 +124,20 @@ class TrafficTest implements Clock {
         call("etcdserverpb.KV/Put", "/a/2", Stage.APPLY, 3 * SECOND_NS);
         call("etcdserverpb.KV/Put", "/a/3", Stage.APPLY, SECOND_NS);
         call("v3lockpb.Lock/Lock", "/a/4", Stage.READ, 9 * SECOND_NS);
-        assertEquals(1, traffic.slow().getAsJsonArray("groups").size());
-        JsonObject group = traffic.slow().getAsJsonArray("groups").get(0).getAsJsonObject();
-        assertEquals(JsonParser.parseString(
-                "{waiting:0,consensus:2000000000,apply:3000000000,read:0,sending:0}"),
-                group.get("stages_ns"));
-        assertEquals(3 * SECOND_NS, group.get("longest_ns").getAsLong());
+        assertEquals(1, traffic.slow().groups().size());
+        SlowRequestsReport.Group group = traffic.slow().groups().getFirst();
+        assertEquals("{waiting=0, consensus=2000000000, apply=3000000000, read=0, sending=0}",
+                group.stagesNs().toString());
+        assertEquals(3 * SECOND_NS, group.longestNs());
     }
 
     @Test
     void keepsTheLatestSlowGroupsForAnHour() {
         IntStream.range(0, SlowGroups.MAX_GROUPS + 3)
                 .forEach(i -> call("etcdserverpb.KV/Put", "k" + i, Stage.READ, 2 * SECOND_NS));
-        assertEquals(SlowGroups.MAX_GROUPS, traffic.slow().getAsJsonArray("groups").size());
-        assertEquals(3, traffic.slow().get("dropped").getAsLong());
+        assertEquals(SlowGroups.MAX_GROUPS, traffic.slow().groups().size());
+        assertEquals(3, traffic.slow().dropped());
         nowNs += 3_601 * SECOND_NS;
-        assertEquals(0, traffic.slow().getAsJsonArray("groups").size());
+        assertEquals(0, traffic.slow().groups().size());
     }
 }

@@ -2,7 +2,6 @@ package kv.member.upkeep.timeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.gson.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,8 +90,7 @@ class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
     }
 
     private String lastSpan() {
-        JsonArray spans = sampler.report().getAsJsonArray("spans");
-        return spans.get(spans.size() - 1).toString();
+        return sampler.report().spans().getLast().toString().replace(" ", "");
     }
 
     @Test

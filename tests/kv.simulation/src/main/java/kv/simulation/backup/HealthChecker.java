@@ -1,6 +1,5 @@
 package kv.simulation.backup;
 
-import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kv.api.report.BackupReport;
 import kv.member.backup.BackupMetrics;
 import kv.member.config.BackupConfig;
 import kv.simulation.backup.Operator.Outcome;
@@ -95,8 +95,8 @@ public final class HealthChecker {
         if (member.revision() == 0) {
             return false;
         }
-        JsonObject report = member.report();
-        return report.get("error").getAsString().isEmpty() && !report.get("differs").getAsBoolean();
+        BackupReport report = member.report();
+        return report.error().isEmpty() && !report.differs();
     }
 
     /// Called after each step, for each running member.

@@ -138,13 +138,13 @@ class BackupHealthTest {
     @Test
     void aWholePassIsReportedAndAnElectionDoesNotRepeatIt() throws Exception {
         start();
-        long before = member.writer.metrics().report().get("checkedTimeMs").getAsLong();
+        long before = member.writer.metrics().report().checkedTimeMs();
         member.pass(HOUR.multipliedBy(13));
-        long after = member.writer.metrics().report().get("checkedTimeMs").getAsLong();
+        long after = member.writer.metrics().report().checkedTimeMs();
         assertEquals(13, Duration.ofMillis(after - before).toHours());
         store();
         electAgain();
-        assertEquals(after, member.writer.metrics().report().get("checkedTimeMs").getAsLong());
+        assertEquals(after, member.writer.metrics().report().checkedTimeMs());
         assertEquals(1, newest().snapshots().size());
     }
 

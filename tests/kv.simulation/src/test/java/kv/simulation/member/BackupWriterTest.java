@@ -102,7 +102,7 @@ class BackupWriterTest {
         member.put(80, 1000);
         member.pass(HOUR.multipliedBy(5));
         assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
-        assertEquals("no route", member.writer.metrics().report().get("error").getAsString());
+        assertEquals("no route", member.writer.metrics().report().error());
 
         member.absent = false;
         member.awaitBackup();
@@ -110,7 +110,7 @@ class BackupWriterTest {
 
         assertEquals(82, restore(only()).keyCount());
         assertEquals(0, member.writer.metrics().ageMs());
-        assertEquals("", member.writer.metrics().report().get("error").getAsString());
+        assertEquals("", member.writer.metrics().report().error());
     }
 
     private static void electAgain(BackedUpMember member) throws Exception {
@@ -126,7 +126,7 @@ class BackupWriterTest {
         member.put(1, 10);
         member.pass(HOUR.multipliedBy(5));
         electAgain(member);
-        assertEquals("true", String.valueOf(member.writer.metrics().report().get("ageUnknown")));
+        assertTrue(member.writer.metrics().report().ageUnknown());
         assertEquals(Double.POSITIVE_INFINITY, member.writer.metrics().ageSeconds());
 
         member.absent = false;
@@ -180,12 +180,12 @@ class BackupWriterTest {
         member.pass(HOUR);
         assertEquals(good, only().snapshots());
         assertEquals(3, restore(only()).keyCount(), "the log goes on");
-        assertTrue(member.writer.metrics().report().get("differs").getAsBoolean());
+        assertTrue(member.writer.metrics().report().differs());
 
         member.digestsOfOthers = List.of(own);
         member.pass(HOUR);
         assertEquals(member.revision(), only().snapshots().getLast().revision());
-        assertFalse(member.writer.metrics().report().get("differs").getAsBoolean());
+        assertFalse(member.writer.metrics().report().differs());
     }
 
     @Test

@@ -1,0 +1,13 @@
+package kv.api.report;
+
+import java.util.List;
+
+/// When revisions were made, as far as one member knows: the response to `/kvd/revision-times`. All
+/// times are milliseconds since 1970.
+///
+/// @param now the time of the member's clock
+/// @param complete no revision after the spans was made before this time
+/// @param spans each has three numbers: its last revision, and the earliest and the latest time at
+///     which its revisions were made. The earliest is 0 if it is unknown
+public record RevisionTimesReport(long now, long complete, List<List<Long>> spans) {
+}
