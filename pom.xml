@@ -77,6 +77,8 @@
     <kvd.ci>false</kvd.ci>
     <!-- JVM options for the tests of a module, such as add-exports. -->
     <kvd.test.jvm></kvd.test.jvm>
+    <!-- An agent for the JVMs of unit tests, which .ci/coverage sets. -->
+    <kvd.test.agent></kvd.test.agent>
     <!-- Test JVMs live for seconds. The C2 compiler would take half of the CPU without paying off. -->
     <kvd.test.compiler>-XX:TieredStopAtLevel=1</kvd.test.compiler>
     <!--
@@ -479,7 +481,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${kvd.test.memory} ${kvd.test.compiler} ${kvd.test.jvm}</argLine>
+            <argLine>${kvd.test.memory} ${kvd.test.compiler} ${kvd.test.jvm} ${kvd.test.agent}</argLine>
             <excludedGroups>${kvd.test.excluded}</excludedGroups>
             <forkCount>${kvd.test.forks}</forkCount>
             <systemPropertyVariables>
