@@ -68,7 +68,7 @@ class BannedCallsTest {
     }
 
     @Test
-    void testsNeverSleep() {
+    void testsDoNotCallThreadSleep() {
         Findings findings = new Findings("a test must not sleep: wait for a condition with a"
                 + " deadline, or control the clock");
         for (ModuleFolder module : Repository.modules()) {

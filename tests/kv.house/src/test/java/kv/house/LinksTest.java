@@ -49,7 +49,7 @@ class LinksTest {
         return Repository.name(file).matches("jlink/.*|.*/src/main/.*\\.(java|js|html)");
     }
 
-    private static boolean isMarkdown(Path file) {
+    static boolean isMarkdown(Path file) {
         return file.toString().endsWith(".md");
     }
 
@@ -58,7 +58,7 @@ class LinksTest {
                 .map(LinksTest::anchor).anyMatch(anchor::equals);
     }
 
-    private static String anchor(String heading) {
+    static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip()
                 .replace(' ', '-');
     }

@@ -39,7 +39,8 @@ class MovingPageIT {
 
     @Test
     void allCommandsWork() throws IOException {
-        try (var commands = new PageCommands("docs/moving.md", folder);
+        try (var commands = new PageCommands("docs/moving.md", folder)
+                        .with("docs/old-releases.md", "Delete the guard");
                 var cluster = new Cluster(folder)) {
             m1 = cluster.add(Program.debianEtcd());
             configure(m1, "new", cluster);
@@ -99,7 +100,7 @@ class MovingPageIT {
     private void moveBySnapshot() throws IOException {
         page.run("By snapshot");
         page.run("By snapshot");
-        page.run("Back to an earlier kvd");
+        page.run("Delete the guard");
         assertFalse(Files.exists(folder.resolve("kvd/new/member/snap/db")));
         page.run("To a new directory");
     }

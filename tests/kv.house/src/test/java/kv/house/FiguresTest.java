@@ -1,0 +1,57 @@
+package kv.house;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// Measured figures stand in `docs/performance.md`. Another page may repeat one only as the text of
+/// a link to its section.
+class FiguresTest {
+
+    private static final Pattern LINK =
+            Pattern.compile("\\[([^\\]]*)]\\((?:docs/)?performance\\.md#([^)]+)\\)");
+    private static final Pattern FIGURE =
+            Pattern.compile("[0-9]+(?:[,.][0-9]+)*(?: (?:µs|ms|s|KB|MB|GB)\\b)?");
+
+    @Test
+    void aFigureInALinkIsInTheLinkedSection() {
+        Findings findings = new Findings("a figure is outdated: copy it from performance.md");
+        for (Path page : Repository.files(Repository.root(), LinksTest::isMarkdown)) {
+            for (MatchResult link : LINK.matcher(text(page)).results().toList()) {
+                List<String> measured =
+                        figures(section("docs/performance.md", link.group(2)));
+                findings.addIf(!measured.containsAll(figures(link.group(1))),
+                        Repository.name(page) + ": " + link.group());
+            }
+        }
+        findings.assertNone();
+    }
+
+    @Test
+    void theReadmeHasHeadlineFiguresOnlyInLinks() {
+        Findings findings = new Findings("make the figure a link to its section of performance.md");
+        String headlines = section("README.md", "performance");
+        findings.addIf(!LINK.matcher(headlines).find(), "README.md has no headline figure");
+        figures(LINK.matcher(headlines).replaceAll("")).forEach(findings::add);
+        findings.assertNone();
+    }
+
+    private static List<String> figures(String text) {
+        return FIGURE.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private static String section(String page, String anchor) {
+        for (String section : text(Repository.root().resolve(page)).split("\n(?=#)")) {
+            if (LinksTest.anchor(section.lines().findFirst().orElseThrow()).equals(anchor)) {
+                return section;
+            }
+        }
+        return "";
+    }
+
+    private static String text(Path page) {
+        return String.join("\n", Repository.lines(page));
+    }
+}
