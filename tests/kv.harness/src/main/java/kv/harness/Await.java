@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /// Polls a condition that depends on other processes. Stateless.
 public final class Await {
 
-    /// The property `kvd.patience` multiplies time limits, for runs with much data.
+    /// Multiplies time limits, for runs with much data. Set by the property `kvd.patience`.
     public static final int PATIENCE = Integer.getInteger("kvd.patience", 1);
 
     static final Duration LIMIT = Duration.ofSeconds(90L * PATIENCE);

@@ -63,7 +63,7 @@ public record Certificate(Path file, Algorithm algorithm) {
         return Path.of(file.toString().replaceFirst("\\.\\w+$", ".key"));
     }
 
-    /// Creates the context of a client or server that presents this certificate and trusts only it.
+    /// Creates a TLS context that presents this certificate and trusts no other.
     public SSLContext context() throws IOException, GeneralSecurityException {
         var own = (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(file)));

@@ -10,8 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Members that get each other as their `--initial-cluster`, as it is at each start. One thread
-/// changes the cluster; any thread may read its members.
+/// A cluster of kvd or etcd processes. At each start, a member gets the current members as its
+/// `--initial-cluster`. One thread changes the cluster; any thread may read its members.
 public final class Cluster implements AutoCloseable {
 
     /// The flag of a member that joins a running cluster.
@@ -24,8 +24,8 @@ public final class Cluster implements AutoCloseable {
 
     /// Creates a cluster without members.
     ///
-    /// @param folder gets the data directory and the log of each member
-    /// @param flags for all members
+    /// @param folder the folder for the data directory and the log of each member
+    /// @param flags the flags for all members
     public Cluster(Path folder, Object... flags) {
         this.folder = folder;
         this.flags = List.of(flags);
@@ -44,14 +44,16 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
-    /// Adds a member with the next name, without starting it or telling the running members.
+    /// Adds a member with the next name. The member is not started, and the running members are not
+    /// informed.
     public Member add(Program program) throws IOException {
         String name = "m" + (members.size() + removed.size() + 1);
         members.add(new Member(name, program, folder, this::initialCluster).with(flags));
         return members.getLast();
     }
 
-    /// Leaves a member out of later starts and checks, without stopping it or telling the others.
+    /// Excludes a member from later starts and checks. The member is not stopped, and the other
+    /// members are not informed.
     public void remove(Member member) {
         members.remove(member);
         removed.add(member);
@@ -67,7 +69,7 @@ public final class Cluster implements AutoCloseable {
         return List.copyOf(members);
     }
 
-    /// The member with this number in its name.
+    /// The member with this number in its name, such as m2 for 2.
     public Member member(int number) {
         return members.stream().filter(member -> member.name().equals("m" + number)).findFirst()
                 .orElseThrow();
@@ -109,8 +111,8 @@ public final class Cluster implements AutoCloseable {
         return leaders.getFirst();
     }
 
-    /// Fails unless all members have the same data up to the first one's revision, and returns that
-    /// revision.
+    /// Fails unless all members have the same data up to the first member's revision, and returns
+    /// that revision.
     ///
     /// @param when the stage of the test, for the message
     public long requireEqualData(String when) throws IOException {

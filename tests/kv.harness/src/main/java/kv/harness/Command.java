@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A command line with its variables, working directory and input. Immutable, so one command can be
-/// the beginning of many.
+/// A command line with its environment variables, working directory and input. Immutable, so one
+/// command can be the common prefix of many.
 public final class Command {
 
     private final List<String> words;
@@ -35,7 +35,8 @@ public final class Command {
         this.limit = limit;
     }
 
-    /// A program with its first arguments. It inherits the variables of the test.
+    /// Creates a command from a program and its first arguments. It inherits the test's
+    /// environment.
     public static Command of(Object... words) {
         return new Command(words(words), _ -> { }, new byte[0], Await.LIMIT);
     }
@@ -55,22 +56,22 @@ public final class Command {
         return new Command(words(words, words(arguments)), settings, input, limit);
     }
 
-    /// Puts another program in front, which gets this command as its last arguments.
+    /// Prepends a wrapper program, which gets this command as its last arguments.
     public Command through(Object... wrapper) {
         return new Command(words(words(wrapper), words), settings, input, limit);
     }
 
-    /// Sets a variable.
+    /// Sets an environment variable.
     public Command set(String variable, Object value) {
         return set(Map.of(variable, value.toString()));
     }
 
-    /// Sets variables.
+    /// Sets environment variables.
     public Command set(Map<String, String> variables) {
         return changed(builder -> builder.environment().putAll(variables));
     }
 
-    /// Removes the variables whose names match a pattern, also inherited ones.
+    /// Removes the environment variables whose names match a pattern, including inherited ones.
     public Command unset(String pattern) {
         return changed(builder ->
                 builder.environment().keySet().removeIf(name -> name.matches(pattern)));
@@ -95,7 +96,7 @@ public final class Command {
         return reading(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Gives a run another time limit than that of [Await].
+    /// Sets the time limit of a run, which by default is that of [Await].
     public Command within(Duration longest) {
         return new Command(words, settings, input, longest);
     }
@@ -109,7 +110,7 @@ public final class Command {
 
     /// Runs the command to its end.
     ///
-    /// @throws IOException if it exceeds its time limit, after it was killed
+    /// @throws IOException if the process exceeds its time limit, and was therefore killed
     public Outcome run(Object... arguments) throws IOException {
         Process process = with(arguments).builder().start();
         CompletableFuture<String> out = read(process.getInputStream());

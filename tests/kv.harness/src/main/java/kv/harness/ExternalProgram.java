@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Assumptions;
 
 /// Finds an external program that a test needs, such as `etcdctl`.
 ///
-/// If it is missing, the test is skipped, and the program is added to `target/missing-programs.txt`
-/// of the repository for a summary at the end of the build. With `-Dkvd.ci=true` or the environment
-/// variable `KVD_CI`, the test fails instead.
+/// If the program is missing, the test is skipped, and the program is added to
+/// `target/missing-programs.txt` of the repository for a summary at the end of the build. With
+/// `-Dkvd.ci=true` or the environment variable `KVD_CI`, the test fails instead.
 public final class ExternalProgram {
 
     private static final Path NOTES =

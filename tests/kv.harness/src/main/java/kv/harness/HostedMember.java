@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// A single kvd member in a JVM of the image that has run others before, and so has loaded and
-/// compiled their classes. For tests that need many servers, but not their processes or logs.
+/// A single kvd member in a reused JVM of the linked image, where earlier members have already
+/// loaded and compiled the classes. For tests that need many servers, but not their processes or
+/// logs.
 ///
-/// The JVMs end with that of the test. Used by one thread.
+/// The reused JVMs exit when the test's JVM does. Used by one thread.
 public final class HostedMember implements AutoCloseable {
 
     private static final Path CLASSES =

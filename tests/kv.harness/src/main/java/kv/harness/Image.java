@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
-/// A linked image of kvd.
+/// A runtime image of kvd, as jlink builds it.
 ///
-/// @param home its folder
+/// @param home the root folder of the image
 public record Image(Path home) {
 
     /// The image of this build.
@@ -16,8 +16,8 @@ public record Image(Path home) {
 
     private static final String MODULES = "lib/modules";
 
-    /// The image of an earlier release, from `-Dkvd.released=PATH`. Without that property the
-    /// calling test is skipped, and with a copy of this build it fails.
+    /// The image of an earlier release, from `-Dkvd.released=PATH`. The calling test is skipped
+    /// without that property, and fails if the path holds a copy of this build.
     public static Image released() throws IOException {
         String home = System.getProperty("kvd.released", "");
         Assumptions.assumeFalse(home.isEmpty(), "needs -Dkvd.released=PATH");

@@ -19,8 +19,8 @@ import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 
-/// A member of kvd or etcd with its data directory and ports, which it keeps while its processes
-/// come and go. One thread starts and stops it; any thread may send requests.
+/// A member of kvd or etcd that runs as a separate process, and keeps its data directory and ports
+/// across restarts. One thread starts and stops the member; any thread may send requests.
 ///
 /// Changes to its program, flags or variables take effect at its next start.
 public final class Member implements AutoCloseable {
@@ -38,7 +38,7 @@ public final class Member implements AutoCloseable {
     private volatile Rpc rpc;
     private volatile Running process;
 
-    /// @param peer the peer URL that others use; mostly `listen`
+    /// @param peer the peer URL that other members use; usually the same as `listen`
     private record Urls(URI client, URI listen, URI peer) {
     }
 
@@ -51,7 +51,7 @@ public final class Member implements AutoCloseable {
         this.urls = new Urls(ports.reserveUrl(), peer, peer);
     }
 
-    /// A member of a cluster. Its directory and its log are in the folder, under its name.
+    /// Creates a member of a cluster. Its data directory and log are in `folder`, under its name.
     Member(String name, Program program, Path folder, Supplier<String> initialCluster)
             throws IOException {
         this(name, program, folder.resolve(name), folder.resolve(name + ".log"));
@@ -81,8 +81,9 @@ public final class Member implements AutoCloseable {
         return this;
     }
 
-    /// Changes the command of each start, in place of an earlier change: for example, to set
-    /// variables. A program in front of it must replace itself with the member (`exec`).
+    /// Sets a function that changes the command of each start, for example to set environment
+    /// variables. It replaces an earlier function. A wrapper program must replace itself with the
+    /// member (`exec`).
     public Member launchedBy(UnaryOperator<Command> change) {
         launcher = change;
         return this;
@@ -101,7 +102,7 @@ public final class Member implements AutoCloseable {
         return URI.create("https://" + url.getAuthority());
     }
 
-    /// Makes the other members use another URL, which must lead to [#listenUrl()].
+    /// Advertises another peer URL to the other members. The URL must lead to [#listenUrl()].
     public void advertise(URI peer) {
         urls = new Urls(urls.client, urls.listen, peer);
     }
@@ -112,13 +113,13 @@ public final class Member implements AutoCloseable {
         urls = new Urls(urls.client, peer, peer);
     }
 
-    /// Runs another program with the same directory.
+    /// Makes later starts run another program on the same data directory.
     public void become(Program other) {
         program = other;
     }
 
-    /// Converts the directory of a stopped kvd for an etcd, in place or by way of another
-    /// directory, and becomes that etcd.
+    /// Converts the data directory of a stopped kvd to etcd's format, in place or by way of another
+    /// directory. Later starts run the given etcd.
     public void migrateTo(Program etcd, boolean inPlace) throws IOException {
         Path written = directory.resolveSibling(name + ".new");
         Command.of(program.path(), "migrate", "--data-dir", directory, "--target-version",
@@ -141,14 +142,15 @@ public final class Member implements AutoCloseable {
         Command.of("rm", "-r", directory).succeed();
     }
 
-    /// The flags that say who this member is and where its data are, as a restore takes them.
+    /// The flags with this member's name, data directory, initial cluster and peer URL. Both a
+    /// start and a restore take them.
     public List<String> identity() {
         return Command.words("--name", name, "--data-dir", directory,
                 "--initial-cluster", initialCluster.get(),
                 "--initial-advertise-peer-urls", urls.peer);
     }
 
-    /// The program with all flags of this member. Flags that are added have precedence.
+    /// The command line that starts this member. Flags that the caller appends have precedence.
     public Command command() {
         return launcher.apply(Command.of(program.path(), identity(),
                 "--listen-client-urls", urls.client, "--advertise-client-urls", urls.client,
@@ -157,7 +159,7 @@ public final class Member implements AutoCloseable {
 
     /// Starts the member without waiting for it.
     ///
-    /// @param more flags for this start alone
+    /// @param more extra flags for this start only
     public Member launch(Object... more) throws IOException {
         process = command().with(more).startLoggingTo(log);
         return this;
@@ -175,14 +177,14 @@ public final class Member implements AutoCloseable {
         return this;
     }
 
-    /// Runs a member whose start should be refused to its end, and closes it.
+    /// Runs the member until its process exits, and closes it. For starts that should be refused.
     public Outcome run(Object... more) throws IOException {
         try (Member _ = this) {
             return command().run(more);
         }
     }
 
-    /// Waits until the member serves clients, also the [#rpc()] that has lost an earlier process.
+    /// Waits until the member serves clients and, after a restart, [#rpc()] has reconnected.
     public void awaitReady() throws IOException {
         process.awaitReady();
         if (rpc != null) {
@@ -235,7 +237,7 @@ public final class Member implements AutoCloseable {
         return directory;
     }
 
-    /// The client URL. If a test sets its own, [Running#listeners(String)] has them.
+    /// The client URL. If a test overrides it by a flag, use [Running#listeners(String)].
     public URI clientUrl() {
         return urls.client;
     }
@@ -334,7 +336,7 @@ public final class Member implements AutoCloseable {
         return answers.getFirst().getHash();
     }
 
-    /// The page `/metrics`.
+    /// Fetches the text of the member's `/metrics` page.
     public String metrics() throws IOException {
         try (InputStream page = urls.client.resolve("/metrics").toURL().openStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);

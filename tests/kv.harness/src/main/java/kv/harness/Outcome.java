@@ -2,7 +2,7 @@ package kv.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/// How a command has ended.
+/// The exit code and output of a command that has finished.
 ///
 /// @param out the text on standard output
 /// @param err the text on standard error

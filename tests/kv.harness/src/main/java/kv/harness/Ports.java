@@ -9,8 +9,9 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Free ports of the loopback interface. A socket that is bound and does not listen keeps the
-/// system from giving a port to another process while its server is stopped. Used by one thread.
+/// Reserves free ports of the loopback interface. Each port is held by a socket that is bound but
+/// does not listen, so the system does not give the port to another process while its server is
+/// stopped. Used by one thread.
 public final class Ports implements AutoCloseable {
 
     private final List<Socket> reserved = new ArrayList<>();

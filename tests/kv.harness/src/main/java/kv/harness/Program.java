@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// A kvd or an etcd that members can run.
+/// A kvd or etcd executable that members can run.
 ///
 /// @param version the version of etcd, such as `3.4.23`; empty for kvd
 public record Program(Path path, String version) {
@@ -26,7 +26,7 @@ public record Program(Path path, String version) {
         return GIVEN_ETCD.isEmpty() ? debianEtcd() : etcd(Path.of(GIVEN_ETCD));
     }
 
-    /// Asks an etcd for its version.
+    /// The etcd at a path. Runs the executable to find its version.
     public static Program etcd(Path path) throws IOException {
         return new Program(path, Command.of(path).succeed("--version")
                 .replaceFirst("(?s).*?etcd Version: ([\\d.]+).*", "$1"));
@@ -43,7 +43,7 @@ public record Program(Path path, String version) {
         return etcd(ExternalProgram.require("etcd", "etcd-server"));
     }
 
-    /// Debian's etcdctl as a patient client of a server.
+    /// Debian's etcdctl as a client of a server, with long timeouts.
     public static Command etcdctl(Object endpoint) {
         return Command.of(ExternalProgram.require("etcdctl", "etcd-client"),
                 "--endpoints", endpoint, "--dial-timeout", "10s", "--command-timeout", "20s")
@@ -64,8 +64,8 @@ public record Program(Path path, String version) {
         return version.substring(0, version.lastIndexOf('.'));
     }
 
-    /// The flags with which a member keeps so few entries that others soon need a snapshot. etcd
-    /// 3.4 forgets its entries only at a restart.
+    /// The flags with which a member keeps so few log entries that a lagging member soon needs a
+    /// snapshot. etcd 3.4 drops its entries only at a restart.
     public List<String> shortLog() {
         if (before("3.5.0")) {
             return List.of("--snapshot-count=40");
@@ -74,7 +74,7 @@ public record Program(Path path, String version) {
                 ? "--experimental-snapshot-catchup-entries=10" : "--snapshot-catchup-entries=10");
     }
 
-    /// The program that has the command `snapshot restore` for this one.
+    /// The command `snapshot restore` of the matching tool: kvd, etcdctl or etcdutl.
     Command restorer() {
         Path tool = isKvd() ? path : path.resolveSibling(before("3.5.0") ? "etcdctl" : "etcdutl");
         return Command.of(tool, "snapshot", "restore");

@@ -91,13 +91,13 @@ public final class Rpc implements AutoCloseable {
         return unary("etcdserverpb.KV/Range", request.build(), RangeResponse.getDefaultInstance());
     }
 
-    /// The beginning of a request for all keys.
+    /// A builder for a range request that covers all keys.
     public static RangeRequest.Builder allKeys() {
         ByteString zero = ByteString.copyFrom(new byte[1]);
         return RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero);
     }
 
-    /// Calls a method with one response.
+    /// Calls a unary gRPC method, and waits for its response.
     ///
     /// @param method the method's name in the form `package.Service/Method`
     /// @param like a message of the response type
@@ -106,7 +106,7 @@ public final class Rpc implements AutoCloseable {
                 Rpc.<Message, M>descriptor(method, MethodType.UNARY, like), options(), request);
     }
 
-    /// Sends one request as a user, and returns the responses, for which the iterator waits.
+    /// Makes a server-streaming call as a user, and returns a blocking iterator over the responses.
     ///
     /// @param token the user's token; empty for none
     /// @param limit the time limit of the whole call

@@ -14,7 +14,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// The process of a [Command] that was started, with its output and errors as its log. Any thread.
+/// The process of a started [Command]. Its standard output and error go to a log file. Any thread
+/// may use it.
 public final class Running implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("\"(?:address|url)\":\"([^\"]+)\"");
@@ -24,14 +25,15 @@ public final class Running implements AutoCloseable {
     private final Path log;
     private final long logStart;
 
-    /// @param logStart the position in the file after the lines of earlier processes
+    /// @param logStart the file offset at which this process's output begins, after that of earlier
+    ///     processes
     Running(Process process, Path log, long logStart) {
         this.process = process;
         this.log = log;
         this.logStart = logStart;
     }
 
-    /// The whole lines that the process has logged so far; after its end, everything.
+    /// The complete lines that the process has logged so far; after its exit, all of its output.
     public String log() {
         boolean writing = runs();
         try (InputStream file = Files.newInputStream(log)) {
@@ -50,7 +52,7 @@ public final class Running implements AutoCloseable {
         return String.join("\n", lines.subList(first, lines.size()));
     }
 
-    /// Waits for a condition that needs this process.
+    /// Waits for a condition that can become true only while this process runs.
     ///
     /// @throws IOException with the end of the log, if the process ends or the time is up first
     public void await(String what, Await.Question condition) throws IOException {
@@ -80,7 +82,8 @@ public final class Running implements AutoCloseable {
         return this;
     }
 
-    /// Waits for the record with a message, in which a proxy or a console names its address.
+    /// Waits for the log record with this message, and returns the address that a proxy or a
+    /// console reports in it.
     public URI awaitUrl(String message) throws IOException {
         String address = ADDRESS.matcher(awaitLine("\"msg\":\"" + message + "\"")).results()
                 .findFirst().orElseThrow().group(1);
@@ -115,7 +118,7 @@ public final class Running implements AutoCloseable {
         return awaitEnd(Await.LIMIT);
     }
 
-    /// As [#awaitEnd()], with another time limit. After it, the process is killed.
+    /// As [#awaitEnd()], with another time limit. The process is killed if it exceeds the limit.
     public int awaitEnd(Duration limit) {
         try {
             return process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join()

@@ -7,7 +7,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// `docs/consensus.md` names a test for each departure from etcd, and for each guard of the model.
+/// Checks that `docs/consensus.md` names a test for each departure from etcd, and for each safety
+/// check ("guard") of the Spin model.
 class ConsensusPageTest {
 
     private static final String PAGE = text(Repository.root().resolve("docs/consensus.md"));

@@ -6,8 +6,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Measured figures stand in `docs/performance.md`. Another page may repeat one only as the text of
-/// a link to its section.
+/// Checks that measured figures are in `docs/performance.md`. Another page may repeat a figure only
+/// as the text of a link to the figure's section.
 class FiguresTest {
 
     private static final Pattern LINK =

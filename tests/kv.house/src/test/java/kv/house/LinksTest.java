@@ -9,9 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class LinksTest {
 
-    /// The file and the anchor of a link without a scheme.
+    /// Matches a relative Markdown link. The groups are the file and the anchor.
     private static final Pattern LINK = Pattern.compile("]\\(([^):#\\s]*)(?:#([^)]+))?\\)");
-    /// A page that a message names, and the section in "see SECTION in docs/PAGE".
+    /// Matches a manual page that a message names. The groups are the optional section and the page
+    /// in "see SECTION in docs/PAGE".
     private static final Pattern PAGE = Pattern.compile(
             "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w-]+\\.md)");
 

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// On a class path, Java ignores `module-info` and finds providers in `META-INF/services`.
+/// Checks that `META-INF/services` lists the same providers as `module-info`, which Java ignores on
+/// a class path.
 class ServiceFilesTest {
 
     @Test

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The mutants that may survive. Their file consists of paragraphs: a comment that says why the
-/// changes cannot harm safety, and then one [key][Mutant#key()] a line.
+/// The mutants that may survive the tests. Their file consists of paragraphs: a comment that says
+/// why the changes cannot harm safety, and then one [key][Mutant#key()] per line.
 record AcceptedSurvivors(Set<String> keys) {
 
     static AcceptedSurvivors read(Path file) throws IOException {
@@ -41,7 +41,8 @@ record AcceptedSurvivors(Set<String> keys) {
 
     /// One line for each survivor that is not listed, and for each entry that is no longer needed.
     ///
-    /// A listed mutant that has timed out keeps its entry, because a busy machine can cause that.
+    /// The entry of a mutant that has timed out is not obsolete, because a busy machine can cause a
+    /// timeout.
     List<String> differences(List<Mutant> mutants) {
         List<String> differences = new ArrayList<>();
         Set<String> obsolete = new LinkedHashSet<>(keys);

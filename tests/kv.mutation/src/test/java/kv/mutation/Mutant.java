@@ -1,6 +1,6 @@
 package kv.mutation;
 
-/// One change that PIT has made to the code, and what came of it.
+/// One change that the mutation tester PIT has made to the code, and whether tests detected it.
 ///
 /// @param key identifies the mutant without a line number, as `Class.method | mutator | line's
 ///     text`. The second mutant with the same three parts has `mutator 2`, and so on
@@ -8,7 +8,7 @@ package kv.mutation;
 /// @param status PIT's result, such as `KILLED`, `SURVIVED` or `NO_COVERAGE`
 record Mutant(String key, String location, String status) {
 
-    /// Whether no test has failed, or none has reached the change.
+    /// Whether the mutant went undetected: all tests passed, or no test reached the change.
     boolean survived() {
         return !failedTest() && !ranAway();
     }

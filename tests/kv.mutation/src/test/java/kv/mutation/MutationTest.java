@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `-Dkvd.mutation.areas=raft,locks` selects areas, and `-Dkvd.mutation.classes=Leader,Follower`
-/// some top-level classes of an area.
+/// Checks that only accepted mutants survive. `-Dkvd.mutation.areas=raft,locks` selects areas, and
+/// `-Dkvd.mutation.classes=Leader,Follower` some top-level classes of an area.
 @Tag("long")
 @Tag("mutation")
 class MutationTest {

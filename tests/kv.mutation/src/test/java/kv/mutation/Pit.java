@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Runs PIT in a process of its own. Its Maven plugin would take only the tests of one module.
+/// Runs the mutation tester PIT in a separate process. PIT's Maven plugin would use only the tests
+/// of one module.
 final class Pit {
 
-    /// They delete a condition, a call or an assignment, move a limit, or change a result.
+    /// PIT's mutators that delete a condition, a call or an assignment, move a boundary, or change
+    /// a result.
     private static final String MUTATORS = "REMOVE_CONDITIONALS,VOID_METHOD_CALLS,"
             + "EXPERIMENTAL_MEMBER_VARIABLE,CONDITIONALS_BOUNDARY,MATH,INCREMENTS,TRUE_RETURNS,"
             + "FALSE_RETURNS,PRIMITIVE_RETURNS";
@@ -21,8 +23,8 @@ final class Pit {
     private static final String LOGS_AND_METRICS =
             "kv.member.log,kv.api.spi.metrics,java.lang.System$Logger";
 
-    /// A test that takes this much longer than without the mutant counts as an endless loop. The
-    /// tests take milliseconds, so even a busy machine stays far below it.
+    /// The extra time that a test may take with a mutant before PIT assumes an endless loop. The
+    /// tests take milliseconds, so even a busy machine stays far below this limit.
     private static final int TIMEOUT_MS = Integer.getInteger("kvd.mutation.timeout", 10_000);
 
     private static final int THREADS = Integer.getInteger("kvd.mutation.threads", 2);

@@ -21,7 +21,7 @@ final class PitReport {
     private PitReport() {
     }
 
-    /// The mutants in the order of the code.
+    /// Reads the mutants of a report, sorted by class and line.
     static List<Mutant> read(Path report, List<Path> sourceFolders) throws IOException {
         List<Mutant> mutants = new ArrayList<>();
         Map<String, Integer> counts = new HashMap<>();
@@ -51,7 +51,8 @@ final class PitReport {
         }
     }
 
-    /// A lambda counts as part of its method, because its number changes with other lambdas.
+    /// The mutated method as `Class.method`. A lambda counts as part of its enclosing method,
+    /// because its generated number changes with other lambdas.
     private static String method(Element mutation) {
         return text(mutation, "mutatedClass").replaceFirst(".*\\.", "") + "."
                 + text(mutation, "mutatedMethod").replaceFirst("lambda\\$(.*)\\$\\d+", "$1");

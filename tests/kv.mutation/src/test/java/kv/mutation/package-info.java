@@ -2,5 +2,6 @@
 ///
 /// [kv.mutation.MutationTest] lets [kv.mutation.Pit] work on each [kv.mutation.MutationArea], and
 /// compares the surviving mutants with the area's [kv.mutation.AcceptedSurvivors].
-/// [kv.mutation.ModelTest] does the same for the guards of a model, with Spin.
+/// [kv.mutation.ModelTest] likewise removes each safety check of a Spin model in turn, and expects
+/// a counterexample.
 package kv.mutation;

@@ -38,7 +38,8 @@ class ReleasedBackupIT {
                 "--to-time=" + Released.json(name).get("oldTime").getAsString());
     }
 
-    /// Without `--history`, the newer of two histories is restored only if its origin is known.
+    /// Without `--history`, the restore chooses the newer of two backup histories only if it knows
+    /// where that history comes from.
     @Test
     void historyOfARestoredClusterIsChosen() throws IOException {
         String name = "backup/8171441c/restored";

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ReleasedCallsIT {
 
-    /// The samples that count calls. Those of messages depend on the size of a snapshot.
+    /// Matches the metric samples that count calls. Message counts are left out, because they
+    /// depend on the size of a snapshot.
     private static final Pattern COUNT = Pattern.compile("(grpc_server_(started|handled)_total"
             + "|grpc_server_handling_seconds_count|etcd_server_client_requests_total"
             + "|etcd_server_request_duration_seconds_count)\\{.*} [1-9].*");
@@ -62,7 +63,8 @@ class ReleasedCallsIT {
         Released.assertSame("calls/audit.jsonl", audit());
     }
 
-    /// The lines of the audit file, without what differs between two runs.
+    /// The lines of the audit file, with placeholders for times and ports, which differ between
+    /// runs.
     private List<String> audit() throws IOException {
         return Files.readAllLines(folder.resolve("data/member/audit.log")).stream()
                 .map(line -> line.replaceFirst("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A cluster of a released version must go on from its directories: the replica serves and stays a
-/// learner, and the member that was killed during its join gets its vote.
+/// A cluster must resume from the data directories of a released version: the replica serves and
+/// stays a learner, and the member that was killed during its join becomes a voter.
 @Tag("long")
 @Timeout(180)
 class ReleasedClusterIT {

@@ -43,7 +43,7 @@ class ReleasedFeaturesIT {
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
 
-    /// The directories that this class opens, so that [ReleasedDataIT] need not.
+    /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE);
 
     @TempDir
@@ -146,7 +146,7 @@ class ReleasedFeaturesIT {
         }
     }
 
-    /// The mode clears only an alarm that the member itself has raised.
+    /// `--auto-compaction-mode=space` clears only an alarm that the member itself has raised.
     @Tag("long")
     @Test
     void memberClearsTheAlarmThatItHasRaised() throws Exception {

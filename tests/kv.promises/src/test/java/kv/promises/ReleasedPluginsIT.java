@@ -70,7 +70,7 @@ class ReleasedPluginsIT {
         }
     }
 
-    /// Copies each plugin of a release into a folder of its own, and returns the folder of all.
+    /// Copies each plugin of a release into its own subfolder, and returns their parent folder.
     private Path install(String release) throws IOException {
         Path plugins = folder.resolve("plugins");
         for (String name : Released.names("plugin/" + release, ".jar")) {

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Members of a released version must keep their events, and their verdicts on their own data. The
-/// third voter stays down, so no majority can arrive at these verdicts again.
+/// Members must keep the events and the integrity verdicts (trusted or contradicted) that a
+/// released version has stored. The third voter stays down, so no majority can reach these verdicts
+/// again.
 @Tag("long")
 @Timeout(180)
 class ReleasedVerdictIT {

@@ -33,7 +33,8 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Member;
 import kv.harness.Rpc;
 
-/// All data of a server, in the form in which it is recorded beside each data directory.
+/// All data that a server serves, in the JSON form that is recorded beside each released data
+/// directory.
 ///
 /// @param kvs all keys
 /// @param old all keys as of 100 revisions earlier
@@ -43,7 +44,7 @@ import kv.harness.Rpc;
 record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long> leases,
         Map<String, List<String>> users, Map<String, List<Grant>> roles) {
 
-    /// By how many revisions [#old] is older.
+    /// The number of revisions by which [#old] precedes the current revision.
     static final int OLDER = 100;
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -76,7 +77,7 @@ record Served(long revision, List<Row> kvs, List<Row> old, long hashkv, Set<Long
         roles = Objects.requireNonNullElse(roles, Map.of());
     }
 
-    /// The data of a recorded directory or backup.
+    /// Reads the expected data of a recorded data directory or backup.
     static Served recorded(String name) throws IOException {
         return new Gson().fromJson(Released.json(name), Served.class);
     }

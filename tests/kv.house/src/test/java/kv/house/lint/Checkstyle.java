@@ -48,8 +48,8 @@ final class Checkstyle {
         return found;
     }
 
-    /// Checkstyle does not read `///` comments, so it takes an import that only a link in such a
-    /// comment needs for unused.
+    /// Whether a violation is a false "unused import". Checkstyle does not read `///` comments, so
+    /// it reports imports that only a link in such a comment needs.
     private static boolean isImportForALink(AuditEvent event) {
         if (!event.getSourceName().equals(UnusedImportsCheck.class.getName())) {
             return false;

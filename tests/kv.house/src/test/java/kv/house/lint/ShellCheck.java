@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.house.Repository;
 
-/// Runs the program `shellcheck`. Where it is missing, the calling test is skipped; with
-/// `-Dkvd.ci=true` or the environment variable `KVD_CI`, it fails.
+/// Runs the program `shellcheck`. If the program is missing, the calling test is skipped; with
+/// `-Dkvd.ci=true` or the environment variable `KVD_CI`, the test fails.
 final class ShellCheck {
 
     private static final Pattern EXTENSION = Pattern.compile(".*\\.(ba)?sh");

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Separates the files that are older than the linters from the others, by a list of their paths.
+/// Separates the files to lint from the exempt ones, which are older than the linters and are
+/// listed by path.
 ///
 /// A listed file that has moved is recognized by its name, if only one unlisted file has it. If the
 /// list has the name several times, as with `package-info.java`, the name of the folder must be the
@@ -17,7 +18,8 @@ import java.util.TreeSet;
 /// @param obsolete the listed paths whose file is gone
 record UnlintedFiles(List<Path> linted, List<Path> obsolete) {
 
-    /// Both arguments have paths relative to the repository.
+    /// Matches the exemption list against the existing files. All paths are relative to the
+    /// repository.
     static UnlintedFiles match(List<Path> listed, Collection<Path> existing) {
         Set<Path> unlisted = new TreeSet<>(existing);
         List<Path> missing = new ArrayList<>();
@@ -39,7 +41,8 @@ record UnlintedFiles(List<Path> linted, List<Path> obsolete) {
         return new UnlintedFiles(List.copyOf(unlisted), List.copyOf(obsolete));
     }
 
-    /// The part of a path that a move must keep.
+    /// The end of a path by which a moved file is recognized: the file name, with its folder if
+    /// several listed files have that name.
     private static Path ending(Path path, List<Path> listed) {
         boolean common = listed.stream().filter(other -> other.endsWith(path.getFileName()))
                 .count() > 1;

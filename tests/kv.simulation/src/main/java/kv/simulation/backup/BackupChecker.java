@@ -14,8 +14,8 @@ import kv.simulation.checker.CommittedLog;
 import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
 
-/// Restores random revisions and times while the cluster runs, and compares them with the model.
-/// Confined to the simulation's thread.
+/// Restores the backup to random revisions and times while the cluster runs, and compares the
+/// results with the model. Confined to the simulation's thread.
 public final class BackupChecker {
 
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
@@ -25,7 +25,7 @@ public final class BackupChecker {
     private final Archive archive;
     private final SplittableRandom random;
 
-    /// Starts the checks.
+    /// Creates the checker and schedules its periodic checks.
     public BackupChecker(World world, CommittedLog log, MapTarget stored) {
         this.world = world;
         this.log = log;
@@ -44,7 +44,7 @@ public final class BackupChecker {
         });
     }
 
-    /// Checks all histories, and that one of them has everything up to a revision.
+    /// Checks all backup histories, and that one of them ends at the given revision.
     public void checkAll(long revision) {
         List<History> all = restorable();
         require(all.stream().anyMatch(one -> one.spans().getLast().to().revision() == revision),
@@ -67,7 +67,8 @@ public final class BackupChecker {
 
     private void check(History history) {
         History.Span span = history.spans().getLast();
-        // Only a snapshot that arrives after its retention may lack the entries after it.
+        // Entries may be missing only after an old snapshot that reached the target when its
+        // retention had already passed.
         require(history.gaps().stream().allMatch(gap -> gap.last() <= span.from().index()),
                 () -> history.id() + " has " + history.gaps());
         restore(history, random.nextLong(span.from().revision(), span.to().revision() + 1));

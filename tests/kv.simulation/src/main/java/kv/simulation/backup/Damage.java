@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import kv.simulation.world.World;
 
-/// Loses, cuts and hides objects that the target has confirmed. It remembers their bytes, because
-/// damage is not held against a leader that cannot have found it yet. Confined to the simulation's
-/// thread.
+/// Deletes, truncates and hides backup objects whose writes the target has confirmed. It keeps
+/// their original bytes, because a leader is not blamed for damage that it cannot have found yet.
+/// Confined to the simulation's thread.
 public final class Damage {
 
     private static final long MAX_HIDDEN_NS = TimeUnit.SECONDS.toNanos(20);
@@ -27,18 +27,19 @@ public final class Damage {
         LOSE, CUT,
         /// An object is neither listed nor found for a while.
         HIDE,
-        /// The same for all objects, as below a mount point while its volume is away.
+        /// All objects are hidden for a while, as below a mount point whose volume is unmounted.
         HIDE_ALL,
-        /// The next snapshot is cut as it is stored. The leader has no excuse for this one.
+        /// The next snapshot is truncated as it is stored. The leader must notice this damage
+        /// before it reports health.
         CUT_NEXT_SNAPSHOT
     }
 
-    /// @param bytes the object before the damage
-    /// @param absent whether lists show the damage
+    /// @param bytes the object's content before the damage
+    /// @param absent whether the object is missing, so that a listing reveals the damage
     private record Harm(String name, byte[] bytes, boolean absent, long atNs) {
     }
 
-    /// Does nothing until it is told.
+    /// Creates an injector that does no damage until `inflict` is called.
     public Damage(Site site) {
         this.world = site.world();
         this.site = site;
@@ -65,7 +66,7 @@ public final class Damage {
         }
     }
 
-    /// Prefers what the end of the backup needs.
+    /// Chooses the piece to damage, preferring those that a restore of the newest state needs.
     private StoredPiece victim(List<StoredPiece> all) {
         List<StoredPiece> newest = all.stream()
                 .sorted(Comparator.comparingLong(StoredPiece::timeMs).reversed()).toList();
@@ -105,10 +106,10 @@ public final class Damage {
         return harms.stream().filter(harm -> harm.atNs() < timeNs).count();
     }
 
-    /// The objects as they would be without the recent damage.
+    /// The backup's objects as they would be without the recent damage.
     ///
     /// @param listedNs objects that went missing before this time stay missing
-    /// @param readNs all damage before this time stays
+    /// @param readNs damage of any kind from before this time is not undone
     NavigableMap<String, byte[]> undoneSince(long listedNs, long readNs) {
         NavigableMap<String, byte[]> objects = new TreeMap<>(site.stored().objects());
         for (Harm harm : harms.reversed()) {

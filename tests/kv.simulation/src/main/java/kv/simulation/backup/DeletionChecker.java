@@ -4,15 +4,16 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
-/// Checks a single deletion by a member. It knows which objects are cut, and reads none.
+/// Checks that a member may delete a backup piece. The checker knows which objects are truncated,
+/// and reads none.
 ///
 /// - A cluster deletes only in its own histories, and in those from which it was restored.
-/// - Every moment within the retention that could be restored before can be restored after it,
-///   without a withdrawn snapshot.
-/// - The end of a history goes only if it has expired, and another history of the cluster has an
-///   intact snapshot.
+/// - Every moment within the retention that was restorable before the deletion is still restorable
+///   after it, without a withdrawn snapshot.
+/// - The end of a history is deleted only if it has expired, and another history of the cluster has
+///   an intact snapshot.
 ///
-/// @param deleter the cluster of the member
+/// @param deleter the cluster of the deleting member
 /// @param cutoffMs the oldest time within the retention, by the member's clock
 record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
 
@@ -42,7 +43,7 @@ record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
                 .sorted(Comparator.comparingLong(StoredPiece::first)).toList();
     }
 
-    /// The indexes whose state follows from a snapshot and the entries after it.
+    /// The log indexes that can be restored from a snapshot and the entries after it.
     private static BitSet restorable(List<StoredPiece> pieces) {
         BitSet indexes = new BitSet();
         pieces.stream().filter(StoredPiece::isSnapshot)

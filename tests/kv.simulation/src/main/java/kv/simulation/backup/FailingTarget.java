@@ -10,8 +10,8 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.simulation.world.World;
 
-/// Makes the requests of all members fail or take long. Every few seconds it changes to another
-/// [Condition]. Confined to the simulation's thread.
+/// Makes all members' requests to the backup target fail or take long. Every few seconds it
+/// switches to a random [Condition]. Confined to the simulation's thread.
 public final class FailingTarget {
 
     private static final long FAST_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -25,13 +25,13 @@ public final class FailingTarget {
 
     private enum Condition {
         WORKS,
-        /// Jobs take seconds, so they overtake each other and outlast leaders.
+        /// Backup jobs take seconds, so they overtake each other and outlast leader changes.
         SLOW,
         /// Every call fails.
         ABSENT,
         /// Every write fails.
         FULL,
-        /// Some calls fail, and some of the failed writes arrive later all the same.
+        /// Some calls fail, and some of the failed writes still take effect later.
         UNRELIABLE
     }
 
@@ -50,7 +50,7 @@ public final class FailingTarget {
         world.timeline().after(random.nextLong(SLOW_NS), this::change);
     }
 
-    /// Makes the target work from now on, or lets it fail again.
+    /// Turns random faults on or off. Either way, the target first returns to normal.
     public void allowFaults(boolean allowed) {
         faults = allowed;
         condition = Condition.WORKS;
@@ -62,7 +62,7 @@ public final class FailingTarget {
         condition = Condition.FULL;
     }
 
-    /// The time that the next job takes.
+    /// Draws the duration of the next backup job.
     public long delayNs() {
         long delayNs = random.nextLong(condition == Condition.SLOW ? SLOW_NS : FAST_NS);
         if (delayNs >= FAST_NS) {
@@ -71,12 +71,12 @@ public final class FailingTarget {
         return delayNs;
     }
 
-    /// When the last slow job ends.
+    /// The time at which the last slow backup job ends.
     long slowUntilNs() {
         return slowUntilNs;
     }
 
-    /// Puts the failures before a target.
+    /// Wraps a target so that its calls suffer the injected failures.
     BackupTarget before(BackupTarget target) {
         return new Connection(target);
     }

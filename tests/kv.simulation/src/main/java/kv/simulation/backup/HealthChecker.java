@@ -14,18 +14,19 @@ import kv.simulation.backup.Operator.Outcome;
 import kv.simulation.backup.Operator.State;
 import kv.simulation.world.World;
 
-/// Asks after every step: if a member reports health, does the restore succeed and equal the model?
+/// Checks after every simulation step that a backup which a member reports as healthy can be
+/// restored, and equals the model.
 ///
 /// A member *reports health* if it shows a restorable revision, and neither an error nor different
 /// data. The [Operator] must then get that revision or a later one of this cluster. The default
-/// restore may stop or warn instead, if it names `--history` and that flag helps.
+/// restore may stop or warn instead, if it names `--history` and a restore with that flag succeeds.
 ///
-/// Only a check can find damage, so the restore may be repeated without recent damage and with all
-/// keys. That excuse ends:
+/// A leader finds damage only when it checks the backup, so a failed restore may be repeated
+/// without recent damage and with all encryption keys. That excuse ends:
 ///
-/// - for a missing object at the next election, because a new leader lists;
-/// - for all damage and for the leader's keys when it has reported health for a whole snapshot
-///   interval since, without a delay. A pass is due after half of that.
+/// - for a missing object at the next election, because a new leader lists the objects;
+/// - for all damage and for the leader's keys when the leader has since reported health for a whole
+///   snapshot interval, without a delay. Its verification pass is due after half that interval.
 ///
 /// Confined to the simulation's thread.
 public final class HealthChecker {
@@ -38,36 +39,39 @@ public final class HealthChecker {
     private final Operator operator;
     private final KeyFiles keys;
     private final Map<BackupMetrics, Reporter> reporters = new IdentityHashMap<>();
-    /// The successor of a deposed leader may write with a key that this one lacks.
+    /// The most recently elected leader. It may write with a key that a deposed leader does not
+    /// have.
     private Reporter lastElected;
     private long delayedUntilNs;
     private int byDefault;
     private int byHistory;
     private int excused;
 
-    /// How often a report was confirmed in which way.
+    /// Counts of the health reports that a restore has confirmed, by the kind of restore.
     ///
-    /// @param byDefault by the restore without flags
-    /// @param byHistory only with `--history`
-    /// @param excused only without recent damage, or with other keys
+    /// @param byDefault reports confirmed by a restore without flags
+    /// @param byHistory reports confirmed only with `--history`
+    /// @param excused reports confirmed only without recent damage, or with other keys
     public record Counts(int byDefault, int byHistory, int excused) {
     }
 
-    /// What is known of a member since its election.
+    /// What the checker knows about a member since its election as leader.
     private static final class Reporter {
         long electedNs;
         boolean ageUnknown;
         long healthySinceNs;
-        /// It must have found all damage before this time; 0 before its first whole interval.
+        /// The leader must have found all damage from before this time; 0 until it has reported
+        /// health for a whole snapshot interval.
         long readNs;
-        /// What the last restore has confirmed: a revision, while the objects are not changed.
+        /// The site's change count at the last restore. The revision that this restore confirmed
+        /// holds while the count stays the same.
         long changes = -1;
         long revision;
-        /// The excuses that this restore needed; null for none.
+        /// The excuses that the last restore needed in order to succeed; null for none.
         List<Object> excuses;
     }
 
-    /// @param keys those that any member may have
+    /// @param keys the encryption key files that any member may have
     public HealthChecker(Site site, Damage damage, Operator operator, KeyFiles keys) {
         this.world = site.world();
         this.site = site;
@@ -76,17 +80,19 @@ public final class HealthChecker {
         this.keys = keys;
     }
 
-    /// Called when a member pauses or its date jumps, either of which may delay a pass.
+    /// Called when a member pauses or its date jumps, either of which may delay the leader's
+    /// verification of the backup.
     public void delayed(long ns) {
         delayedUntilNs = Math.max(delayedUntilNs, world.timeline().nowNs() + ns);
     }
 
-    /// What has been confirmed so far.
+    /// The counts of the health reports confirmed so far.
     public Counts counts() {
         return new Counts(byDefault, byHistory, excused);
     }
 
-    /// Whether a member reports health, and has no excuse for damage before a time.
+    /// Whether a member reports health, and must by now have found all damage from before
+    /// `sinceNs`.
     public boolean isSure(BackupMetrics member, long sinceNs) {
         return reportsHealth(member) && reporters.get(member).readNs >= sinceNs;
     }
@@ -99,7 +105,7 @@ public final class HealthChecker {
         return report.error().isEmpty() && !report.differs();
     }
 
-    /// Called after each step, for each running member.
+    /// Checks a member's health report. Called after each simulation step, for each running member.
     public void look(Generation generation, BackupMetrics member, BackupConfig config) {
         long nowNs = world.timeline().nowNs();
         Reporter reporter = reporter(member);
@@ -118,7 +124,8 @@ public final class HealthChecker {
         }
     }
 
-    /// The age is infinite from an election until the leader has reached the target.
+    /// The checker's state for a member, reset at each election. An election shows in the backup's
+    /// age, which is infinite until the new leader has reached the target.
     private Reporter reporter(BackupMetrics member) {
         boolean ageUnknown = Double.isInfinite(member.ageSeconds());
         Reporter reporter = reporters.get(member);
@@ -163,7 +170,7 @@ public final class HealthChecker {
         }
     }
 
-    /// @return why the claim is wrong
+    /// @return why no restore confirms the claim; empty if one does
     private Optional<String> restore(
             NavigableMap<String, byte[]> objects, Optional<Path> keyFile, Claim claim) {
         Outcome outcome = operator.restore(objects, keyFile);

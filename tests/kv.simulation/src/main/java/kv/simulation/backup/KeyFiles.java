@@ -7,19 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The key files of a change from an old key to a new one. They are real files.
+/// The backup's encryption key files for each step of a key rotation. They are real files, not
+/// simulated ones.
 ///
-/// @param steps with the old key, both, both with the new one first, and the new one. Empty if the
-///     backup is not encrypted
+/// @param steps the files with the old key, both keys, both with the new one first, and the new
+///     key. Empty if the backup is not encrypted
 public record KeyFiles(List<Path> steps) {
 
-    /// Those of a backup in clear.
+    /// No key files, for an unencrypted backup.
     public static final KeyFiles NONE = new KeyFiles(List.of());
 
     private static final String OLD = "A".repeat(43) + "=\n";
     private static final String NEW = "Q".repeat(43) + "=\n";
 
-    /// Writes the files.
+    /// Writes the key files into a directory.
     public static KeyFiles in(Path directory) {
         try {
             return new KeyFiles(List.of(Files.writeString(directory.resolve("old.key"), OLD),
@@ -31,7 +32,7 @@ public record KeyFiles(List<Path> steps) {
         }
     }
 
-    /// A file with all keys.
+    /// A key file with both the old and the new key; empty for an unencrypted backup.
     public Optional<Path> all() {
         return steps.stream().skip(1).findFirst();
     }

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 
-/// A target that never fails.
+/// An in-memory backup target that never fails.
 ///
 /// @param objects the stored bytes by name
 public record MapTarget(NavigableMap<String, byte[]> objects) implements BackupTarget {

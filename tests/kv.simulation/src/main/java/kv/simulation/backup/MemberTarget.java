@@ -13,9 +13,9 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.member.loop.Clock;
 
-/// The requests of one running member that reach the [Site]. It checks that the member stores
-/// nothing in clear beside an encrypted backup, and has each deletion checked. Confined to the
-/// simulation's thread.
+/// The backup target of one running member, which passes its requests to the [Site]. It checks that
+/// the member stores nothing unencrypted beside an encrypted backup, and has each deletion checked.
+/// Confined to the simulation's thread.
 final class MemberTarget implements BackupTarget {
 
     private static final byte[] ENCRYPTED = "KVDENC01".getBytes(StandardCharsets.US_ASCII);
@@ -24,15 +24,17 @@ final class MemberTarget implements BackupTarget {
     private final Site site;
     private final long retentionMs;
     private final Clock clock;
-    /// What the member has read since its last write, and when it first did.
+    /// The pieces that the member has read since it last wrote a log piece, each with the time of
+    /// the first read.
     private final Map<StoredPiece, Long> readAtMs = new HashMap<>();
     private final List<Promise> promises = new ArrayList<>();
-    /// A member acts on a time that its clock has shown, even if it was set back since.
+    /// The latest time that the member's clock has shown. The member may act on that time even if
+    /// the clock was set back since.
     private long latestMs;
-    /// Whether its last list of the catalog had an intact object.
+    /// Whether the member's last listing of `histories/` contained an intact object.
     private boolean sawIntact;
 
-    /// The retention of the writer whose piece this member has continued.
+    /// The retention of an earlier writer whose history this member has continued.
     private record Promise(String history, long retentionMs, long sinceMs) {
     }
 
@@ -55,7 +57,8 @@ final class MemberTarget implements BackupTarget {
     @Override
     public void write(String name, Content content) throws IOException {
         byte[] bytes = MapTarget.bytes(content);
-        // A member that finds nothing cannot know of a key, and others may continue its history.
+        // A member whose listing is empty cannot know that a key is needed, and others may continue
+        // its history. So only the first unencrypted object is checked.
         if (!isEncrypted(bytes) && site.noteClear()) {
             site.world().invariants().require(!sawIntact, "encryption", () -> name + " is stored"
                     + " in clear, although the member has listed an encrypted backup");
@@ -109,7 +112,7 @@ final class MemberTarget implements BackupTarget {
             return;
         }
         long nowMs = nowMs();
-        // A shorter retention applies when the earlier one has passed.
+        // The member's shorter retention applies only after the earlier writer's has passed.
         long keptMs = promises.stream().filter(promise -> promise.history().equals(piece.history())
                         && nowMs < promise.sinceMs() + promise.retentionMs())
                 .mapToLong(Promise::retentionMs).reduce(retentionMs, Math::max);

@@ -27,7 +27,8 @@ import kv.simulation.engine.CrashingHeap;
 import kv.store.mvcc.ReadView;
 
 /// Runs the command `kvd backup restore`, and compares each result with the model of the cluster
-/// that has written its history. No simulated time passes. Confined to the simulation's thread.
+/// that has written the restored history. No simulated time passes. Confined to the simulation's
+/// thread.
 public final class Operator {
 
     private static final Pattern RESULT = Pattern.compile(
@@ -42,10 +43,10 @@ public final class Operator {
             new PrintStream(err, true, StandardCharsets.UTF_8));
     private MapTarget source;
 
-    /// A restored moment.
+    /// The state that a restore has produced.
     ///
-    /// @param generation the cluster that had it
-    /// @param file the snapshot file
+    /// @param generation the cluster that had this state
+    /// @param file the content of the restored snapshot file
     public record State(
             Generation generation, String history, long index, long revision, byte[] file) {
 
@@ -55,10 +56,10 @@ public final class Operator {
         }
     }
 
-    /// The end of the command.
+    /// The result of one run of `kvd backup restore`.
     ///
-    /// @param state empty if it has failed
-    /// @param remarks its warnings and errors
+    /// @param state the restored state; empty if the command has failed
+    /// @param remarks the command's warnings and errors
     public record Outcome(Optional<State> state, String remarks) {
 
         @Override
@@ -67,7 +68,7 @@ public final class Operator {
         }
     }
 
-    /// @param directory a real one, for the files of the command
+    /// @param directory a real directory, for the files that the command writes
     public Operator(Site site, Path directory) {
         this.site = site;
         this.file = directory.resolve("restored.db");
@@ -76,7 +77,7 @@ public final class Operator {
     /// Restores from these objects into a snapshot file.
     public Outcome restore(
             NavigableMap<String, byte[]> objects, Optional<Path> keyFile, String... flags) {
-        // The threads that read ahead may outlast the command.
+        // Copy the objects, because read-ahead threads may outlast the command.
         source = new MapTarget(new TreeMap<>(objects));
         out.reset();
         err.reset();
@@ -103,7 +104,8 @@ public final class Operator {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /// Only the operator can choose a cluster that was founded empty after a disaster.
+    /// Requires that a default restore has not chosen a cluster that was founded empty while an
+    /// earlier cluster's snapshot exists. Only an explicit `--history` may choose that cluster.
     private void requireNoRival(State state) {
         Optional<StoredPiece> rival = source.objects().keySet().stream().map(StoredPiece::of)
                 .filter(piece -> piece.isSnapshot() && state.generation().source().isEmpty()
@@ -133,8 +135,8 @@ public final class Operator {
         }
     }
 
-    /// The ids of the histories of a cluster that have a snapshot among these objects, the
-    /// furthest first.
+    /// The ids of the histories of a cluster that have a snapshot among these objects, ordered by
+    /// highest snapshot index first.
     public List<String> histories(NavigableMap<String, byte[]> objects, Generation generation) {
         return objects.keySet().stream().map(StoredPiece::of)
                 .filter(piece -> piece.isSnapshot() && site.owner(piece.history()) == generation)

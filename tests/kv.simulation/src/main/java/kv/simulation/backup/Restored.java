@@ -30,8 +30,8 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 
-/// Restores a state from a backup, with the replay of `kvd backup restore`. It reads snapshots as
-/// any file of etcd, which that command does not.
+/// Restores a state from a backup, with the replay code of `kvd backup restore`. Unlike that
+/// command, it reads snapshots as ordinary etcd database files.
 public final class Restored {
 
     private static final Path FILE = Path.of("/snapshot.db");

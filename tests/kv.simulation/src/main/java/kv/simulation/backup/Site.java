@@ -14,8 +14,8 @@ import kv.server.plugin.backup.BackupKey;
 import kv.server.plugin.backup.Encryption;
 import kv.simulation.world.World;
 
-/// The objects at the backup's URL, which outlast all clusters of a run, and the truth about them:
-/// who has written them, and which are cut. Confined to the simulation's thread.
+/// The objects at the backup's URL, which outlast all clusters of a run. Also records who has
+/// written each object, and which are truncated. Confined to the simulation's thread.
 public final class Site {
 
     private final World world;
@@ -28,25 +28,25 @@ public final class Site {
     private boolean allEncrypted = true;
     private long changes;
 
-    /// Creates an empty one.
+    /// Creates a site without objects.
     public Site(World world) {
         this.world = world;
         this.failures = new FailingTarget(world);
     }
 
-    /// The target as a member reaches it, with the encryption of the server.
+    /// Creates the backup target for a member, with injected failures and the server's encryption.
     public BackupTarget connect(Generation generation, BackupConfig config, Clock clock) {
         return new Encryption(
                 failures.before(new MemberTarget(generation, config.retentionMs(), clock)),
                 config.keyFile().map(BackupKey::readAll).orElse(List.of()));
     }
 
-    /// The failures of the requests.
+    /// The injector that makes the members' requests fail or take long.
     public FailingTarget failures() {
         return failures;
     }
 
-    /// What is stored.
+    /// Direct access to the stored objects, without injected failures.
     public MapTarget stored() {
         return stored;
     }
@@ -55,7 +55,7 @@ public final class Site {
         return world;
     }
 
-    /// A number that grows with each change of the objects.
+    /// The number of writes and deletions of objects so far.
     long changes() {
         return changes;
     }
@@ -85,9 +85,9 @@ public final class Site {
         return pieces().stream().filter(piece -> piece.isSnapshot() && isIntact(piece)).toList();
     }
 
-    /// Called for an object that is not encrypted.
+    /// Records that an unencrypted object is stored.
     ///
-    /// @return whether it is the first
+    /// @return whether this is the first unencrypted object
     boolean noteClear() {
         boolean first = allEncrypted;
         allEncrypted = false;
@@ -110,7 +110,7 @@ public final class Site {
         }
     }
 
-    /// Makes the target confirm a snapshot of which it keeps only a part.
+    /// Sets whether the target confirms the next snapshot but keeps only half of it.
     void cutNextSnapshot(boolean cuts) {
         cutsNextSnapshot = cuts;
     }

@@ -1,7 +1,7 @@
 package kv.simulation.backup;
 
-/// What the name of an object says, by `docs/backup-format.md`. The checkers do not use the parser
-/// of the members.
+/// The fields in the name of a backup object, parsed according to `docs/backup-format.md`. The
+/// checkers do not use the members' parser.
 record StoredPiece(String name, String history, long first, long last, long timeMs) {
 
     static final String WITHDRAWN = ".withdrawn";
@@ -13,7 +13,8 @@ record StoredPiece(String name, String history, long first, long last, long time
                 Long.parseLong(numbers[1]), Long.parseLong(numbers[3]));
     }
 
-    /// Whether the object is no piece, but withdraws the snapshot with whose name it begins.
+    /// Whether the object is not a piece, but a marker that withdraws a snapshot. The marker's name
+    /// is the snapshot's name with a suffix.
     boolean isWithdrawal() {
         return name.endsWith(WITHDRAWN);
     }

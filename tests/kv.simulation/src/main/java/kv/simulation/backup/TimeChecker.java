@@ -9,12 +9,13 @@ import java.util.SplittableRandom;
 import kv.simulation.backup.Operator.Outcome;
 import kv.simulation.backup.Operator.State;
 
-/// Restores random times of one cluster. If that succeeds, the result has no later write. Unless it
-/// warns, it lacks no write that a leader had applied before. Both hold up to the largest error of
-/// a clock. Confined to the simulation's thread.
+/// Checks restores of one cluster to random times. A restored state must contain no later write
+/// and, unless the command warns, every write that a leader had applied before that time. Both
+/// rules allow for the largest clock error. Confined to the simulation's thread.
 public final class TimeChecker {
 
-    /// The members count a write as timed if they know its time to a second.
+    /// The tolerance for the time of a write. Members treat that time as known if it is accurate to
+    /// a second.
     private static final long PRECISION_MS = 1_500;
     private static final long MAX_AFTER_ENTRY_MS = 5_000;
 
@@ -26,18 +27,19 @@ public final class TimeChecker {
     private final List<Long> appliedMs = new ArrayList<>();
     private long errorMs;
 
-    /// Knows no entry yet.
+    /// Creates a checker that has not observed any entry yet.
     public TimeChecker(Generation generation, Operator operator) {
         this.generation = generation;
         this.operator = operator;
         this.random = generation.site().world().random().split();
     }
 
-    /// Called after each step, for each running member.
+    /// Records the dates of new entries and the member's clock error. Called after each simulation
+    /// step, for each running member.
     ///
     /// @param dateMs the true date
     /// @param ownMs the date by the member's clock
-    /// @param appliedIndex 0 unless it leads
+    /// @param appliedIndex the member's applied index if it leads; otherwise 0
     public void look(long dateMs, long ownMs, long appliedIndex) {
         errorMs = Math.max(errorMs, Math.abs(ownMs - dateMs) + 1);
         while (committedMs.size() < generation.log().lastIndex()) {

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kv.simulation.checker.SpreadChecker;
 
-/// Restores the moment of each stored snapshot and the end of the backup, and looks for the wrong
-/// value of the [SpreadChecker]. It knows neither the verdicts nor the writers. Confined to the
-/// simulation's thread.
+/// Checks that no restore returns the wrong value that the [SpreadChecker] tracks. It restores the
+/// moment of each stored snapshot and the end of the backup, without knowing which members were
+/// contradicted or who wrote a snapshot. Confined to the simulation's thread.
 public final class WithdrawalChecker {
 
     private static final String RULE = "no restore returns contradicted data";
@@ -19,14 +19,14 @@ public final class WithdrawalChecker {
     private final Site site;
     private final Operator operator;
 
-    /// @param directory a real one, for the files of the restores
+    /// @param directory a real directory, for the files that the restores write
     public WithdrawalChecker(Site site, Path directory) {
         this.site = site;
         operator = new Operator(site, directory);
     }
 
-    /// Requires that each restore has the right value or stops for a withdrawal, and that the end
-    /// of the backup can be restored.
+    /// Requires that each restore has the right value or refuses a withdrawn snapshot, and that the
+    /// end of the backup can be restored.
     public void requireOnlyRightData(long revision) {
         require(!endIsWrong(), () -> "the end has the wrong value");
         // With clocks that differ by minutes, the restore may ask for the history.
@@ -42,7 +42,7 @@ public final class WithdrawalChecker {
         }
     }
 
-    /// Whether a restore of the end with these flags has the wrong value.
+    /// Whether a restore of the backup's end with these flags has the wrong value.
     public boolean endIsWrong(String... flags) {
         return restore(flags).state().filter(WithdrawalChecker::isWrong).isPresent();
     }

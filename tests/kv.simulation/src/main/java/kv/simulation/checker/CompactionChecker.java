@@ -14,8 +14,9 @@ import kv.store.schema.KeyValueCodec;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 
-/// Checks that a compaction has the same digest at all members, and leaves the same rows and no
-/// dead one. It uses the rows alone, not the key index. Confined to the simulation's thread.
+/// Checks that a compaction gives the same digest and leaves the same rows at all members, and
+/// leaves no dead row. It reads only the rows, not the key index. Confined to the simulation's
+/// thread.
 public final class CompactionChecker {
 
     private static final byte[] FINISHED = MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION);
@@ -30,12 +31,12 @@ public final class CompactionChecker {
         this.world = world;
     }
 
-    /// For a run in which the data of a member differs on purpose.
+    /// Turns off the comparison of digests, for a run in which a member's data differs on purpose.
     public void ignoreDigests() {
         digestsIgnored = true;
     }
 
-    /// Called after each turn of a member.
+    /// Checks a newly finished compaction, if there is one. Called after each turn of a member.
     public void look(int machine, EngineCommitter store) {
         long finished = MetaRows.revision(store.engine().get(Table.META, FINISHED), -1);
         if (!Long.valueOf(finished).equals(finishedByMachine.put(machine, finished))) {

@@ -15,7 +15,8 @@ import kv.raft.model.Payload;
 import kv.raft.model.Ready;
 import kv.simulation.world.World;
 
-/// Checks that no member proposes what its client has given up.
+/// Checks that no member proposes a request that its client has cancelled, or whose deadline has
+/// passed.
 ///
 /// A request is recognized by a mark in its bytes. It is first seen in the turn in which it enters
 /// the Raft core of the member that has received it: as an entry, or as a message to the leader.
@@ -25,7 +26,7 @@ public final class GivenUpChecker {
     private static final int SEARCHED_BYTES = 256;
 
     private final World world;
-    /// For each mark that was not seen yet, whether its client has given up.
+    /// For each request mark that has not reached Raft yet, whether its client has given up.
     private final Map<String, BooleanSupplier> unseen = new HashMap<>();
     private long marks;
 
@@ -34,7 +35,8 @@ public final class GivenUpChecker {
         this.world = world;
     }
 
-    /// Creates the text that a request must have near its beginning. It is a valid host name.
+    /// Creates a unique mark, which the request must contain near its beginning. The mark is a
+    /// valid host name.
     public String mark(BooleanSupplier givenUp) {
         String mark = "impatient" + ++marks + "x";
         unseen.put(mark, givenUp);

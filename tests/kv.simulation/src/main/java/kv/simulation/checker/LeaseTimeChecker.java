@@ -8,11 +8,12 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.command.PendingProposal;
 import kv.simulation.world.World;
 
-/// Checks that the time of a lease is real time, for leases whose client renews them at the leader.
+/// Checks that leases expire neither early nor late, for leases whose client renews them at the
+/// leader.
 ///
 /// - A leader does not propose the revocation before the TTL has passed since a renewal that
-///   reached it in time, even if that has no response yet.
-/// - It proposes it soon after that, unless its thread for leases is held.
+///   reached it in time, even if that renewal has no response yet.
+/// - The leader proposes the revocation soon after the TTL, unless its lease thread is stalled.
 /// - No renewal succeeds that arrives after that proposal, or after the commit of a revocation.
 ///
 /// Confined to the simulation's thread.
@@ -40,7 +41,7 @@ public final class LeaseTimeChecker {
         return life;
     }
 
-    /// Called for each proposal of a member, before its Raft core has it.
+    /// Called for each proposal of a member, before the proposal reaches the Raft core.
     public void proposed(PendingProposal proposal) {
         if (proposal.leaderTerm() == 0) {
             return;
@@ -91,16 +92,16 @@ public final class LeaseTimeChecker {
             this.promisedNs = askedNs + shortestNs();
         }
 
-        /// Whether its revocation is committed.
+        /// Whether the lease's revocation is committed.
         public boolean revoked() {
             return revoked;
         }
 
         /// Called when a renewal arrives at a leader that has applied an entry of its term.
         ///
-        /// @return to be run if this leader renews the lease in this term
-        public Runnable arrives(long number) {
-            Term term = term(number);
+        /// @return a callback to run if this leader renews the lease in this term
+        public Runnable arrives(long termNumber) {
+            Term term = term(termNumber);
             boolean over = revoked || term.expired;
             long untilNs = now() + shortestNs();
             if (!over && now() < Math.max(promisedNs, term.earliestEndNs)) {
@@ -108,38 +109,38 @@ public final class LeaseTimeChecker {
             }
             return () -> {
                 world.invariants().require(!over, "renewal after revocation",
-                        () -> "lease " + id + " is renewed in term " + number);
+                        () -> "lease " + id + " is renewed in term " + termNumber);
                 promisedNs = Math.max(promisedNs, untilNs);
                 term.renewedNs = now();
             };
         }
 
-        /// Called from time to time while no renewal is under way, for a leader that has applied
-        /// the grant and an entry of its term.
+        /// Requires that the lease's expiry is not overdue. Called periodically while no renewal is
+        /// under way, for a leader that has applied the grant and an entry of its term.
         ///
-        /// @param heldUntilNs the end of the latest stall of its thread for leases
-        public void waits(long number, long heldUntilNs) {
-            Term term = term(number);
+        /// @param heldUntilNs the end of the latest stall of the leader's lease thread
+        public void waits(long termNumber, long heldUntilNs) {
+            Term term = term(termNumber);
             term.seenNs = term.seenNs == 0 ? now() : term.seenNs;
             long lateNs = now() - (term.renewedNs != 0
                     ? Math.max(term.renewedNs + longestNs(seconds), heldUntilNs)
                     : Math.max(term.seenNs, heldUntilNs) + longestNs(seconds + EXTENSION_S));
             world.invariants().require(term.expired || lateNs <= PROMPT_NS, "prompt expiry",
                     () -> "lease " + id + " is " + TimeUnit.NANOSECONDS.toMillis(lateNs)
-                            + " ms overdue in term " + number);
+                            + " ms overdue in term " + termNumber);
         }
 
-        private void expires(long number) {
-            Term term = term(number);
+        private void expires(long termNumber) {
+            Term term = term(termNumber);
             long earlyNs = term.earliestEndNs - now();
             world.invariants().require(earlyNs <= 0, "renewal in time",
                     () -> "lease " + id + " expires " + TimeUnit.NANOSECONDS.toMillis(earlyNs)
-                            + " ms early in term " + number);
+                            + " ms early in term " + termNumber);
             term.expired = true;
         }
 
-        private Term term(long number) {
-            return terms.computeIfAbsent(number, _ -> new Term());
+        private Term term(long termNumber) {
+            return terms.computeIfAbsent(termNumber, _ -> new Term());
         }
 
         private long shortestNs() {

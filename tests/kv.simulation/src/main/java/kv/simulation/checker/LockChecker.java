@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import kv.simulation.world.World;
 
-/// Checks that a lock or an election has one holder. A client holds from the response that grants
-/// it the key until it asks for the release, or until its lease ends. Meanwhile no other client may
-/// hold, and its key must not be deleted.
+/// Checks that a lock or an election has at most one holder. A client is the holder from the
+/// response that grants it the key until it asks for the release, or until its lease ends.
+/// Meanwhile no other client may be a holder, and the holder's key must not be deleted.
 ///
 /// Confined to the simulation's thread.
 public final class LockChecker {
 
-    /// The name of the lock, which is also the election.
+    /// The name of both the lock and the election, which thus have one queue.
     public static final ByteString NAME = ByteString.copyFromUtf8("queue");
 
     private final World world;
@@ -35,7 +35,8 @@ public final class LockChecker {
         return grants;
     }
 
-    /// Called when the client with this lease is told that it holds the lock, or leads.
+    /// Called when the client with this lease learns that it holds the lock or has won the
+    /// election.
     public void onGranted(long lease, ByteString key, long revision) {
         grants++;
         grantsByLease.put(lease, new Grant(key, revision));

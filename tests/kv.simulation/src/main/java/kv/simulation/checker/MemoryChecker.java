@@ -7,7 +7,8 @@ import kv.member.Member;
 import kv.simulation.world.World;
 import kv.store.mvcc.MvccStore;
 
-/// Checks the memory for data in runs whose clients never store more than fits.
+/// Checks how much memory the members' data needs, in runs whose clients never store more than
+/// fits.
 ///
 /// - While a member applies what was committed before its start, it needs no more than the members
 ///   that applied those entries first.
@@ -17,11 +18,12 @@ import kv.store.mvcc.MvccStore;
 /// Confined to the simulation's thread.
 public final class MemoryChecker {
 
-    /// Members pack their keys differently, and count them only after a batch of entries. That may
-    /// make a difference of one part in this many of the share.
+    /// A member may exceed its data share by the share divided by this number. Members pack their
+    /// keys differently, and count them only after a batch of entries.
     private static final int SLACK_SHARE = 8;
-    /// The same for a replay. An index that a start has loaded can need 60 % more than one that has
-    /// grown with the same few long keys. A round of keys that a replay adds too early needs more.
+    /// A replay may need more than the original run by the data share divided by this number. A key
+    /// index loaded at a start can need 60 % more than one that has grown with the same few long
+    /// keys. A round of keys that a replay adds too early exceeds this slack.
     private static final int REPLAY_SLACK_SHARE = 6;
 
     private final World world;
@@ -34,7 +36,7 @@ public final class MemoryChecker {
 
     /// The entries that a member finds committed at its start.
     ///
-    /// @param loadedBytes what the data needed that the member loaded from its disk
+    /// @param loadedBytes the memory needed for the data that the member loaded from its disk
     private record Replay(long lastIndex, long loadedBytes) {
     }
 

@@ -27,7 +27,7 @@ public final class SameDataChecker {
         this.world = world;
     }
 
-    /// Called when a member has published a view.
+    /// Called when a member has published a read view.
     void published(int machine, ReadView view) {
         var state = new State(view.revision(), view.users().revision(),
                 view.tables().get(Table.CLUSTER, RULES_ROW)

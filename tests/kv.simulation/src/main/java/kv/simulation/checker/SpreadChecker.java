@@ -6,21 +6,22 @@ import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
 import kv.store.range.RangeResult;
 
-/// Checks that the wrong value which one machine has for a key reaches no other machine and no
+/// Checks that a corrupt value, which one machine has for a key, reaches no other machine and no
 /// client's snapshot. Confined to the simulation's thread.
 ///
 /// @param source the number of the machine with the wrong value
 public record SpreadChecker(World world, int source) {
 
-    /// A key of a restored cluster.
+    /// The key whose value is corrupt at one machine. A restored cluster has this key from its
+    /// start.
     public static final ByteString KEY = ByteString.copyFromUtf8("k0");
 
-    /// Its wrong value.
+    /// The corrupt value of `KEY`.
     public static final ByteString WRONG = ByteString.copyFromUtf8("never written");
 
     private static final String RULE = "a different state does not spread";
 
-    /// Whether a state has the wrong value.
+    /// Whether a read view has the corrupt value.
     public static boolean isWrong(ReadView view) {
         return view.range(RangeRequest.newBuilder().setKey(KEY).build()).kvs().stream()
                 .anyMatch(kv -> RangeResult.message(kv).getValue().equals(WRONG));

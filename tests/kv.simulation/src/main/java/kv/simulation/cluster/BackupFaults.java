@@ -12,14 +12,16 @@ import kv.simulation.backup.HealthChecker;
 import kv.simulation.backup.KeyFiles;
 import kv.simulation.world.World;
 
-/// The faults of a [DisasterSimulation]: damage at the target, elections, and members that start
-/// with another clock, key or retention. Each seed selects its own. It also keeps the true date.
+/// Injects the faults of a [DisasterSimulation]: damage at the target, elections, and members that
+/// start with another clock, key or retention. Each seed selects its own mix of faults. This class
+/// also keeps the true date.
 final class BackupFaults {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
     private static final long FIRST_DAY_MS = TimeUnit.DAYS.toMillis(20_000);
-    /// A leader that is more than a minute behind begins a new history.
+    /// The choices for a run's largest clock error. A leader whose clock is more than a minute
+    /// behind begins a new backup history.
     private static final long[] MAX_CLOCK_ERRORS_MS = {0, 0, 3_000, 25_000, 100_000};
     private static final List<String> RETENTIONS =
             List.of("--backup-retention=40s", "--backup-retention=10s");
@@ -52,12 +54,12 @@ final class BackupFaults {
         offsetMs = FIRST_DAY_MS + HOUR_MS - random.nextLong(TimeUnit.MINUTES.toMillis(2));
     }
 
-    /// The true date.
+    /// The simulated date, without any member's clock error.
     long dateMs() {
         return offsetMs + TimeUnit.NANOSECONDS.toMillis(world.timeline().nowNs());
     }
 
-    /// Lets the date jump for everybody, so that histories expire in a short run.
+    /// Advances the date on all machines, so that backup histories expire in a short run.
     void pass(Cluster cluster, long ms) {
         world.trace().add(ms + " ms pass");
         offsetMs += ms;
@@ -67,7 +69,7 @@ final class BackupFaults {
 
     /// Starts a machine, unless it runs or is retired.
     ///
-    /// @param alike whether it gets all keys, the right date and the usual retention
+    /// @param alike whether the member gets all keys, the right date and the usual retention
     void start(Cluster cluster, Machine machine, boolean alike) {
         if (machine.up() || !machine.provisioned()) {
             return;
@@ -89,7 +91,7 @@ final class BackupFaults {
         return !keysDiffer || alike ? keys.all() : keys.steps().stream().skip(step).findFirst();
     }
 
-    /// Injects one fault. That of a member hits the leader, if there is one.
+    /// Injects one random fault. A fault of a single member hits the leader, if there is one.
     void inject(Cluster cluster) {
         Optional<Machine> leader = cluster.up().stream()
                 .filter(machine -> machine.running().member().loops().raft().view().leads())

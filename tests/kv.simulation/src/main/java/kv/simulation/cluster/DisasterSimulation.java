@@ -19,9 +19,9 @@ import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
 
-/// Three clusters that write to one backup, one after the other. Each suffers [BackupFaults] and
-/// then loses all its disks; the next starts empty, or is restored. At the end the faults stop, and
-/// the backup must become healthy by itself.
+/// Simulates three clusters that write to one backup, one after the other. Each suffers
+/// [BackupFaults] and then loses all its disks; the next starts empty, or is restored. At the end
+/// the faults stop, and the backup must become healthy by itself.
 ///
 /// The same seed reproduces the same run exactly.
 final class DisasterSimulation {
@@ -29,7 +29,8 @@ final class DisasterSimulation {
     private static final int GENERATIONS = 3;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long TIMEOUT_NS = 120 * SECOND_NS;
-    /// Longer than the error of any clock, by which the restore orders histories.
+    /// The shortest time between two clusters. It exceeds any clock error, because the restore
+    /// orders histories by their times.
     private static final long MIN_OUTAGE_MS = TimeUnit.MINUTES.toMillis(5);
     private static final long MAX_OUTAGE_MS = TimeUnit.HOURS.toMillis(3);
     private static final long BUMP = 1_000;
@@ -59,7 +60,7 @@ final class DisasterSimulation {
 
     /// Runs a seed to its end.
     ///
-    /// @param directory a real one, for key files and restores
+    /// @param directory a real directory, for key files and restores
     /// @throws AssertionError if a rule was violated, with the trace
     static HealthChecker.Counts run(long seed, Path directory) {
         var simulation = new DisasterSimulation(seed, directory);
@@ -92,7 +93,8 @@ final class DisasterSimulation {
         recover();
     }
 
-    /// The default, or else the end of the newest cluster that can be restored.
+    /// Restores without flags. If that fails, skips a random number of the newest clusters and
+    /// restores the end of the next one that can be restored.
     private Optional<Operator.State> restore() {
         var objects = site.stored().objects();
         return operator.restore(objects, keys.all()).state().or(() -> generations.reversed()
@@ -115,7 +117,7 @@ final class DisasterSimulation {
                 log -> new Generation(number, site, log, restored.map(Operator.State::generation)));
         generations.add(cluster.generation().orElseThrow());
         restored.ifPresent(state -> {
-            // The bump of a snapshot file counts from 0 if it has never had a key.
+            // For a snapshot file that has never had a key, the revision bump counts from 0.
             long bump = random.nextBoolean() && state.revision() > 1 ? BUMP : 0;
             generations.getLast().log().restored(cluster.machines().getFirst().founders(),
                     state.generation().log(), state.index(), bump);
@@ -126,7 +128,8 @@ final class DisasterSimulation {
         cluster.machines().forEach(machine -> faults.start(cluster, machine, number == 0));
     }
 
-    /// Faults come in bursts, between which leaders lose their excuses.
+    /// Runs the cluster with bursts of faults. The quiet time between bursts lets leaders find the
+    /// damage, so that the checker no longer excuses it.
     private void suffer() {
         for (int bursts = 1 + random.nextInt(3); bursts > 0; bursts--) {
             site.failures().allowFaults(random.nextBoolean());
@@ -141,7 +144,8 @@ final class DisasterSimulation {
         }
     }
 
-    /// A member without the key cannot write, so it is mended.
+    /// Ends the faults and waits for a healthy backup. A member without an encryption key cannot
+    /// write, so it is restarted with the keys.
     private void recover() {
         world.trace().add("faults end");
         client.stop();

@@ -14,9 +14,9 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.KvService;
 import kv.api.service.Services;
 
-/// A client for members with little memory. Again and again it fills most of it with long,
-/// ascending keys, deletes them, and waits until a compaction has removed them. So the data always
-/// fits, but that of two rounds does not. Each request is repeated until it succeeds.
+/// A client that repeatedly fills most of the members' small memory with long, ascending keys,
+/// deletes them, and waits until a compaction has removed them. So the data of one round always
+/// fits, but that of two rounds does not. Each request is retried until it succeeds.
 final class FillingClient {
 
     private static final int KEY_BYTES = 2_000;
@@ -75,7 +75,8 @@ final class FillingClient {
         return ByteString.copyFromUtf8("fill" + (1_000_000 + portion));
     }
 
-    /// Deletes the oldest portion, and the earlier ones that a delayed attempt has written again.
+    /// Deletes the oldest batch of keys, and earlier batches that a delayed attempt has written
+    /// again.
     private void delete(long pauseNs) {
         DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
                 .setKey(start(0)).setRangeEnd(start(++deleted)).build();
@@ -90,7 +91,8 @@ final class FillingClient {
                 });
     }
 
-    /// It usually returns after the next round, which it then has to replay behind the compaction.
+    /// Crashes a machine before the compaction. The machine usually restarts after the next round
+    /// of writes, and must then replay that round after the compaction.
     private void crashOneMachine() {
         Machine victim = cluster.anyUp(random);
         if (victim != null && cluster.up().size() >= cluster.settings().members()) {

@@ -20,7 +20,8 @@ import kv.simulation.world.ImpatientCall;
 final class ImpatientClient {
 
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(800);
-    /// About the time until a member's next turn, and until a new leader.
+    /// The choices for the longest wait before giving up: about the time until a member's next
+    /// turn, and about the time until a new leader is elected.
     private static final long[] PATIENCE_NS = {100_000, TimeUnit.SECONDS.toNanos(1)};
     private static final int LARGE_BYTES = 5_000;
     private static final long NO_MEMBER = 1;

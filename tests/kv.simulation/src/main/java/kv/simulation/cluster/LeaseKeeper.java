@@ -11,14 +11,15 @@ import kv.member.consensus.RaftView;
 import kv.simulation.checker.LeaseChecker;
 import kv.simulation.checker.LeaseTimeChecker;
 
-/// A client that holds one lease after the other, and renews it at the leader itself, so that the
-/// time of arrival is known. It ends each by silence or by a revocation at any member, tries to
-/// renew it once more, and then asks for the same id again.
+/// A client that holds one lease after the other, and renews each directly at the leader, so that
+/// the time of arrival is known. It ends a lease by letting it expire or by revoking it at any
+/// member, tries to renew it afterwards, and then requests the same id again.
 final class LeaseKeeper {
 
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final int MAX_STEPS = 16;
-    /// The last one is long enough for a checkpoint, which the next renewal has to reset.
+    /// The TTLs to choose from. The last is long enough for a lease checkpoint, which the next
+    /// renewal has to reset.
     private static final int[] TTLS_S = {2, 2, 2, 3, 12};
     private static final int STEPS_TO_CHECKPOINT = 20;
     private static final int STEPS_AFTER_REVOCATION = 3;
@@ -29,10 +30,10 @@ final class LeaseKeeper {
     private final LeaseChecker checker;
     private long nextId;
     private boolean stopped;
-    /// Null while the client has no lease.
+    /// The current lease; null while the client has none.
     private Held held;
 
-    /// @param firstId the first of many ids that no other client uses
+    /// @param firstId the start of a range of lease ids that no other client uses
     LeaseKeeper(Cluster cluster, long firstId) {
         this.cluster = cluster;
         this.random = cluster.world().random().split();
@@ -76,7 +77,7 @@ final class LeaseKeeper {
                 }, () -> { }));
     }
 
-    /// The term in which a machine leads and has applied an entry; otherwise 0.
+    /// The current term if the machine leads and has applied an entry of that term; otherwise 0.
     private static long term(Machine machine) {
         if (!machine.up()) {
             return 0;
@@ -91,13 +92,13 @@ final class LeaseKeeper {
 
         private final long id;
         private final LeaseTimeChecker.Life life;
-        /// The grant is not later in the log than this.
+        /// An upper bound for the log index of the lease's grant.
         private final long index = cluster.checkers().committedLog().lastIndex();
         private final boolean revokes = random.nextBoolean();
         private int pause;
         private int renewals = random.nextInt(MAX_STEPS);
         private int lateRenewals = STEPS_AFTER_REVOCATION;
-        /// Requests that may still have an effect.
+        /// The number of renewals and revocations that may still take effect.
         private int open;
 
         Held(long id, LeaseTimeChecker.Life life, long seconds) {
@@ -150,7 +151,8 @@ final class LeaseKeeper {
             }
         }
 
-        /// A member that has lost its leadership forwards the renewal, so it may arrive any time.
+        /// Sends a renewal to a leader. A member that has lost its leadership forwards the renewal,
+        /// which may then arrive at any time and so counts as open.
         private void renewAt(Machine leader, long term) {
             Runnable renewed = life.arrives(term);
             open++;

@@ -22,12 +22,14 @@ import kv.api.service.LockService;
 import kv.simulation.checker.LockChecker;
 import kv.simulation.world.ImpatientCall;
 
-/// A client that contends for one queue with `Lock` and `Campaign`. It often gives up a call, and
-/// calls again with the same lease at any member, while the first one learns late of that.
+/// A client that contends for one lock queue with `Lock` and `Campaign`. It often gives up a call
+/// and calls again with the same lease at any member, while the first member learns of the
+/// cancellation late.
 final class LockClient {
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
-    /// About the time of a write, of another client's turn, and of an election.
+    /// The choices for the longest delay: about the duration of a write, of another client's hold
+    /// on the lock, and of a leader election.
     private static final long[] DELAYS_NS = {10 * MS, 300 * MS, 1_500 * MS};
     private static final long WRITE_PATIENCE_NS = 3_000 * MS;
     private static final long LEASE_SECONDS = 10;
@@ -53,7 +55,7 @@ final class LockClient {
         }
     }
 
-    /// @param firstLease the client uses the ids from here on
+    /// @param firstLease the client uses the lease ids above this one
     LockClient(Cluster cluster, LockChecker checker, long firstLease) {
         this.cluster = cluster;
         this.checker = checker;
@@ -122,7 +124,8 @@ final class LockClient {
         });
     }
 
-    /// A release without a response may still take effect, and delete a later key of this lease.
+    /// Revokes the lease and opens a new session. A release that got no response may still take
+    /// effect, and would then delete a later key of the same lease.
     private void replaceSession() {
         var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
         this.<LeaseRevokeResponse>ask(WRITE_PATIENCE_NS, (services, call, reply) ->
@@ -130,7 +133,7 @@ final class LockClient {
                 _ -> openSession(), this::openSession);
     }
 
-    /// Calls any member.
+    /// Sends a request to a random running member.
     ///
     /// @param failed runs after an error, or when the client gives up
     private <M extends MessageLite> void ask(

@@ -32,21 +32,21 @@ import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalState;
 
-/// The past of a cluster under an older etcd, which has applied a transaction that 3.7.1 denies.
-/// The first members have received these entries from etcd, and assume its rules. Members that join
-/// later see no etcd, and must still get the same data. Stateless.
+/// The log of a cluster that ran under an older etcd, which has applied a transaction that etcd
+/// 3.7.1 denies. The founding members have received these entries from that etcd, and assume its
+/// apply rules. Members that join later see no etcd, and must still get the same data. Stateless.
 final class Past {
 
     private static final ApplyRules RULES = new ApplyRules(Set.of(Deviation.TXN_PUT_KEY_ONLY));
     private static final String WRITER = "writer";
     private static final ByteString KEY = ByteString.copyFromUtf8("past");
-    /// Begins at 1, and counts the changes of users and roles below.
+    /// The auth revision in the commands' headers: 1, plus 1 for each change of a user or role.
     private static final long AUTH_REVISION = 7;
 
     private Past() {
     }
 
-    /// Creates the log of one of the first members, unless it has one.
+    /// Creates the log of a founding member, unless the member has one.
     static void write(WalDirectory log, ClusterBootstrap bootstrap) {
         if (log.holdsLog()) {
             return;
@@ -62,7 +62,7 @@ final class Past {
         Wal.create(log, ids, entries, new WalState(1, 0, entries.size())).close();
     }
 
-    /// Gives one of the first members the rules that it would assume beside that etcd.
+    /// Gives a founding member the apply rules that it would assume beside the older etcd.
     static void assume(Member member) {
         member.state().cluster().standingRules().assume(RULES);
     }
@@ -71,7 +71,8 @@ final class Past {
         entries.add(EncodedEntry.of(entries.size() + 1, 1, kind.ordinal(), content));
     }
 
-    /// A user who may write a key, but not read it, asks for its previous value.
+    /// The commands of the old log. In the disputed transaction, a user who may write a key, but
+    /// not read it, asks for the key's previous value.
     private static List<InternalRaftRequest.Builder> commands() {
         return List.of(
                 by(Rights.ROOT).setClusterVersionSet(

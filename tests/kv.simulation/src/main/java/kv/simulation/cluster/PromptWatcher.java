@@ -11,8 +11,8 @@ import kv.api.service.WatchService;
 import kv.simulation.world.SimulatedCall;
 
 /// A client that watches a key at one machine whenever its member is ready, and reads each response
-/// at once. Checks that no compaction cancels it, unless the member has received a snapshot or was
-/// short of memory.
+/// at once. Checks that no compaction cancels the watch, unless the member has received a snapshot
+/// or was short of memory.
 final class PromptWatcher {
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -67,7 +67,7 @@ final class PromptWatcher {
 
         @Override
         public void onReady(Runnable action) {
-            // it is always ready
+            // this stream is always ready
         }
 
         @Override

@@ -8,8 +8,8 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.KvService;
 import kv.member.loop.Loop;
 
-/// The fault of large entries and slow syncs: for a while, each turn in which a loop has work holds
-/// its thread, so that a backlog builds up behind it.
+/// Injects faults that imitate large entries and slow syncs: for a while, each turn in which a loop
+/// has work blocks the loop's thread, so that a backlog builds up.
 final class SlowRounds {
 
     private static final long MAX_PERIOD_NS = TimeUnit.SECONDS.toNanos(10);

@@ -13,8 +13,8 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.KvService;
 import kv.api.service.Services;
 
-/// A client that writes about once a second, and is sometimes idle for long. The next snapshot of a
-/// busy cluster would hide damage that its leader has overlooked.
+/// A client that writes about once a second, and is sometimes idle for long. In a busy cluster, the
+/// next backup snapshot would hide damage that the leader has overlooked.
 final class SparseClient {
 
     private static final int KEYS = 6;
@@ -30,7 +30,7 @@ final class SparseClient {
     private long requests;
     private boolean stopped;
 
-    /// @param name part of each value; unique in a run
+    /// @param name a prefix of each value that the client writes; unique in a run
     SparseClient(Cluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
@@ -79,7 +79,7 @@ final class SparseClient {
         return services.find(KvService.class).orElseThrow();
     }
 
-    /// The committed log tells what has taken effect.
+    /// Ignores the response, because the committed log shows which requests have taken effect.
     private static <M extends MessageLite> Caller.Outcome<M> any() {
         return Caller.Outcome.of(_ -> { }, () -> { });
     }

@@ -18,7 +18,7 @@ import kv.raft.model.Entry;
 import kv.raft.model.Ready;
 import kv.simulation.checker.ForwardingOutputs;
 
-/// Planted bugs that make the time of leases depend on apply.
+/// Planted bugs that make lease expiry and renewal depend on the progress of the apply loop.
 final class BuggyLeases {
 
     private BuggyLeases() {
@@ -105,7 +105,7 @@ final class BuggyLeases {
 
         @Override
         public void halfClosed() {
-            // the renewal may still wait
+            // the stream stays open, because a renewal may still wait for its read
         }
     }
 }

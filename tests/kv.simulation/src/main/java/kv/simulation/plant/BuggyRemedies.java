@@ -11,13 +11,15 @@ import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
 import kv.simulation.checker.ForwardingOutputs;
 
-/// Remedies for a sick member that hurt the healthy ones.
+/// Planted bugs: ways of handling a member with a slow or hanging disk that hurt the healthy
+/// members.
 public final class BuggyRemedies {
 
     private BuggyRemedies() {
     }
 
-    /// A leader keeps all entries that a member lacks, as long as it sends it heartbeats.
+    /// A leader keeps all log entries that a follower is missing, as long as it sends heartbeats to
+    /// that follower.
     public static PlantedBug keepsLogForAll() {
         return new PlantedBug() {
             @Override

@@ -8,8 +8,8 @@ import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Loop;
 import kv.member.service.lease.expiry.LeaseLoop;
 
-/// A lease loop whose timers run on after its member has lost the leadership, and whose revocations
-/// are then valid in any term.
+/// A planted bug: a lease loop whose timers run on after its member has lost the leadership, and
+/// whose revocations are then valid in any term.
 final class DeposedLeaderExpiry implements Loop {
 
     private final Member member;

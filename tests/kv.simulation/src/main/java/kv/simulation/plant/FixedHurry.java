@@ -2,7 +2,8 @@ package kv.simulation.plant;
 
 import kv.member.Member;
 
-/// Makes compactions hurry always or never, instead of in a replay and while memory is short.
+/// A planted bug: compactions always or never have priority over new data and over clients that
+/// need the history. Normally they have it only in a replay and while memory is short.
 record FixedHurry(boolean always) implements PlantedBug {
 
     @Override

@@ -2,8 +2,8 @@ package kv.simulation.plant;
 
 import kv.member.Member;
 
-/// A member trusts its own data, whatever the others have. It is no [Bug], because only a run in
-/// which a member's data differs can detect it.
+/// A planted bug: a member trusts its local data, whatever the other members have. It is not listed
+/// in [Bug], because only a run in which a member's data differs can detect it.
 public final class TrustsOwnState implements PlantedBug {
 
     @Override

@@ -13,8 +13,8 @@ public final class ImpatientCall implements CallContext {
     private final long deadlineNs;
     private final ClientCall cancellation = ClientCall.unlimited();
 
-    /// @param patient has the caller and the event loop
-    /// @param deadlineNs by the member's clock; [Long#MAX_VALUE] for none
+    /// @param patient the wrapped call, which supplies the caller and the event loop
+    /// @param deadlineNs the deadline by the member's clock; [Long#MAX_VALUE] for none
     public ImpatientCall(CallContext patient, long deadlineNs) {
         this.patient = patient;
         this.deadlineNs = deadlineNs;
@@ -25,7 +25,7 @@ public final class ImpatientCall implements CallContext {
         cancellation.cancel();
     }
 
-    /// The same call of a client that never gives up.
+    /// The wrapped call, without this call's deadline and cancellation.
     public CallContext patient() {
         return patient;
     }

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Simulated clusters with faults write a backup to a failing target. Restores to random revisions
-/// must equal the model, and so must what a leader reports as healthy amid damage and disasters.
-/// `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to N.
+/// must equal the model, and so must a backup that a leader reports as healthy despite damage and
+/// disasters. `-Dkvd.seed=N` runs only one seed, `-Dkvd.backup.seeds=N` the seeds 1 to N.
 @Tag("seeds")
 class BackupSimulationTest {
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The state of m0 differs from that of the other members, and it has written to their backup.
+/// Tests restores after member m0, whose state differs from that of the other members, has written
+/// to the cluster's backup.
 @Tag("long")
 class ContradictedBackupTest {
 
@@ -47,7 +48,8 @@ class ContradictedBackupTest {
         restores = new WithdrawalChecker(site, temp);
     }
 
-    /// Lets m1 and then m0 store a snapshot. No other one is due for a day.
+    /// Starts the cluster, and lets m1 and then m0 store a backup snapshot. No further snapshot is
+    /// due for a day.
     private void startWithWrongSnapshot(String interval) {
         start(World.of(1), 3, interval);
         site.failures().allowFaults(false);
@@ -57,7 +59,8 @@ class ContradictedBackupTest {
         assertTrue(restores.endIsWrong(), "a difference that nobody has detected is restored");
     }
 
-    /// Otherwise a new leader may begin a history, and store a snapshot for that reason.
+    /// Sets all clocks to the same date. Otherwise a new leader may begin a backup history, and
+    /// store a snapshot for that reason.
     private void setClocksAlike() {
         List<Machine> all = cluster.cluster().machines();
         long latestMs = all.stream().mapToLong(Machine::unixMs).max().orElseThrow();
@@ -98,8 +101,8 @@ class ContradictedBackupTest {
                 .count();
     }
 
-    /// The target fails, leaders change, old snapshots expire, and m0 may be lost after its
-    /// verdict.
+    /// The backup target fails, leaders change, old snapshots expire, and m0 may crash for good
+    /// after it was contradicted.
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noRestoreReturnsContradictedData(long seed) {
@@ -202,7 +205,7 @@ class ContradictedBackupTest {
         assertEquals(0, count(".withdrawn"), "nobody has seen a verdict");
     }
 
-    /// Only m0 has ever known of the verdict.
+    /// No member but m0 has ever known that m0 was contradicted.
     @Test
     void aHealedMemberWithdrawsItsOldSnapshotsAndWritesUsableOnes() {
         startWithWrongSnapshot(NEVER);

@@ -58,7 +58,8 @@ final class DifferenceSimulation {
         cluster.runFor(5);
         behind.forEach(machine -> machine.crash("loses power"));
         if (random.nextBoolean()) {
-            // Not later: a start finds entries on disk that the running member had given up.
+            // Restart m0 now and not later: a start finds log entries on disk that the running
+            // member had discarded.
             all.getFirst().crash("loses power");
             all.getFirst().start();
             cluster.settle();
@@ -101,7 +102,7 @@ final class DifferenceSimulation {
 
         @Override
         public void onReady(Runnable action) {
-            // It is always ready.
+            // This stream is always ready.
         }
 
         @Override
@@ -111,7 +112,7 @@ final class DifferenceSimulation {
 
         @Override
         public void complete() {
-            // The first part has ended the run.
+            // Nothing to do: the first part of the snapshot has already failed the run.
         }
 
         @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The state of m0 differs from that of the other members.
+/// Tests how a cluster detects and contains member m0, whose state differs from that of the others.
 @Tag("long")
 class DifferenceSimulationTest {
 
@@ -140,7 +140,8 @@ class DifferenceSimulationTest {
         cluster.await("end of the verdict", () -> !isContradicted(cluster, 0));
     }
 
-    /// No majority could ever end it, and `kvsh status` would report it for ever.
+    /// In a forced one-member cluster no majority could ever end the trust, and `kvsh status` would
+    /// report it for ever.
     @Test
     void aForcedClusterEndsTheTrust() {
         DifferingCluster cluster = contradicted();

@@ -29,9 +29,9 @@ import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
 
-/// A restored cluster whose first member has got another snapshot than the others, and the steps
-/// that scenarios take with it. Each step returns when it is done. Confined to the simulation's
-/// thread.
+/// A cluster whose first member was restored from a different snapshot than the others, with the
+/// steps that test scenarios are made of. Each step returns when it is done. Confined to the
+/// simulation's thread.
 final class DifferingCluster {
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -48,12 +48,12 @@ final class DifferingCluster {
 
     /// Starts the members.
     ///
-    /// @param interval the time between the comparisons that they make by themselves
+    /// @param interval the time between the members' periodic comparisons of digests
     DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval) {
         this(world, members, plant, interval, List.of());
     }
 
-    /// @param backupFlags if there are any, the members write a backup
+    /// @param backupFlags the flags of the backup; empty if the members write none
     DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval,
             List<String> backupFlags) {
         this.world = world;
@@ -108,7 +108,7 @@ final class DifferingCluster {
                         == cluster.checkers().committedLog().lastIndex()));
     }
 
-    /// Compacts, and waits until all running members have the digest.
+    /// Compacts the key history, and waits until all running members have that compaction's digest.
     void compact() {
         put();
         long revision = cluster.checkers().committedLog().model().revision();
@@ -159,7 +159,7 @@ final class DifferingCluster {
         }
     }
 
-    /// Calls the leader.
+    /// Sends a request to the leader, and waits for the response.
     ///
     /// @return whether the call has succeeded
     private <M extends MessageLite> boolean call(Caller.Asking<M> asking) {

@@ -83,7 +83,8 @@ class FailoverSimulationTest {
         assertEquals(term, steady.term());
     }
 
-    /// Calls that require a leader are refused by this view.
+    /// Requires that each member reports a leader. Otherwise it would refuse calls that require
+    /// one.
     private static void requireReportedLeaders(SteadyCluster steady) {
         for (Machine machine : steady.cluster().up()) {
             assertTrue(machine.running().member().loops().reportedView().hasLeader());

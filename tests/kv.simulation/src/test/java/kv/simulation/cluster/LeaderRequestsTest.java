@@ -35,10 +35,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that a follower sends to the leader's peer port go to the successor of a silent leader
-/// as soon as the follower knows it. All times are simulated.
+/// as soon as the follower knows the successor. All times are simulated.
 class LeaderRequestsTest {
 
-    /// A few round trips, and less than the pause between two attempts at the same leader.
+    /// The time allowed for a request to reach the new leader: a few round trips, and less than the
+    /// pause between two attempts at the same leader.
     private static final long PROMPT_MS = 30;
     private static final long SILENCE_MS = 4_000;
     private static final long LEASE = 7;
@@ -75,7 +76,8 @@ class LeaderRequestsTest {
                 responses.stream().map(LeaseKeepAliveResponse::getTTL).toList());
     }
 
-    /// Four lists of keys are fetched at a time. Those at the old leader must not count any more.
+    /// A follower fetches four lists of a lease's keys at a time. Requests that wait at the old
+    /// leader must no longer count towards that limit.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void timeToLiveGoesToTheSuccessor(boolean keys) {

@@ -24,7 +24,8 @@ class LostCleanUpTest {
     private final Machine leader = steady.leader();
     private final Machine follower = steady.cluster().machines().get((leader.number() + 1) % 3);
 
-    /// A retry at an etcd member would adopt the key without a write, so nothing would stop it.
+    /// The lost clean-up must not be proposed again. A client's retry at an etcd member would adopt
+    /// the lock key without a write, so nothing would stop the clean-up from deleting it.
     @Test
     void aCleanUpThatIsLostWithTheLeaderIsNotRepeated() {
         lock(1);

@@ -10,14 +10,15 @@ import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.NetworkConditions;
 
-/// One run of a cluster whose disks stay sick to the end. It demands progress meanwhile, and bounds
-/// the number of terms and the size of the healthy members' logs.
+/// One run of a cluster whose disks stay slow or hang until the end. It requires progress
+/// meanwhile, and bounds the number of terms and the size of the healthy members' logs.
 final class SickSimulation {
 
     private static final long RUN_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long SMALL_SEGMENT_BYTES = 32_000;
-    /// More than twice the largest number of catch-up entries, with their headers.
+    /// The log space allowed for catch-up entries: more than twice their largest number, with
+    /// headers.
     private static final long CATCH_UP_BYTES = 250L * SteadyClient.VALUE_BYTES;
 
     private final SteadyCluster steady;
@@ -33,11 +34,12 @@ final class SickSimulation {
         invariants = steady.world().invariants();
         random = steady.world().random().split();
         firstTerm = steady.term();
-        // Like a connection, it keeps the order. Each overtaken append would cost several syncs.
+        // The network keeps the order of messages, as a connection does. Each overtaken append
+        // would cost several syncs.
         steady.cluster().network().conditions(new NetworkConditions(0, 0, 1));
     }
 
-    /// Runs the one of five sicknesses that the seed selects.
+    /// Runs one of five scenarios of disk faults, selected by the seed.
     ///
     /// @throws AssertionError if a rule was violated
     static void run(long seed, PlantedBug bug) {
@@ -53,7 +55,8 @@ final class SickSimulation {
         });
     }
 
-    /// The clients of the others notice nothing, but for one election if the leader is sick.
+    /// Slows down a minority of the disks. The clients of the other members must notice nothing,
+    /// except for one election if the leader's disk is slow.
     private void sickMinority(long syncNs) {
         List<SteadyClient> sick = new ArrayList<>(steady.clients());
         Collections.shuffle(sick, random);
@@ -71,7 +74,7 @@ final class SickSimulation {
         requireBoundedLog();
     }
 
-    /// Each disk has its own speed, so their syncs get out of step.
+    /// Slows down all disks, each to its own speed, so that their syncs get out of step.
     private void slowDisks() {
         long syncNs = random.nextLong(200, 1_600) * MS;
         for (Machine machine : steady.cluster().machines()) {
@@ -83,7 +86,8 @@ final class SickSimulation {
         });
     }
 
-    /// The pauses begin and end a little apart, and are shorter than the timeout of a write.
+    /// Pauses all disks repeatedly. Their pauses begin and end a little apart, and are shorter than
+    /// the timeout of a write.
     private void pausingDisks() {
         for (int round = 0; round < 5; round++) {
             long pauseNs = random.nextLong(1_000, 6_000) * MS;

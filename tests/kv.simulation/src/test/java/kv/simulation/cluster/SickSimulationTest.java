@@ -15,8 +15,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Simulated clusters whose disks stay sick. `-Dkvd.seed=N` runs only one seed, and
-/// `-Dkvd.steady.seeds=N` the seeds 1 to N. Five seeds in a row have each sickness once.
+/// Simulated clusters whose disks stay slow or hang. `-Dkvd.seed=N` runs only one seed, and
+/// `-Dkvd.steady.seeds=N` the seeds 1 to N. Five seeds in a row run each scenario once.
 @Tag("seeds")
 @Execution(ExecutionMode.CONCURRENT)
 class SickSimulationTest {

@@ -15,8 +15,9 @@ import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Timeline;
 import kv.simulation.world.World;
 
-/// Makes the syncs of the members' logs take time. Writes that arrive during a sync share the next
-/// one. It enters a member where a planted bug does, and so wraps the bug of the run.
+/// Makes the syncs of the members' logs take time. Writes that arrive during a sync are batched
+/// into the next one. This class hooks into a member as a planted bug does, and so wraps the run's
+/// bug.
 final class SlowDisks implements PlantedBug {
 
     private final World world;
@@ -32,13 +33,13 @@ final class SlowDisks implements PlantedBug {
         this.bug = bug;
     }
 
-    /// From now on, each sync of a member takes this long.
+    /// Makes each later log sync of a member take `ns`.
     void slowDown(long member, long ns) {
         trace(member, "takes for each sync", ns);
         syncNs.put(member, ns);
     }
 
-    /// No sync of a member ends during this time.
+    /// Keeps all log syncs of a member from completing for the next `ns`.
     void pause(long member, long ns) {
         trace(member, "pauses for", ns);
         pausedUntilNs.put(member, timeline.nowNs() + ns);

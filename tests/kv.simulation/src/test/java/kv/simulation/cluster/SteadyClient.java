@@ -14,7 +14,7 @@ import kv.simulation.world.World;
 
 /// A client of one member that expects service whatever happens to the others. It overwrites its
 /// key ten times a second without waiting for responses, compacts, and holds a lease. No write may
-/// fail and the lease must not end, unless the client is excused.
+/// fail and the lease must not end, unless `allowFailures` was called.
 final class SteadyClient {
 
     static final int VALUE_BYTES = 1_000;
@@ -34,7 +34,7 @@ final class SteadyClient {
     private long slowestNs;
     private boolean excused;
 
-    /// The client ends with the machine's present life.
+    /// Starts the client, which runs until its machine crashes or restarts.
     SteadyClient(Cluster cluster, Machine machine) {
         this.cluster = cluster;
         this.world = cluster.world();
@@ -51,12 +51,12 @@ final class SteadyClient {
         world.timeline().after(world.random().nextLong(STEP_NS), this::step);
     }
 
-    /// Lets the client's calls fail from now on, because its own member is sick.
+    /// Allows the client's calls to fail from now on, because the member that it uses is faulty.
     void excuse() {
         excused = true;
     }
 
-    /// Whether the client's member is healthy, and still the one with which it began.
+    /// Whether the client's member is healthy, and has not restarted since the client began.
     boolean expectsService() {
         return !excused && machine.up() && machine.life() == life;
     }

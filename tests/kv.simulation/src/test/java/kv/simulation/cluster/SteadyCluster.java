@@ -10,11 +10,11 @@ import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
 
-/// A cluster without random faults, with a [SteadyClient] at each member. Its scenario says what
-/// happens to it, and the usual checkers observe every step.
+/// A cluster without random faults, with a [SteadyClient] at each member. A test's scenario injects
+/// the faults, and the usual checkers observe every step.
 final class SteadyCluster {
 
-    /// With segments of this size, no member that lags by seconds needs a snapshot.
+    /// A log segment size with which no member that lags by seconds needs a snapshot.
     static final long LARGE_SEGMENT_BYTES = 1 << 20;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -24,8 +24,8 @@ final class SteadyCluster {
     private final Cluster cluster;
     private final List<SteadyClient> clients = new ArrayList<>();
 
-    /// Starts three, five or seven members, and lets their clients work for a moment. They have a
-    /// server's window of messages, because the run demands progress.
+    /// Starts three, five or seven members, and lets their clients work briefly. The members have a
+    /// real server's limits for Raft messages in flight, because the run requires progress.
     SteadyCluster(long seed, PlantedBug bug, long segmentBytes) {
         world = World.of(seed);
         disks = new SlowDisks(world, bug);
@@ -74,7 +74,7 @@ final class SteadyCluster {
         clients.add(new SteadyClient(cluster, machine));
     }
 
-    /// The clients whose members are neither sick nor have crashed.
+    /// The clients whose members are not faulty and have not crashed.
     List<SteadyClient> healthy() {
         return clients.stream().filter(SteadyClient::expectsService).toList();
     }

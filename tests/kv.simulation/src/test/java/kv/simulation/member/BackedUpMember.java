@@ -33,7 +33,7 @@ import kv.transport.peer.PeerLinks;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
-/// A simulated member with a continuous backup, whose target does what a test says.
+/// A simulated member with a continuous backup, whose target fails as a test directs.
 final class BackedUpMember implements BackupTarget, Network {
 
     private static final int PATIENCE = 20_000;
@@ -42,20 +42,20 @@ final class BackedUpMember implements BackupTarget, Network {
     final SimulatedMember world;
     final MemberUsers users;
     BackupWriter writer;
-    /// The names that cannot be written.
+    /// Matches the names of the objects whose writes the target refuses.
     Predicate<String> refused = _ -> false;
     boolean absent;
-    /// Whether the objects need a key.
+    /// Whether reads fail because the objects need an encryption key.
     boolean encrypted;
     /// Runs while a snapshot is being stored.
     Runnable duringSnapshot = () -> { };
-    /// What other members say about their compactions.
+    /// The compaction digests that the other members report.
     List<Digest> digestsOfOthers = List.of();
 
     private final MapTarget stored;
     private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
 
-    /// @param startsAfter the time by its clock
+    /// @param startsAfter the time on the member's clock at its start
     BackedUpMember(MapTarget stored, Duration startsAfter, String... flags) throws Exception {
         this.stored = stored;
         List<String> all = new ArrayList<>(List.of(
@@ -95,7 +95,8 @@ final class BackedUpMember implements BackupTarget, Network {
         await(() -> writer.metrics().revision() == revision());
     }
 
-    /// Lets some time pass at once, and then ten seconds turn by turn.
+    /// Advances the clock by `time` at once, and then runs the member for ten seconds, turn by
+    /// turn.
     void pass(Duration time) {
         world.rest(time.toNanos());
         long endNs = world.nowNs() + Duration.ofSeconds(10).toNanos();

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a member calls restorable can be restored, also if its target or its flags change.
+/// Checks that a revision which a member reports as restorable can be restored, even if the backup
+/// target or the member's flags change.
 class BackupHealthTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -75,7 +76,8 @@ class BackupHealthTest {
                 archive, newest(), newest().snapshots().getLast(), Long.MAX_VALUE).revision());
     }
 
-    /// The events would otherwise end a failure of the snapshots at each election.
+    /// A new leader must not report a working backup before its snapshot is stored. Otherwise the
+    /// events would report the end of a snapshot failure at each election.
     @Test
     void aNewLeaderKnowsThatItWorksOnlyAfterItsSnapshot() throws Exception {
         member = new BackedUpMember(stored, HOUR);

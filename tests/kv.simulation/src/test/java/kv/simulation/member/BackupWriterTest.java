@@ -59,7 +59,8 @@ class BackupWriterTest {
         assertEquals(5, restore(only()).keyCount());
     }
 
-    /// The same ids, indexes, terms and commands, as after a restore; only the start differs.
+    /// The second cluster has the same ids, indexes, terms and commands, as after a restore; only
+    /// its start differs.
     @Test
     void anotherClusterWithTheSameIdBeginsItsOwnHistory() throws Exception {
         start(HOUR);
@@ -244,7 +245,8 @@ class BackupWriterTest {
         assertEquals(2, restore(only()).keyCount());
     }
 
-    /// As when a volume is not mounted for a while, and its mount point takes the pieces.
+    /// Pieces vanish as when a volume is unmounted for a while, and they go to its bare mount
+    /// point.
     @Test
     void noticesLostPiecesAndClosesTheGapWithASnapshot() throws Exception {
         BackedUpMember member = start(HOUR);

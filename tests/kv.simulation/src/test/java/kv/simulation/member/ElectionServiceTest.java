@@ -32,7 +32,7 @@ class ElectionServiceTest {
     private final Observer observer = new Observer();
     private QueueFixture queue;
 
-    /// Notes the value of each leader that it is told of, and the end of its stream.
+    /// Records the value of each leader that the stream reports, and the end of the stream.
     private static final class Observer implements ReplyStream<LeaderResponse> {
 
         private final List<String> seen = new ArrayList<>();

@@ -9,7 +9,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
 import org.junit.jupiter.api.Test;
 
-/// The engine of a member with few writes is synced by time.
+/// Checks that the storage engine of a member with few writes is synced after some time.
 class EngineSyncTest {
 
     /// A power failure keeps unsynced commits by chance, so one seed would prove little.

@@ -27,7 +27,7 @@ import kv.store.memory.MemoryPlan;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Fills a member whose plan has a small heap.
+/// Tests the limit on data growth, by filling a member whose memory plan has a small heap.
 class GrowthTest {
 
     private static final int HEAP_BYTES = 4 << 20;
@@ -122,7 +122,7 @@ class GrowthTest {
         await(() -> room().neededBytes() < room().limitBytes() / 2);
     }
 
-    /// Returns the refusal; null if the command was applied.
+    /// Proposes a command, and returns the refusal; null if the command was applied.
     private KvException propose(Consumer<InternalRaftRequest.Builder> content) {
         InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
         content.accept(command);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// When a running member saves its key index.
+/// Tests when a running member saves its key index.
 class IndexSaverTest {
 
     private static final Path DATA = Path.of("/data");
@@ -139,7 +139,7 @@ class IndexSaverTest {
         }
     }
 
-    /// The keys need more than the share of a heap of 1 MB.
+    /// With a heap of 1 MB, the keys need more memory than the data share.
     @ParameterizedTest
     @CsvSource({"1024, 0, false", "1024, 1, true", "1, 1, false"})
     void givesWayToACompactionThatPassesItOrMustFreeMemory(long heapMegabytes, int age,
@@ -193,7 +193,7 @@ class IndexSaverTest {
         assertEquals(1, saver.doWork(saver.nextDeadlineNs()));
     }
 
-    /// A disk that runs a task once, when the writing of a file has begun.
+    /// A disk that runs a task once, just before the unfinished index file is opened.
     private FileAccess beforeOpeningNext(Runnable task) {
         AtomicReference<Runnable> once = new AtomicReference<>(task);
         return (FileAccess) Proxy.newProxyInstance(FileAccess.class.getClassLoader(),
@@ -252,7 +252,8 @@ class IndexSaverTest {
         return world.member().state().store();
     }
 
-    /// Returns the revision of the compaction when that is published.
+    /// Compacts `age` revisions behind the newest, waits until the compaction is published, and
+    /// returns its revision.
     private long compact(int age) {
         long revision = store().view().revision() - age;
         service().compact(ClientCall.unlimited(),
@@ -292,7 +293,7 @@ class IndexSaverTest {
         }
     }
 
-    /// Outlasts every pause of the saver.
+    /// Runs the member for longer than any pause of the index saver.
     private void rest() {
         for (int turn = 1; turn <= 1_000; turn++) {
             world.turn();

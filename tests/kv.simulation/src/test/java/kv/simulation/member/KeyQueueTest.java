@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Clients of a lock or an election that lose their place, or give up. They are not root.
+/// Tests clients of a lock or an election that lose their place in the queue, or give up. The
+/// clients are not the root user.
 class KeyQueueTest {
 
     private static final ByteString NAME = ByteString.copyFromUtf8("k");
@@ -116,7 +117,7 @@ class KeyQueueTest {
         assertEquals(List.of(), keys());
     }
 
-    /// Cancels a call whose key exists, before the call has been told so.
+    /// Cancels a call after its key was created, but before the call has learned of that.
     private void giveUpWithTheKeyCreated(Kind kind, long lease) throws Exception {
         ServedCall call = ask(kind, lease);
         while (world.member().state().store().view().keyCount() == 0) {

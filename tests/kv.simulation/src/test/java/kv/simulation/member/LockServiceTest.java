@@ -101,7 +101,7 @@ class LockServiceTest {
         assertEquals(List.of(), queue.openWatches());
     }
 
-    /// Its clean-up is under way, so it must not be granted the key.
+    /// The cancelled call's clean-up is under way, so the call must not be granted the lock.
     @ParameterizedTest
     @ValueSource(strings = {"found", "missing", "error"})
     void aCallThatIsCancelledDuringItsLastReadGetsNoResponse(String result) {

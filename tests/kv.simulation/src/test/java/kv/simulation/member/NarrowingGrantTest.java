@@ -16,8 +16,8 @@ import kv.store.mvcc.ReadView;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A grant must not succeed while its role keeps a wider permission for the same range. Apply
-/// overlooks that one if another permission with the same key comes first.
+/// A grant must not succeed while its role keeps a wider permission for the same range. Applying
+/// the grant overlooks the wider permission if another permission with the same key comes first.
 class NarrowingGrantTest {
 
     private static final String GRANT = "etcdserverpb.Auth/RoleGrantPermission";

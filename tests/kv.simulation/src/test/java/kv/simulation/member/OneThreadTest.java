@@ -15,7 +15,7 @@ import kv.member.service.lease.expiry.Renewal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Leases while the one thread of a sole voter is held.
+/// Tests leases while the single thread of a sole voter is blocked.
 class OneThreadTest {
 
     private static final long SECOND_MS = 1_000;
@@ -34,7 +34,8 @@ class OneThreadTest {
         rounds(3, 100, () -> { });
     }
 
-    /// Runs rounds in each of which the log takes this long. The lease loop runs meanwhile.
+    /// Runs `count` rounds of the member's loops, in each of which the log sync takes `logMs`. The
+    /// lease loop runs meanwhile.
     private void rounds(int count, long logMs, Runnable eachSecond) {
         for (int i = 0; i < count; i++) {
             long startNs = world.nowNs();

@@ -44,11 +44,11 @@ final class QueueFixture {
     private final Services services;
     private BiPredicate<CallContext, MessageLite> holds = (_, _) -> false;
 
-    /// A request that has not reached the KV service.
+    /// A request that is held back before it reaches the KV service.
     record HeldRequest(Runnable arrive, Reply<MessageLite> reply) {
     }
 
-    /// A watch that the services have opened.
+    /// A watch that the lock or election service has opened.
     record Watch(CallContext call, ReplyStream<WatchResponse> responses) {
     }
 
@@ -124,7 +124,7 @@ final class QueueFixture {
         return !held.isEmpty();
     }
 
-    /// All watches so far.
+    /// All watches that were opened so far, including those that have ended.
     List<Watch> watches() {
         return watches;
     }
@@ -142,7 +142,7 @@ final class QueueFixture {
         }
     }
 
-    /// Runs the member until it has applied a write, but has not told its caller.
+    /// Runs the member until it has applied a write, but has not yet responded to the caller.
     void runUntilWritten() {
         long before = world.member().state().store().view().revision();
         for (int turn = 0; world.member().state().store().view().revision() == before; turn++) {
@@ -151,7 +151,7 @@ final class QueueFixture {
         }
     }
 
-    /// Calls a method, and lets the member settle.
+    /// Calls a service method, and runs the member until it is idle.
     <S, Q extends MessageLite, R extends MessageLite> ServedCall call(
             S service, Unary.Target<S, Q, R> method, Q request) {
         ServedCall call = newCall();
@@ -201,7 +201,7 @@ final class QueueFixture {
         return rows().stream().map(row -> row.getKey().toStringUtf8()).toList();
     }
 
-    /// Reads the whole queue.
+    /// Reads all keys in the lock's queue.
     RangeResponse read() {
         settle();
         return (RangeResponse) succeed(KvService.class, KvService::range,

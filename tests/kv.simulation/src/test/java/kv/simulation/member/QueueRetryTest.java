@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The client with lease 2 gives up a `Lock` or `Campaign`, and calls again. The requests of its
-/// two calls arrive in the order that each test chooses. The client with lease 1 holds at first.
+/// two calls arrive in the order that each test chooses. The client with lease 1 holds the lock at
+/// first.
 class QueueRetryTest {
 
     private QueueFixture queue;
@@ -214,7 +215,8 @@ class QueueRetryTest {
         assertEquals(List.of("k/2"), queue.keys());
     }
 
-    /// Its retry makes no claim, so this call must never come to a clean-up.
+    /// A retry of this call would adopt the key without a write, so this call must never reach a
+    /// clean-up.
     @ParameterizedTest
     @EnumSource
     void aCallWhoseKeyIsFirstFromItsCreationIsGrantedWithoutAnotherStep(Kind kind) {
@@ -237,7 +239,7 @@ class QueueRetryTest {
                 request instanceof TxnRequest txn && txn.getFailureCount() == 0);
     }
 
-    /// Cancels a call, and returns its clean-up.
+    /// Cancels a call, and returns the held-back request that would delete its key.
     private HeldRequest giveUp(ServedCall call) {
         queue.holdNext((context, _) -> context instanceof CleanUpCall);
         call.leave();

@@ -20,8 +20,9 @@ import kv.store.mvcc.MvccStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A member gets the log of another one, which has filled most of its memory, deleted all keys,
-/// finished a compaction and filled it again. This member's compactions are slow.
+/// Tests the memory of a member that applies the log of another member, which has filled most of
+/// its memory, deleted all keys, finished a compaction and filled the memory again. The tested
+/// member's compactions are slow.
 class ReplayMemoryTest {
 
     private static final MemoryPlan PLAN = new MemoryPlan(1L << 30, 4 << 20, 1);
@@ -77,8 +78,8 @@ class ReplayMemoryTest {
         await(() -> store().view().keyCount() == 10);
         assertFalse(store().compactions().isDone());
 
-        // These fit only without the history. All keys might not fit at all, because the spare
-        // room in a few leaves of such long keys varies by a third.
+        // These keys fit only once the key history is compacted. The full number might not fit at
+        // all, because the free space in a few index leaves with such long keys varies by a third.
         fill(KEYS / 3 * 2);
         await(() -> store().view().keyCount() == 10 + KEYS / 3 * 2);
         assertTrue(peakBytes < SHARE_BYTES / 16 * 17, peakBytes + " bytes");

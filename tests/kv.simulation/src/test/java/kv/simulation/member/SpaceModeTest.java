@@ -88,7 +88,7 @@ class SpaceModeTest {
         await(() -> world.nowNs() > endNs);
     }
 
-    /// Returns the text of the refusal; null if the put was applied.
+    /// Puts a key, and returns the text of the refusal; null if the put was applied.
     private String put(String key, int valueBytes) {
         var reply = new AwaitedReply<PutResponse>();
         try {
@@ -130,7 +130,7 @@ class SpaceModeTest {
         await(reply.future()::isDone);
     }
 
-    /// Returns when a put was refused, and has raised the alarm.
+    /// Puts long keys until a put is refused and has raised the `NOSPACE` alarm.
     private void fillWithLongKeys() {
         for (int i = 0; put("large" + i + "x".repeat(PERCENT_BYTES), 1) == null; i++) {
             assertTrue(i < 200, "the quota does not hold");
