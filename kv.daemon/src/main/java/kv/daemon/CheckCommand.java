@@ -10,8 +10,8 @@ import kv.server.flags.NothingToRun;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The command `kvd check`, which takes the flags of the server and tells whether it could take
-/// over their directory of etcd. Stateless.
+/// The command `kvd check`. It takes the server's flags, and reports whether kvd could take over
+/// the etcd data directory that they name. Stateless.
 final class CheckCommand {
 
     static final String NAME = "check";
@@ -33,7 +33,7 @@ final class CheckCommand {
 
     /// Runs the command.
     ///
-    /// @param arguments the arguments after its name
+    /// @param arguments the arguments after the command's name
     static ExitCode run(List<String> arguments, Map<String, String> environment, PrintStream out,
             PrintStream err) {
         if (arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"))) {

@@ -2,8 +2,8 @@ package kv.daemon;
 
 import kv.server.flags.Flags;
 
-/// Prints the `memory-limit` of a configuration file, for the launcher, which sizes the heap by it.
-/// So only the server's own reader decides what the file means.
+/// Prints the `memory-limit` of a configuration file, from which the launcher script sizes the
+/// heap. Using the server's own parser ensures that both read the file in the same way.
 public final class FileMemoryLimit {
 
     private FileMemoryLimit() {

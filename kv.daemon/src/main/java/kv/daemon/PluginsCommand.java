@@ -12,8 +12,8 @@ import kv.server.plugin.PluginUse;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The command `kvd plugins`, which takes the flags of the server and tells what it would do with
-/// each plugin. Stateless.
+/// The command `kvd plugins`. It takes the server's flags, and reports which plugins the server
+/// would use or leave out. Stateless.
 final class PluginsCommand {
 
     static final String NAME = "plugins";
@@ -35,7 +35,7 @@ final class PluginsCommand {
 
     /// Runs the command.
     ///
-    /// @param arguments the arguments after its name
+    /// @param arguments the arguments after the command's name
     static ExitCode run(List<String> arguments, Map<String, String> environment, PrintStream out,
             PrintStream err) {
         if (arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"))) {
@@ -43,7 +43,7 @@ final class PluginsCommand {
             return ExitCode.STOPPED;
         }
         try {
-            // Any URL scheme passes: its transport may be the plugin that cannot be loaded.
+            // Accept every URL scheme: its transport may be a plugin that fails to load.
             return switch (Flags.read(arguments, environment, (_, _) -> true)) {
                 case Flags.Request.Run run -> list(run.config(), out, err);
                 case Flags.Request.Print text -> {

@@ -41,15 +41,16 @@ final class Tools {
     private Tools() {
     }
 
-    /// Tools print keys and names from files of any origin, which must not control a terminal.
+    /// Wraps a terminal's stream so that control characters have no effect, because the tools print
+    /// keys and names from untrusted files.
     private static PrintStream text(PrintStream stream, boolean terminal) {
         return terminal ? new PrintStream(new TerminalText(stream), true, StandardCharsets.UTF_8)
                 : stream;
     }
 
-    /// Runs the command or the program of a plugin that the first argument names.
+    /// Runs the built-in command, or the plugin's program, that the first argument names.
     ///
-    /// @return the exit code; empty if the arguments name none
+    /// @return the exit code; empty if the arguments name no command or program
     static OptionalInt run(List<String> given) {
         List<String> arguments = commandFirst(given);
         if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
@@ -80,7 +81,8 @@ final class Tools {
         return program(arguments);
     }
 
-    /// etcdutl's `--write-out` may precede the command. Any other flag there is one of a server.
+    /// Moves the command to the front if `--write-out` precedes it, as etcdutl allows. Any other
+    /// leading flag belongs to the server.
     static List<String> commandFirst(List<String> arguments) {
         return !arguments.isEmpty() && arguments.getFirst().matches("(-w|--write-out)(=.*)?")
                 ? CommandFirst.of(arguments, List.of("snapshot", "hashkv")) : arguments;

@@ -13,7 +13,7 @@ import kv.api.spi.storage.StorageProvider;
 import kv.member.config.PluginConfig;
 import kv.server.plugin.PluginCatalog;
 
-/// What the tests of the tools work on.
+/// Storage engines, recorded etcd data directories and file hashes for the tests of the tools.
 public final class Fixtures {
 
     private static final Path MEMBERS =

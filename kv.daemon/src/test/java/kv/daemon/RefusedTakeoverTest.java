@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A first start on a directory of etcd that is refused for any reason leaves it as it was.
+/// A refused first start leaves a data directory of etcd unchanged, whatever the reason.
 @Timeout(120)
 class RefusedTakeoverTest {
 

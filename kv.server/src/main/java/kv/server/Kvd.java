@@ -62,8 +62,8 @@ public final class Kvd implements AutoCloseable {
         return startup.clientUrls();
     }
 
-    /// Whether this member takes itself for the leader. A leader that is cut off from the others
-    /// does so for up to two election timeouts.
+    /// Whether this member considers itself the leader. A leader that is cut off from the others
+    /// still does so for up to two election timeouts.
     public boolean isLeader() {
         return startup.member().map(RunningMember::leads).orElse(false);
     }
@@ -79,13 +79,15 @@ public final class Kvd implements AutoCloseable {
                 () -> new IllegalStateException("the server has stopped, or is a proxy"));
     }
 
-    /// Stops the server in order, and waits for that. A leader hands its role over first.
+    /// Stops the server gracefully, and waits until it has stopped. A leader first hands over its
+    /// leadership.
     @Override
     public void close() {
         startup.close();
     }
 
-    /// Returns a new future, so that callers cannot complete the server's own.
+    /// Returns a copy of a future that fails with [StartException] if the start is refused. Callers
+    /// cannot complete the server's original through the copy.
     private static CompletableFuture<Void> translated(CompletableFuture<Void> own) {
         var result = new CompletableFuture<Void>();
         own.whenComplete((_, failure) -> {

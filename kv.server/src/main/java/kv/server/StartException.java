@@ -22,12 +22,12 @@ public final class StartException extends RuntimeException {
         return refusal.getMessage();
     }
 
-    /// Why it has failed.
+    /// Why the start has failed.
     public String reason() {
         return refusal.reason();
     }
 
-    /// What the operator can do about it, if that is known.
+    /// What the operator can do to make the start succeed, if that is known.
     public Optional<String> nextStep() {
         return refusal.nextStep();
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The plugin takes this class from kvd's class loader.
+/// Tests an installed audit plugin. The plugin gets this class from kvd's class loader, so both see
+/// the same `RECORDS`.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public class AuditPluginTest {
     public static final BlockingQueue<Object> RECORDS = new LinkedBlockingQueue<>();

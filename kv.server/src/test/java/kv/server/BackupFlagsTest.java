@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A server with `--backup-url`, on its threads.
+/// Tests `--backup-url` on a server that runs with its real threads.
 @Timeout(60)
 class BackupFlagsTest {
 

@@ -40,7 +40,8 @@ class JoinTest {
     @TempDir
     Path temp;
 
-    /// A start that may wait for its cluster.
+    /// Starts a server on another thread, because the start may block while it waits for its
+    /// cluster.
     private final class Launch implements Host {
 
         final CompletableFuture<Void> waits = new CompletableFuture<>();
@@ -101,7 +102,8 @@ class JoinTest {
         return answer;
     }
 
-    /// On a busy machine the voter may answer too late to be compared.
+    /// Whether a replica with too little memory is refused. On a busy machine, the voter may answer
+    /// too late for the comparison.
     private boolean refusesSmallReplica() {
         try (TestServer small = start("b", JOIN, "--replica", "--memory-limit=256m")) {
             small.url();

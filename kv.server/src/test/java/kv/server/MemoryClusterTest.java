@@ -128,7 +128,8 @@ class MemoryClusterTest {
         }
     }
 
-    /// The gate of one member decides whether the other has etcd's hash of a compaction.
+    /// The feature gate `CompactHashCheck` on one member decides whether the other computes etcd's
+    /// compaction hash.
     @ParameterizedTest
     @CsvSource({"false, 2", "true, -1"})
     void membersCompareTheirCompactionsAndVerifyTheirFiles(boolean gate, long hashedAfter)

@@ -52,7 +52,8 @@ class MetricValuesTest {
                 "--feature-gates=InitialCorruptCheck=true");
     }
 
-    /// The leader proposes it when it has heard the versions of all members.
+    /// Waits for the cluster version, which the leader proposes once it knows all members'
+    /// versions.
     private static void awaitClusterVersion(TestServer leader) throws IOException {
         while (!leader.ask("/metrics", "").contains("cluster_version='3.7'")) {
             new CompletableFuture<Void>().completeOnTimeout(null, 50, TimeUnit.MILLISECONDS).join();

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests what an installed plugin gets. Its folder is as Maven's default scope fills it, with
-/// kvd's API and protobuf.
+/// Tests the context that an installed plugin gets. The plugin's folder also has kvd's API and
+/// protobuf, as Maven's default scope would put them there.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PluginContextTest {
 

@@ -55,7 +55,7 @@ class PluginLoadingTest {
                 Stream.of("--plugin-dir=" + plugins, "--storage-engine=heap"), Stream.of(flags)));
     }
 
-    /// What the configured engine says when it is opened.
+    /// Opens the configured test engine, and returns the report in its exception.
     private static String report(ServerConfig config) {
         StorageProvider engine = PluginCatalog.open(config.storage().plugins())
                 .engine(config.storage().engine()).provider();
@@ -179,7 +179,7 @@ class PluginLoadingTest {
                 "plugin heap (a.jar): java.util.NoSuchElementException");
     }
 
-    /// Wants a path of the server.
+    /// A plugin that claims `/version`, which the server itself serves.
     public static final class Rival implements HttpHandlerProvider, HttpHandler {
 
         @Override

@@ -20,7 +20,7 @@ import kv.api.spi.http.HttpHandlerProvider;
 import kv.api.spi.http.Port;
 import kv.api.spi.plugin.PluginContext;
 
-/// A handler on all ports that tells what its context and its requests offer.
+/// An HTTP handler on all ports that reports what its plugin context and its requests offer.
 public final class ProbePlugin implements HttpHandlerProvider, HttpHandler {
 
     private static final RangeRequest READ =

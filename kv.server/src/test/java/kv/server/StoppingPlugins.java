@@ -13,7 +13,7 @@ public final class StoppingPlugins {
     private StoppingPlugins() {
     }
 
-    /// Stops the server while it is created.
+    /// A plugin that stops the server while its handler is being created.
     public static final class First extends Second {
 
         @Override
@@ -28,7 +28,7 @@ public final class StoppingPlugins {
         }
     }
 
-    /// Tells when it is initialized and closed.
+    /// A plugin that records when it is initialized and closed.
     public static class Second implements HttpHandlerProvider, AutoCloseable {
 
         @Override

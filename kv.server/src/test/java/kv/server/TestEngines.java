@@ -14,13 +14,13 @@ import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 
-/// Storage plugins that tell by their refusal what they have got.
+/// Storage plugins that fail to open, and report their class loaders or settings in the exception.
 public final class TestEngines {
 
     private TestEngines() {
     }
 
-    /// Has the name of an included engine, and uses none of etcd's messages.
+    /// A plugin with the name of an included engine. It uses none of etcd's messages.
     public static class Heap implements StorageProvider {
 
         @Override
@@ -47,7 +47,7 @@ public final class TestEngines {
         }
     }
 
-    /// Has a required setting.
+    /// A storage plugin with a required setting.
     public static final class Vault extends Heap {
 
         private static final Setting<String> KEY = Setting.text("key", "the key");
@@ -77,7 +77,7 @@ public final class TestEngines {
         }
     }
 
-    /// Has a fault.
+    /// A storage plugin that throws an unexpected exception when it is opened.
     public static final class Faulty extends Heap {
 
         @Override

@@ -18,7 +18,7 @@ record TestServer(Kvd kvd) implements AutoCloseable {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";
 
-    /// @param flags replace the defaults, which make a cluster of one on free ports
+    /// @param flags override the defaults, which make a single-member cluster on free ports
     static TestServer start(Path directory, String... flags) {
         return new TestServer(Kvd.builder().flag("data-dir", directory)
                 .flag("storage-engine", "heap").flag("listen-client-urls", ANY_PORT)
@@ -40,7 +40,7 @@ record TestServer(Kvd kvd) implements AutoCloseable {
 
     /// Sends a request, and returns the open connection.
     ///
-    /// @param json with `'` for `"`; empty for a GET
+    /// @param json the body, with `'` in place of `"`; empty for a GET
     static Socket send(URI url, String path, String json, String... headers) throws IOException {
         var socket = new Socket(url.getHost(), url.getPort());
         String head = (json.isEmpty() ? "GET " : "POST ") + path + " HTTP/1.0\r\n"

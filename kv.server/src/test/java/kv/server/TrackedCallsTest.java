@@ -116,14 +116,14 @@ class TrackedCallsTest {
                 .map(name -> json.get(name).getAsString()).toList());
     }
 
-    /// Waits for a row, because a call is counted after its response.
+    /// Waits for a row in the report of clients, because a call is counted only after its response.
     private static JsonObject counted(String what, String table, String text) {
         return Stream.generate(() -> ask(as(root), "clients", "{}"))
                 .flatMap(report -> find(report.getAsJsonObject(what).getAsJsonObject(table)
                         .get("rows"), text).stream()).findFirst().orElseThrow();
     }
 
-    /// Waits for a group, and returns the times of its stages.
+    /// Waits for a group in the report of slow requests, and returns the times of its stages.
     private static JsonObject slowGroup(String text) {
         return Stream.generate(() -> ask(as(root), "slow", "{}").get("groups"))
                 .flatMap(groups -> find(groups, text).stream()).findFirst().orElseThrow()

@@ -48,7 +48,7 @@ final class BackupList implements Callable<Integer> {
         try {
             return HistorySuccession.read(archive, histories).oldestFirst();
         } catch (IOException _) {
-            return histories; // the names are still worth a list, and each history gets a warning
+            return histories; // list them unsorted; each history gets a warning
         }
     }
 
@@ -58,7 +58,7 @@ final class BackupList implements Callable<Integer> {
         try {
             writerId = archive.writerId(snapshot);
         } catch (IOException _) {
-            writerId = Optional.empty(); // whoever needs its content reports the failure
+            writerId = Optional.empty(); // reported when the snapshot's content is read
         }
         return (history.withdrawn().contains(snapshot) ? "withdrawn " : "") + "snapshot of "
                 + snapshot.end()

@@ -76,7 +76,8 @@ final class BackupPrune implements Callable<Integer> {
         return pieces;
     }
 
-    /// Has the order of a [Removal], but also the hours that the catalog no longer names.
+    /// Lists all pieces of the selected history in the safe deletion order of a [Removal]. Also
+    /// includes the log pieces of hours that the catalog misses because their first piece is gone.
     private List<Piece> allPieces(Archive archive) throws IOException {
         List<History> all = archive.histories();
         History history = source.select(all).getFirst();

@@ -38,18 +38,18 @@ final class BackupReplay {
     private final Archive archive;
     private final RestorePoint point;
     private final PrintStream err;
-    /// The writers of withdrawn snapshots. Their entries are those of the cluster, but the
-    /// revisions that they have recorded follow from their own data.
+    /// Ids of the members that wrote withdrawn snapshots. Their log entries are valid, but the
+    /// revisions that they recorded come from their contradicted data, and are not checked.
     private final Set<Long> contradictedIds = new HashSet<>();
-    /// Those of the previous piece; null before the first.
+    /// The settings with which the previous log piece was applied; null before the first piece.
     private ApplyInputs inputs;
     private long unshownBytes;
     private boolean checksRevisions = true;
     private Reached reached;
 
-    /// The restored state.
+    /// The log index and the revision of the restored state.
     ///
-    /// @param revision without the bump
+    /// @param revision the revision before `--bump-revision` is added
     record Reached(long index, long revision) {
     }
 
@@ -60,12 +60,12 @@ final class BackupReplay {
         this.err = err;
     }
 
-    /// Accepts other revisions than the recorded ones.
+    /// Lets the replay continue if its revisions differ from those that the backup has recorded.
     void skipRevisionCheck() {
         checksRevisions = false;
     }
 
-    /// Fills an empty engine, and syncs it.
+    /// Restores the state into an empty storage engine, and syncs the engine.
     ///
     /// @param revisionBump as in [Restore.Plan]
     void into(StorageEngine engine, long revisionBump) throws IOException {
@@ -82,12 +82,13 @@ final class BackupReplay {
         return reached;
     }
 
-    /// Where that state comes from.
+    /// The backup history and the log index from which the state was restored.
     RestoreMark mark() {
         return new RestoreMark(point.history().id(), reached.index());
     }
 
-    /// An older snapshot with more entries can take the place of a damaged one.
+    /// Loads the newest intact snapshot into the engine, and returns it. If a snapshot is damaged,
+    /// an older one is used, and more entries are replayed.
     private Piece loadNewestSnapshot(StorageEngine engine) throws IOException {
         for (Piece snapshot : point.snapshots()) {
             err.println("starting from the "
@@ -104,7 +105,7 @@ final class BackupReplay {
                 + " can be reached; if they are in another history, choose it with --history.");
     }
 
-    /// Reads the whole snapshot, so damage shows before the engine has any of it.
+    /// Reads the whole snapshot once, to detect damage before any row is loaded into the engine.
     private Optional<BoltStreamReader> open(Piece snapshot) throws IOException {
         Iterator<String> passes = List.of("checked", "loaded").iterator();
         try {
@@ -190,8 +191,8 @@ final class BackupReplay {
         }
     }
 
-    /// A replay differs from the cluster if its snapshot or its log is from a member with wrong
-    /// data.
+    /// Fails if the replay's revision differs from the one recorded for the same index. That
+    /// happens if the snapshot or the log comes from a member with corrupt data.
     private void requireRecorded(List<Moment> moments, Replay replay) {
         for (Moment moment : moments) {
             if (checksRevisions && moment.index() == replay.index()

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         + " file. Every member of the cluster restores the same index.")
 final class BackupRestore implements Callable<Integer> {
 
-    /// Leaves room for later revisions.
+    /// The largest `--bump-revision`. It leaves half of the number range for later revisions.
     private static final long MAX_BUMP = Long.MAX_VALUE / 2;
     private static final long DEFAULT_BUMP = 1_000_000_000;
 
@@ -120,8 +120,9 @@ final class BackupRestore implements Callable<Integer> {
         return new NewCluster(member.founding(source.settings(), providers).clusterId());
     }
 
-    /// Needs no target, so that its failure stops no member that has data. Nobody is there to
-    /// clean up after an interrupted restore, so this does.
+    /// Whether the member already has its restored data. Does not contact the backup target, so
+    /// that an outage there blocks no member that has data. Also deletes the leftovers of an
+    /// interrupted restore, because `--once` runs unattended.
     private boolean isRestored() throws IOException {
         boolean restored = newCluster().hasMemberIn(member.directory(), member.walDirectory());
         DiskFiles.INSTANCE.deleteTree(DataDirectory.restoring(member.directory()));
@@ -141,7 +142,8 @@ final class BackupRestore implements Callable<Integer> {
         return history.isPresent();
     }
 
-    /// Members restore at different times, and a former leader may write in between.
+    /// Refuses a time beyond the end of the backup. Members restore at different times, and a
+    /// former leader may extend the backup in between, so they could restore different states.
     private static void requireFixed(Goal goal, History history) {
         Moment end = Goal.last(history);
         if (goal.scale() == Goal.Scale.TIME && goal.value() > end.timeMs()) {
@@ -155,8 +157,9 @@ final class BackupRestore implements Callable<Integer> {
         return givenBump.orElse(DEFAULT_BUMP);
     }
 
-    /// Half of the bump must be left for revisions that clients have seen and the backup has not.
-    /// A larger one is not chosen here, because members that restore later would choose another.
+    /// Fails unless half of the default revision bump remains for revisions that clients have seen
+    /// but the backup is missing. The bump is not raised automatically, because members that
+    /// restore later would choose another value.
     ///
     /// @param used the highest revision of all histories
     private static void requireRoomInDefaultBump(RestorePoint point, long used) {

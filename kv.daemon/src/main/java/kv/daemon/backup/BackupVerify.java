@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
         + " that no entry is missing.")
 final class BackupVerify implements Callable<Integer> {
 
-    /// The exit code if the target fails, so that nothing is known about damage.
+    /// The exit code if the backup target cannot be read, so that damage is unknown.
     private static final int UNREACHABLE = 2;
 
     private final Providers providers;
@@ -79,16 +79,18 @@ final class BackupVerify implements Callable<Integer> {
         return 0;
     }
 
-    /// No snapshot is lost if a leader has failed during the first one, or if the history is
-    /// being deleted because it has expired.
+    /// Whether a history without snapshots has lost one. It has not if its leader failed while
+    /// writing the first snapshot, or if the history has expired and is being deleted.
     private static boolean hasLostSnapshot(Ancestry ancestry, History history) throws IOException {
         return ancestry.hadSnapshot(history)
                 && !new Expiry(ancestry.archive()).isDue(history, ancestry.histories());
     }
 
-    /// Follows the log from each intact snapshot that the log before it does not reach.
+    /// Checks all snapshots of a history, and the log after each intact snapshot that the log
+    /// checked so far does not reach.
     ///
-    /// @return the last entry that can be restored without a withdrawn snapshot; -1 if none can
+    /// @return the last index that can be restored without a withdrawn snapshot; -1 if there is
+    ///     none
     private long check(Archive archive, History history) throws IOException {
         for (Piece snapshot : history.snapshots()) {
             out.println("  " + BackupList.describe(archive, history, snapshot));
@@ -112,7 +114,8 @@ final class BackupVerify implements Callable<Integer> {
         return reached;
     }
 
-    /// The operator may insist on these moments, but they are not marked as ok.
+    /// Checks the log after a withdrawn snapshot, because `--allow-withdrawn` can restore these
+    /// moments. They are not reported as ok.
     private void checkLogAfterWithdrawn(Archive archive, History history, Piece snapshot)
             throws IOException {
         long nextSnapshot = history.snapshots().stream().mapToLong(Piece::last)
@@ -145,7 +148,7 @@ final class BackupVerify implements Callable<Integer> {
                 history, snapshot, Optional.of(FileThreads.parallel("kvd-read")));
     }
 
-    /// Reads up to an entry, or to the end, and returns the damage that stops it.
+    /// Reads the log up to `lastIndex` or to its end, and returns any damage that stops the read.
     private Optional<DamagedPiece> read(EntryChain chain, long lastIndex) throws IOException {
         try {
             while (chain.reached().index() < lastIndex) {

@@ -29,7 +29,7 @@ final class DirectoryOptions {
             + " (default: in the data directory)")
     private Optional<Path> walDirectory = Optional.empty();
 
-    /// Whether a flag names a directory.
+    /// Whether `--data-dir` or `--wal-dir` is set.
     boolean given() {
         return dataDirectory.isPresent() || walDirectory.isPresent();
     }
@@ -58,7 +58,7 @@ final class DirectoryOptions {
         return cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins()));
     }
 
-    /// The next step after the restore.
+    /// The instruction for starting the restored member, to print for the operator.
     String howToStart() {
         return "start the member with --data-dir " + directory() + " --name " + cluster.name();
     }

@@ -18,11 +18,11 @@ import kv.store.wal.WalPosition;
 /// Saves the state of a stopped member as a snapshot file: from its engine and its log, or from
 /// the log alone if the engine is damaged. Changes nothing in the data directory.
 ///
-/// @param err receives progress, and what the snapshot lacks
+/// @param err receives progress, and warnings about entries that the snapshot is missing
 record DirectorySnapshot(
         Providers providers, EngineOptions engine, StateOptions state, PrintStream err) {
 
-    /// Writes the file.
+    /// Writes the snapshot of a data directory to the file `target`.
     ///
     /// @return the storage version of the snapshot; empty before 3.6
     String save(Path dataDirectory, Path target) throws IOException {
@@ -38,7 +38,7 @@ record DirectorySnapshot(
             try (ReadOnlyEngine stored = member.engine(engine, providers)) {
                 return write(state.read(stored.engine(), member.log(), err), target);
             } catch (StorageException failed) {
-                // The flag also serves for an engine that does not say which failures are damage.
+                // `--allow-damage` also covers engines that do not mark their failures as damage.
                 if (Shortage.in(failed).isPresent()
                         || !WaysOut.isDamagedEngine(failed) && !state.allowsDamage()) {
                     throw failed;

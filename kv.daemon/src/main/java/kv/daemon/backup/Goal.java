@@ -17,16 +17,16 @@ import kv.member.backup.archive.Lineage;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 
-/// The moment that an operator asks for. It is found by the names of the pieces, so a restore that
-/// cannot reach it fails before it copies anything.
+/// The moment of the backup that the operator wants to restore. It is located by the names of the
+/// backup's pieces, so a restore that cannot reach it fails before it copies anything.
 ///
 /// @param value an index, a revision, or a time in milliseconds
 record Goal(Scale scale, long value) {
 
-    /// The newest moment.
+    /// The goal of restoring the newest moment of the backup.
     static final Goal END = new Goal(Scale.TIME, Long.MAX_VALUE);
 
-    /// The ways to name a moment.
+    /// The ways to specify a moment: by log index, by revision or by time.
     enum Scale {
         INDEX, REVISION, TIME;
 
@@ -42,7 +42,7 @@ record Goal(Scale scale, long value) {
     /// Finds the moment in one of the histories.
     ///
     /// @param err receives warnings
-    /// @throws SnapshotFailure if none has it, or if several could be meant
+    /// @throws SnapshotFailure if no history has the moment, or if several could be meant
     RestorePoint find(Archive archive, List<History> histories, PrintStream err)
             throws IOException {
         var succession = HistorySuccession.read(archive, histories);
@@ -68,9 +68,10 @@ record Goal(Scale scale, long value) {
         };
     }
 
-    /// A cluster that starts empty after a disaster writes the newest history. So if a line began
-    /// without a parent beside earlier histories, only the operator knows which is meant. The same
-    /// holds if its beginning has expired or cannot be read.
+    /// Makes the operator choose if the chosen history's lineage began without a parent while
+    /// earlier histories exist, because a cluster that starts empty after a disaster also writes
+    /// the newest history. The same applies if the lineage's first history has expired or cannot be
+    /// read.
     private void requireNoRival(Ancestry ancestry, HistorySuccession succession, History chosen)
             throws IOException {
         List<History> line = new ArrayList<>(List.of(chosen));
@@ -100,7 +101,8 @@ record Goal(Scale scale, long value) {
         }
     }
 
-    /// The writes between the end of a history and the first snapshot after a gap have no times.
+    /// Refuses a time between the end of a history and the first snapshot after a gap, because the
+    /// backup has no times for the writes in that gap.
     private void requireNotInGap(Ancestry ancestry, History chosen) throws IOException {
         Moment end = last(chosen);
         for (History next : ancestry.histories()) {
@@ -114,7 +116,8 @@ record Goal(Scale scale, long value) {
         }
     }
 
-    /// Where the succession does not decide, the clocks of the leaders do, and may be wrong.
+    /// Warns of other histories that end at a higher revision than the chosen one. Without a
+    /// recorded succession, histories are ordered by the leaders' clocks, which may be wrong.
     private static void warnOfHigherRevisions(
             History chosen, List<History> histories, PrintStream err) {
         long revision = last(chosen).revision();
@@ -164,9 +167,9 @@ record Goal(Scale scale, long value) {
         }
     }
 
-    /// The history that began last before the time, unless another one was still written then.
-    /// A superseded one counts only for the times that it has, because its clock may be the right
-    /// one.
+    /// Chooses the history that began last before the goal's time; fails if another history was
+    /// still being written when it began. A superseded history is a candidate only for the times
+    /// that it covers, because its clock may have been the correct one.
     private History newestBegun(HistorySuccession succession) {
         List<History> all = succession.histories().stream()
                 .filter(one -> first(one).timeMs() <= value && !abandoned(one, succession))
@@ -212,7 +215,7 @@ record Goal(Scale scale, long value) {
         Optional<History.Gap> gap =
                 history.gaps().stream().filter(one -> one.last() > reached.index()).findFirst();
         if (scale.of(reached) < value && gap.isPresent()) {
-            // The entries after the last moment of a full piece may be beyond the goal.
+            // A full piece can have entries after its last moment, which may be beyond the goal.
             Moment before = scale == Scale.INDEX || equals(END) ? reached
                     : archive.intactMomentBefore(history.upTo(reached.index()), reached.timeMs())
                             .orElse(reached);

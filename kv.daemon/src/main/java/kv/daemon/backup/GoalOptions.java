@@ -34,7 +34,8 @@ final class GoalOptions {
         return goals.isEmpty() ? Goal.END : goals.getFirst();
     }
 
-    /// A time needs a zone, because members in different zones must restore the same.
+    /// Parses a time into epoch milliseconds. The zone is required, because members in different
+    /// zones must restore the same moment.
     static long millis(String flag, String text) {
         try {
             return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();

@@ -8,10 +8,10 @@ import kv.member.backup.archive.History;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 
-/// The state at which a restore ends: the first one with this index or this revision.
+/// Where a restore stops: at the first state of a history that has the given index or revision.
 ///
-/// @param index [Long#MAX_VALUE] if the revision decides
-/// @param revision [Long#MAX_VALUE] if the index decides
+/// @param index the last log index to apply; [Long#MAX_VALUE] when restoring to a revision
+/// @param revision the revision to reach; [Long#MAX_VALUE] when restoring to an index
 /// @param excluded the snapshots that the restore must not use
 record RestorePoint(History history, long index, long revision, Set<Piece> excluded) {
 
@@ -28,17 +28,17 @@ record RestorePoint(History history, long index, long revision, Set<Piece> exclu
                 .filter(piece -> piece.last() <= index && piece.revision() <= revision).toList();
     }
 
-    /// The first piece of the log that reaches the point; without one, the newest snapshot.
+    /// The first log piece that reaches the restore point, or else the newest usable snapshot.
     Piece end() {
         return history.logs().stream()
                 .filter(log -> log.last() >= index || log.revision() >= revision)
                 .findFirst().orElse(snapshots().getFirst());
     }
 
-    /// The same point, reached from snapshots that are not withdrawn.
+    /// Returns this restore point with all withdrawn snapshots excluded.
     ///
-    /// @param err receives a warning if that changes the snapshot
-    /// @throws SnapshotFailure if no such snapshot leads to it
+    /// @param err receives a warning if an older snapshot must be used instead
+    /// @throws SnapshotFailure if only a withdrawn snapshot leads to the restore point
     RestorePoint withoutWithdrawn(Archive archive, PrintStream err) {
         var usable = new RestorePoint(history, index, revision, history.withdrawn());
         Piece newest = snapshots().getFirst();
@@ -62,7 +62,7 @@ record RestorePoint(History history, long index, long revision, Set<Piece> exclu
         return "--history " + history.id() + " --to-index " + index;
     }
 
-    /// The failure of a restore that damage stops.
+    /// Creates the error for a restore that damage in the backup has stopped.
     ///
     /// @param reached the last moment before the damage
     static SnapshotFailure unreachable(String damage, History history, Moment reached) {

@@ -14,7 +14,7 @@ import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.lease.RowsWithoutCheckpoints;
 
-/// Writes the rows of a state that no server uses as a snapshot file. Stateless.
+/// Writes the rows of a stopped member, or of a replayed backup, as a snapshot file. Stateless.
 final class SnapshotWriter {
 
     private static final int BLOCK_BYTES = 1 << 20;
@@ -22,7 +22,8 @@ final class SnapshotWriter {
     private SnapshotWriter() {
     }
 
-    /// Writes the file with its SHA-256. It gets its name when it is complete and on disk.
+    /// Writes the snapshot file with its SHA-256 trailer. The file gets its final name only when it
+    /// is complete and synced.
     ///
     /// @param err receives progress
     static void write(StorageReads rows, Path target, PrintStream err) throws IOException {

@@ -8,7 +8,8 @@ import kv.member.offline.StoppedState;
 import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Option;
 
-/// The flags that say which entries of a stopped member's log count, and what to do about damage.
+/// The flags that select which entries of a stopped member's log are applied, and whether damage is
+/// tolerated.
 public final class StateOptions {
 
     @Option(names = "--wal-dir", paramLabel = "DIR", description = "directory of the log"
@@ -31,7 +32,7 @@ public final class StateOptions {
         return allowDamage;
     }
 
-    /// Applies the log to an engine, and prints what the result lacks.
+    /// Applies the log to an engine, and warns of entries that are missing from the result.
     ///
     /// @throws SnapshotFailure if entries are missing and the flags do not allow that
     public StoppedState read(StorageEngine engine, WalDirectory log, PrintStream err) {

@@ -45,14 +45,14 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
         }
     }
 
-    /// The place of etcd's database.
+    /// The path of etcd's database file, `member/snap/db`.
     public Path database() {
         return EtcdGuard.path(directory.root());
     }
 
-    /// Whether etcd has written the directory last. If kvd has run in it, a file in the place of
-    /// the database counts only if it is not kvd's guard and has data: `etcdctl defrag` of 3.4
-    /// creates an empty one.
+    /// Whether etcd, and not kvd, was the last to write the directory. Once kvd has run in it,
+    /// `member/snap/db` counts as etcd's only if it is not kvd's guard and has data, because
+    /// `etcdctl defrag` of 3.4 creates an empty database.
     public boolean ofEtcd() throws IOException {
         return directory.engine().isEmpty() ? EtcdGuard.databaseIn(FILES, directory.root())
                 : StrayDatabase.hasData(FILES, directory.root());

@@ -43,9 +43,9 @@ final class TargetOptions {
                 providers.backupTarget(url, keyFile, settings.plugins()), Clock.SYSTEM, err);
     }
 
-    /// Those of the histories at the target that the flags select.
+    /// Returns the history that `--history` names, or all histories without that flag.
     ///
-    /// @throws SnapshotFailure if there is none
+    /// @throws SnapshotFailure if no history matches
     List<History> select(List<History> all) {
         if (all.isEmpty()) {
             throw SnapshotFailure.because("there is no backup at this URL. Next: compare it with"

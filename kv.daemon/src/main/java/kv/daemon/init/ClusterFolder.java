@@ -21,9 +21,10 @@ import kv.transport.tls.file.Certificates;
 import kv.transport.tls.file.TlsFile;
 import kv.transport.tls.file.TlsIdentity;
 
-/// The folder that `kvd init` writes. A key is only ever created, never replaced or deleted.
+/// The folder of certificates and configuration files that `kvd init` writes. A private key is only
+/// ever created, never replaced or deleted.
 ///
-/// @param until when the certificates expire that are signed now
+/// @param until the expiry time of the member and user certificates that this run signs
 record ClusterFolder(Path root, Instant until) {
 
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(3_650);
@@ -34,9 +35,9 @@ record ClusterFolder(Path root, Instant until) {
     private static final String PUBLIC = "rw-r--r--";
     private static final String SCRIPT = "rwxr-xr-x";
 
-    /// A certificate, whose key is beside it.
+    /// A certificate to issue for a member or a user. Its private key is stored beside it.
     ///
-    /// @param hosts empty for that of a user
+    /// @param hosts the subject alternative names; empty in a user's certificate
     private record Leaf(Path file, X500Principal subject, List<String> hosts,
             CertificateAuthority signer, Instant until) {
     }
@@ -83,7 +84,7 @@ record ClusterFolder(Path root, Instant until) {
         create(user("root").resolve("enable-auth"), ClusterTexts.ENABLE_AUTH, SCRIPT);
     }
 
-    /// @param before the settings without a member that this one replaces
+    /// @param before the cluster's settings, without any member that the new one replaces
     void addMember(ClusterSettings before, MemberAddress member)
             throws IOException, GeneralSecurityException {
         ClusterSettings after = before.with(member);
@@ -104,7 +105,8 @@ record ClusterFolder(Path root, Instant until) {
         create(folder.resolve("kvd.yml"), config, PUBLIC);
     }
 
-    /// A member has no common name, because that would be the name of a user.
+    /// Lists the certificates of a member. Its server and peer certificates have no common name,
+    /// because a common name would authenticate as a user.
     private List<Leaf> leaves(MemberAddress member, boolean joins) throws IOException {
         Path folder = member(member.name());
         var subject = new X500Principal("OU=" + member.name() + ",O=kvd");
@@ -152,9 +154,10 @@ record ClusterFolder(Path root, Instant until) {
         }
     }
 
-    /// Signs the same keys again, so that a member never sees a certificate without its key.
+    /// Renews certificates for their existing keys, so that a running member never sees a
+    /// certificate that does not match its key.
     ///
-    /// @param names of members and users; empty for all
+    /// @param names the members and users to renew; empty for all
     /// @return the renewed files
     List<Path> renew(List<String> names) throws IOException, GeneralSecurityException {
         List<Leaf> leaves = new ArrayList<>();
@@ -184,7 +187,8 @@ record ClusterFolder(Path root, Instant until) {
         return leaves.stream().map(Leaf::file).toList();
     }
 
-    /// The authorities, members and users, without the copies of the authorities.
+    /// The certificate files of the authorities, members and users, without the copies of the
+    /// authorities' certificates.
     List<Path> certificates() throws IOException {
         settings();
         try (Stream<Path> files = Files.walk(root, 3)) {

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What `kvd init` was told about a cluster, for the commands that add to it. Immutable.
+/// The settings given to `kvd init`, saved in `cluster.json` for its later subcommands. Immutable.
 ///
-/// @param token tells this cluster from others with the same members
-/// @param configDir has the installed folder of each member
-/// @param dataDir has the data directory of each member
+/// @param token the initial cluster token, which distinguishes clusters with the same members
+/// @param configDir the parent directory of each member's installed folder
+/// @param dataDir the parent directory of each member's data directory
 record ClusterSettings(String token, int clientPort, int peerPort, int consolePort,
         String configDir, String dataDir, List<MemberAddress> members) {
 
@@ -70,7 +70,7 @@ record ClusterSettings(String token, int clientPort, int peerPort, int consolePo
                 token, clientPort, peerPort, consolePort, configDir, dataDir, others.toList());
     }
 
-    /// A text for each member, separated by commas.
+    /// Maps each member to a text, and joins the texts with commas.
     String list(Function<MemberAddress, String> text) {
         return members.stream().map(text).collect(Collectors.joining(","));
     }

@@ -3,7 +3,7 @@ package kv.daemon.init;
 import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
 
-/// The configuration files, scripts and instructions of a cluster.
+/// Generates the configuration files, scripts and instructions of `kvd init` for a cluster.
 record ClusterTexts(ClusterSettings cluster) {
 
     /// The script `enable-auth` in the administrator's folder.
@@ -25,7 +25,7 @@ record ClusterTexts(ClusterSettings cluster) {
                         + one.url(cluster.peerPort()))), yaml(cluster.token())));
     }
 
-    /// The configuration file of a member that joins those of this cluster.
+    /// The configuration file of a new member that joins the existing members.
     String joinerConfig(MemberAddress member) {
         return config(member, """
                 # The member adds itself at its first start, as root. join.pem lasts a week.
@@ -79,7 +79,7 @@ record ClusterTexts(ClusterSettings cluster) {
         return yaml(cluster.installed(member).resolve(name));
     }
 
-    /// A string of JSON is one of YAML too.
+    /// Quotes a value as a JSON string, which is also a valid YAML string.
     private static String yaml(Object value) {
         return new JsonPrimitive(value.toString()).toString();
     }
@@ -98,7 +98,7 @@ record ClusterTexts(ClusterSettings cluster) {
                 """.formatted(cluster.endpoints());
     }
 
-    /// How to install a member, whose folder is at a path.
+    /// The instructions for installing a member from its generated folder.
     String installation(MemberAddress member, Path folder) {
         Path installed = cluster.installed(member);
         return """

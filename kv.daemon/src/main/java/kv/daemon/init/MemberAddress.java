@@ -14,7 +14,7 @@ record MemberAddress(String name, List<String> hosts) {
     private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final int MAX_HOST_CHARS = 253;
 
-    /// @throws InitRefusal if the text has another form
+    /// @throws InitRefusal if the text is not a valid `NAME=HOST[,HOST...]`
     static MemberAddress parse(String text) {
         String[] parts = text.split("=", 2);
         if (parts.length < 2) {
@@ -48,14 +48,14 @@ record MemberAddress(String name, List<String> hosts) {
         return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /// A port cannot be bound to a name.
+    /// The URL to listen on. It has `0.0.0.0` in place of a host name, which cannot be bound.
     String listenUrl(int port) {
         return IpAddresses.parse(hosts.getFirst()).isPresent() ? url(port)
                 : "https://0.0.0.0:" + port;
     }
 
-    /// Peers also check the address from which a member connects. On one machine that is 127.0.0.1,
-    /// whichever loopback address the member has.
+    /// The hosts for the peer certificate. A member on any loopback address also gets 127.0.0.1,
+    /// because its connections come from there, and peers check that source address too.
     List<String> peerHosts() {
         return IpAddresses.parse(hosts.getFirst()).filter(InetAddress::isLoopbackAddress).isEmpty()
                 ? hosts : Stream.concat(hosts.stream(), Stream.of("127.0.0.1")).distinct().toList();

@@ -60,7 +60,7 @@ final class InspectCommand implements Callable<Integer> {
         }
     }
 
-    /// The single values, by their names in JSON.
+    /// The scalar values of the report, keyed by their JSON names.
     private static Map<String, Object> values(MemberReport report) {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("program", report.ofEtcd() ? "etcd" : "kvd");

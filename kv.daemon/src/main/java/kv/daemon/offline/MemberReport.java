@@ -33,13 +33,14 @@ import kv.store.wal.ReadableLog;
 /// What the files of a stopped member of kvd or etcd say about it, as far as they are readable.
 ///
 /// @param engine name of kvd's storage engine; empty for etcd, or if it is unknown
-/// @param data empty if neither the engine or database nor the log gives it
+/// @param data the stored state; empty if it cannot be read from engine, database or log
 /// @param log what is readable of the log
 /// @param problems why something is missing from the report
 record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> data, ReadableLog log,
         List<String> problems) {
 
-    /// @param stored index of the newest entry in the engine or database; empty if that is damaged
+    /// @param stored the applied index in the engine or etcd's database; empty if the engine is
+    ///     damaged
     /// @param committed index up to which the entries are known to be committed
     /// @param storageVersion empty before 3.6
     record State(Optional<Long> stored, long committed, Membership members, String storageVersion) {
@@ -52,7 +53,7 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> dat
         }
     }
 
-    /// Reads the files.
+    /// Builds the report from the files of a stopped member.
     static MemberReport of(StoppedDirectory member, EngineOptions options, Providers providers)
             throws IOException {
         if (member.ofEtcd()) {
@@ -81,7 +82,7 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> dat
         TableRows tables = TableRows.load(state.rows());
         State data = State.of(tables, engine.map(_ -> state.stored().index()),
                 state.applied().index(), new Cluster(tables, new LearnerLimit(1)).membership());
-        // That a log does not continue a damaged engine is no damage of the log.
+        // Without a readable engine, read the log alone: a mismatch is not the log's fault.
         ReadableLog log = engine.isPresent() ? state.log() : ReadableLog.read(member.log());
         problems.addAll(log.damage());
         if (engine.isPresent()) {

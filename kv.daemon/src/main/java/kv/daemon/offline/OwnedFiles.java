@@ -9,8 +9,8 @@ import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreFile;
 
-/// The disk, where new files and directories get a given owner. So root can convert a directory
-/// that the user of a service opens afterwards.
+/// File access that gives new files and directories a fixed owner. So root can convert a directory
+/// that the service's user opens afterwards.
 ///
 /// @param user the numeric id of the owner
 /// @param group the numeric id of the owner's group
@@ -20,7 +20,7 @@ record OwnedFiles(int user, int group) implements FileAccess {
     private static final String USER = "unix:uid";
     private static final String GROUP = "unix:gid";
 
-    /// Gives new files the owner of this one.
+    /// Creates file access that gives new files the user and group of `model`.
     static OwnedFiles like(Path model) throws IOException {
         return new OwnedFiles(
                 (int) Files.getAttribute(model, USER), (int) Files.getAttribute(model, GROUP));

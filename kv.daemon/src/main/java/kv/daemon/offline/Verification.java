@@ -53,7 +53,7 @@ final class Verification {
         return damaged;
     }
 
-    /// What has kept a part from being checked.
+    /// The failure, other than damage, that has prevented a part from being checked.
     Optional<Exception> obstacle() {
         return obstacle;
     }
@@ -107,7 +107,8 @@ final class Verification {
             rows(opened.engine());
             whole("storage engine", ", entries up to " + stored.get().index());
         } catch (StorageException | IOException unreadable) {
-            // An engine that has opened and then fails its check need not know DamagedStorage.
+            // Once the engine has opened, any failure counts as damage, even without
+            // DamagedStorage.
             if (stored.isPresent() || WaysOut.isDamagedEngine(unreadable)) {
                 unreadable("storage engine", unreadable.getMessage(), unreadable);
             } else {

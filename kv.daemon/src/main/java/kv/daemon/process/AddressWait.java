@@ -15,10 +15,11 @@ import kv.net.IpAddresses;
 import kv.net.Url;
 
 /// Waits until this machine has the IP addresses to listen on, which may be assigned late in a
-/// boot. It does not look at ports, so it never waits for another server to stop. Stateless.
+/// boot. It does not check ports, so it never waits for another server to stop. Stateless.
 public final class AddressWait {
 
-    /// With the value `true`, the server waits. Otherwise it refuses to start, as etcd does.
+    /// The environment variable that, if `true`, makes the server wait for missing addresses.
+    /// Otherwise the server refuses to start, as etcd does.
     public static final String VARIABLE = "KVD_AWAIT_ADDRESSES";
 
     private static final Log LOG = Log.of(AddressWait.class);

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Lets G1 return free heap. Confined to its own thread, which waits for the collections.
+/// Makes G1 return free heap to the operating system. Confined to its own thread, which waits for
+/// the collections that it triggers.
 ///
 /// G1 shrinks the heap only after it has marked all objects. This class asks for a marking
 ///
@@ -22,9 +23,9 @@ public final class HeapShrinker {
     private static final String CONCURRENT = "-XX:+ExplicitGCInvokesConcurrent";
     private static final long LOOK_SECONDS = 10;
     private static final int QUIET_LOOKS = 2;
-    /// A heavy load lets the heap grow again, which must not be undone all the time.
+    /// Limits how often a busy heap is shrunk, because a heavy load makes it grow again.
     private static final int LOOKS_BETWEEN_SHRINKS = 6;
-    /// The largest young generation, and room for its survivors.
+    /// The maximum size of the young generation, plus space for its survivors.
     private static final long YOUNG_BYTES = 80L << 20;
     private static final String OLD_POOL = "G1 Old Gen";
 
@@ -37,14 +38,14 @@ public final class HeapShrinker {
 
     /// @param collections returns the number of garbage collections so far
     /// @param oversized tells whether the heap is mostly unused
-    /// @param shrink returns when its own collections are done
+    /// @param shrink triggers a collection, and returns when that has finished
     HeapShrinker(LongSupplier collections, BooleanSupplier oversized, Runnable shrink) {
         this.collections = collections;
         this.oversized = oversized;
         this.shrink = shrink;
     }
 
-    /// Starts to look at the collector, if the JVM has the options of `g1.jvm`.
+    /// Starts polling the garbage collector, if the JVM has the options of `g1.jvm`.
     public static void watch() {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(CONCURRENT)) {
             var shrinker = new HeapShrinker(

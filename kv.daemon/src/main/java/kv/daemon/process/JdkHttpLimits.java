@@ -22,7 +22,7 @@ public final class JdkHttpLimits {
         int connections = Math.clamp(
                 OpenFiles.ofProcess().forEachPort(), MIN_CONNECTIONS, MAX_CONNECTIONS);
         Map.of("jdk.httpserver.maxConnections", connections,
-                // A scraper that leaks its connections must leave room for the probes.
+                // A scraper that leaks connections must not lock out health probes.
                 "sun.net.httpserver.maxIdleConnections", connections / 2,
                 "sun.net.httpserver.maxReqTime", REQUEST_SECONDS,
                 "sun.net.httpserver.clockTick", CHECK_INTERVAL_MS,

@@ -25,7 +25,7 @@ import kv.member.log.Logging;
 /// Tool Interface reports all failures, so this subscribes to it.
 public final class ThreadShortage {
 
-    /// The same as that of Java when the heap is used up.
+    /// The exit code after a failed thread start. Java uses the same code when the heap is full.
     public static final int EXIT_CODE = 3;
 
     private static final Log LOG = Log.of(ThreadShortage.class);
@@ -43,7 +43,8 @@ public final class ThreadShortage {
     private static final int RESOURCE_EXHAUSTED_THREADS = 4;
     private static final long CAN_GENERATE_RESOURCE_EXHAUSTION_THREADS_EVENTS = 1L << 40;
 
-    /// Calls any function with up to four integers or pointers; it ignores those that it lacks.
+    /// Calls any native function with up to four integer or pointer arguments. A function with
+    /// fewer parameters ignores the extra arguments.
     private final MethodHandle caller;
 
     @SuppressWarnings("restricted")
@@ -52,9 +53,10 @@ public final class ThreadShortage {
                 FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
     }
 
-    /// Begins to watch, on a thread that then waits to end the process. Call it once.
+    /// Subscribes to failed thread starts, on a new thread that then waits to end the process. Call
+    /// it once.
     ///
-    /// @param exitCode asked when the process must end
+    /// @param exitCode supplies the exit code when the process must end
     public static void watch(IntSupplier exitCode) {
         Thread.ofPlatform().daemon().name("kvd-shortage").start(() -> {
             try (Arena arena = Arena.ofConfined()) {
@@ -103,7 +105,7 @@ public final class ThreadShortage {
         call(jvmti, SET_EVENT_NOTIFICATION_MODE, JVMTI_ENABLE, EVENT_RESOURCE_EXHAUSTED);
     }
 
-    /// Calls a function in the table to which an interface points.
+    /// Calls a function of a JNI or JVMTI interface by its index in the function table.
     private void call(long self, int function, long first, long second) throws Throwable {
         long table = read(self);
         require((int) caller.invokeExact(MemorySegment.ofAddress(
@@ -121,8 +123,8 @@ public final class ThreadShortage {
         }
     }
 
-    /// Runs on the thread that has failed to start another, and may hold any lock. So it only wakes
-    /// the one that waits.
+    /// The JVMTI callback. It runs on the thread that failed to start another, which may hold any
+    /// lock. So it only wakes the thread that ends the process.
     private static void onExhausted(long jvmti, long jni, int flags) {
         if ((flags & RESOURCE_EXHAUSTED_THREADS) != 0) {
             NOTICED.complete(null);

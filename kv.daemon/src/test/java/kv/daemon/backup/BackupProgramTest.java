@@ -174,7 +174,8 @@ class BackupProgramTest {
                 "--bump-revision=1000000000"), "Unless another member");
     }
 
-    /// Its leader failed during the first snapshot, and the next one continued history a.
+    /// The leader of history b failed during its first snapshot, and the next leader continued
+    /// history a.
     @Test
     void passesOverAnAbandonedHistory() throws IOException {
         new WrittenHistory(history.directory(), "b", BEGIN_MS + 10_000).log(3, 8);
@@ -262,7 +263,8 @@ class BackupProgramTest {
         assertRestores(history, 70, "--history", "a");
     }
 
-    /// Writes a history with a snapshot and the log up to 8, which begins so many minutes after a.
+    /// Writes a history with a snapshot and the log up to index 8. It begins `minutes` after
+    /// history a.
     private WrittenHistory later(String id, int minutes, Lineage.Kind kind, String parent)
             throws IOException {
         long beginMs = BEGIN_MS + minutes * 60_000L;
@@ -337,7 +339,7 @@ class BackupProgramTest {
         assertHas(restoreFile(1, time), full.getFileName().toString(), "--to-index 40.");
     }
 
-    /// Times stand still while the clock of a new leader is behind.
+    /// The recorded times do not advance while the clock of a new leader is behind.
     @Test
     void advisesNoEntryBeyondAGapThoughItHasTheSameTime() throws IOException {
         long timeMs = history.moment(40).timeMs();
@@ -404,7 +406,8 @@ class BackupProgramTest {
         assertHas(run(1, "list"), "there is no backup");
     }
 
-    /// A leader adds such pieces until it notices that its history is pruned.
+    /// A leader keeps adding log pieces to the current hour until it notices that its history was
+    /// pruned.
     @Test
     void prunesAnHourWhoseFirstPieceIsGone() throws IOException {
         run(0, "prune", "--history=a", "--yes");
@@ -416,7 +419,8 @@ class BackupProgramTest {
         assertHas(run(1, "list"), "there is no backup");
     }
 
-    /// As docs/backup-format.md describes it.
+    /// Marks a snapshot as withdrawn, as docs/backup-format.md describes, and returns the marker
+    /// file.
     private static Path withdraw(Path snapshot) throws IOException {
         return Files.createFile(Path.of(snapshot + ".withdrawn"));
     }
@@ -531,7 +535,7 @@ class BackupProgramTest {
         assertHas(run(0, "prune", "--history=0"), "no later history can be restored");
     }
 
-    /// Nothing says which of the two clocks was right.
+    /// The backup does not record which of the two leaders' clocks was right.
     @Test
     void aTimeThatAHistoryAndItsSuccessorBothHaveIsAmbiguous() throws IOException {
         WrittenHistory next = afterClockStep(20_000, Lineage.Kind.GAP);

@@ -55,7 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The disk that `kvd backup restore` needs, and what it leaves there. The snapshot has index 5.
+/// Tests the disk space that `kvd backup restore` needs, and the files that it leaves behind. The
+/// snapshot has index 5.
 class RestoreSpaceTest implements Providers {
 
     private static final long HUGE_BYTES = 2_000_000_000_000_000_000L;
@@ -91,7 +92,8 @@ class RestoreSpaceTest implements Providers {
         void run(Archive archive) throws IOException;
     }
 
-    /// Values that compress well, an old member, a removed one, and a lease with a checkpoint.
+    /// Writes a snapshot with compressible values, an old member, a removed member, and a lease
+    /// with a checkpoint.
     private void writeSnapshot(int values, EngineSize size) throws IOException {
         try (StorageEngine state = Fixtures.engine("heap").open(temp, StorageOptions.small())) {
             var loader = new EngineLoader(state);
@@ -112,7 +114,7 @@ class RestoreSpaceTest implements Providers {
         }
     }
 
-    /// An entry that changes nothing, after a snapshot with one value.
+    /// Writes a log piece with one empty entry, to follow a snapshot with one value.
     private void writeLog(long index, EngineSize size) throws IOException {
         store(archive -> archive.writeLog(new LogPiece(
                 new Piece("a", Piece.Kind.FIRST_LOG_OF_HOUR, index, index, 2, index, 0),

@@ -48,7 +48,7 @@ record WrittenHistory(
         this(directory, id, beginMs, notes, 0xc1, 1);
     }
 
-    /// A history of an earlier release.
+    /// Creates a history without notes, as an earlier release wrote it.
     WrittenHistory(Path directory, String id, long beginMs) {
         this(directory, id, beginMs, Notes.NONE);
     }

@@ -43,15 +43,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A table file gets damaged under a running member. Whoever meets the damage stops the member,
-/// which tells why.
+/// Damages a table file under a running member. Any operation that reads the damage must stop the
+/// member, which reports the cause.
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DamageWhileRunningTest {
 
     private static final String ENGINE = "rocksdb";
 
-    /// Its log has no entries for the keys, so a new member needs a snapshot.
+    /// A restored data directory. Its log has no entries for the keys, so a new member needs a
+    /// snapshot.
     private static Written restored;
 
     @TempDir

@@ -73,7 +73,7 @@ class DamagedFilesTest {
         return tests(Integer.getInteger("kvd.damages", LONG_SAMPLE));
     }
 
-    /// @param limit number of tests for each engine and past
+    /// @param limit the number of tests for each engine and each [Past]
     private Stream<DynamicTest> tests(int limit) throws IOException {
         Random random = new Random(seed);
         List<DynamicTest> tests = new ArrayList<>();

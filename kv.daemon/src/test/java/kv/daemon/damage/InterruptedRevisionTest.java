@@ -34,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Ends a store before each commit of a revision in parts, and before each commit with which the
-/// next start deletes these parts. Commits are atomic, so these are all states that a crash leaves.
+/// Crashes a store before each commit of a revision that is written in parts, and before each
+/// commit with which the next start deletes these parts. Commits are atomic, so this covers all
+/// states that a crash can leave.
 class InterruptedRevisionTest {
 
     private static final MvccOptions WHOLE = MvccOptions.defaults().withValueCacheBytes(1 << 16);
@@ -96,7 +97,7 @@ class InterruptedRevisionTest {
         }
     }
 
-    /// Starts again and again, each time with one more commit before the next crash.
+    /// Restarts the store repeatedly, and allows one more commit before each crash.
     private void recover(StorageEngine engine) {
         int commits = 0;
         do {
@@ -118,7 +119,8 @@ class InterruptedRevisionTest {
         return !keys.stream().allMatch(RevisionKey::valid);
     }
 
-    /// Applies the rest of the log, as far as a number of commits allows.
+    /// Applies the rest of the log, crashes after the given number of commits, and returns whether
+    /// it has crashed.
     private static boolean crashes(StorageEngine engine, int commits) {
         AtomicInteger left = new AtomicInteger(commits);
         StorageEngine crashing = (StorageEngine) Proxy.newProxyInstance(

@@ -27,7 +27,7 @@ import kv.server.Kvd;
 import kv.server.assembly.Host;
 import kv.server.plugin.PluginCatalog;
 
-/// A member in this JVM that is a cluster of its own, and a client of it.
+/// A single-member cluster in this JVM, with a client connected to it.
 final class LocalServer implements AutoCloseable {
 
     static final String ANY_PORT = "http://127.0.0.1:0";
@@ -36,7 +36,7 @@ final class LocalServer implements AutoCloseable {
     private final Kvd server;
     private final ClientSession session;
 
-    /// Why the member has stopped, and what it told before it closed its ports.
+    /// Why the member has stopped, with its health and metrics just before it closed its ports.
     record Failure(Throwable cause, boolean healthy, String metrics) {
     }
 

@@ -18,11 +18,11 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.server.flags.Flags;
 import kv.store.file.DiskFiles;
 
-/// What has happened to a data directory before it gets damaged.
+/// How a test's data directory was produced, before the test damages it.
 enum Past {
-    /// Stopped in order, with so much data that the key index was saved.
+    /// The member stopped gracefully, with enough data that it saved its key index.
     STOPPED,
-    /// Killed. The last keys are only in the log.
+    /// The member was killed. The last keys are only in the log.
     KILLED,
     /// Restored from a snapshot, so the keys are only in the engine.
     RESTORED;
@@ -33,7 +33,7 @@ enum Past {
     private static final int VALUE_BYTES = 3_000;
     private static final int LARGE_VALUE_BYTES = 900_000;
 
-    /// A data directory.
+    /// A data directory that a test has produced, with its expected keys.
     ///
     /// @param keys what a member must serve from it, see [LocalServer#keys()]
     record Written(Path directory, List<String> keys) {
@@ -65,7 +65,8 @@ enum Past {
         }
     }
 
-    /// A compaction ends with a sync, and the same thread then takes the snapshot for the hash.
+    /// Waits until the engine has synced. A compaction ends with a sync, and the same thread then
+    /// takes the snapshot for the hash.
     private static void syncEngine(LocalServer server) {
         LocalServer.<CompactionResponse>await(reply -> server.service(KvService.class).compact(
                 ClientCall.unlimited(),

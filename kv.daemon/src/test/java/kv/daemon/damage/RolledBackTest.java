@@ -40,9 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RolledBackTest {
 
     private static final String ENGINE = "rocksdb";
-    /// Its log begins at entry 1.
+    /// A recorded etcd member whose log begins at entry 1.
     private static final String YOUNG = "v3.4.23-basic-kill9";
-    /// Its database has data that is in no entry.
+    /// A recorded etcd member whose database has data that is in no log entry.
     private static final String RESTORED = "v3.7.1-restored";
     private static final String MOVE_AWAY = "move the file away";
 
@@ -167,7 +167,7 @@ class RolledBackTest {
         assertEquals(keysOfEtcd, serve(data, "", 0));
     }
 
-    /// An earlier release has advised that.
+    /// An earlier release advised operators to move etcd's database away.
     @ParameterizedTest
     @CsvSource({YOUNG + ", false", YOUNG + ", true", RESTORED + ", false", RESTORED + ", true"})
     void nothingUsesTheLogAfterTheDatabaseWasMovedAway(String member, boolean withoutKeptDatabase)

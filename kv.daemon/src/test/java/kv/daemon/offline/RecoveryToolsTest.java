@@ -33,11 +33,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the tools on a member whose engine lacks the last entries of its log: one that was taken
-/// over from a killed etcd 3.4.
+/// Runs the offline tools on a member that was taken over from a killed etcd 3.4, so that its
+/// engine is missing the last entries of its log.
 class RecoveryToolsTest {
 
-    /// What etcd reported before it was killed, and for the last revision in its database.
+    /// The `hashkv` results of etcd: just before it was killed, and for the last revision in its
+    /// database.
     private static final String HASH = "684120033, 97, 35";
     private static final String STORED_HASH = "1959126422, 94, 35";
 

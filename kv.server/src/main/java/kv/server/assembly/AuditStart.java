@@ -22,15 +22,17 @@ import kv.net.FileThreads;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 
-/// Gives a member's audit its file and its plugins. Nothing is written before the first record.
+/// Connects a member's audit to the audit file and the audit plugins. Nothing is written before the
+/// first record.
 ///
-/// @param assembly closes them at shutdown
+/// @param assembly closes the audit outputs at shutdown
 record AuditStart(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
     private static final Log LOG = Log.of(AuditStart.class);
-    /// Half of root's own calls, so that searches in a file that hangs cannot keep out the others.
+    /// Limits audit searches to half of the concurrent `/kvd/` calls allowed for root, so that
+    /// searches in a hanging file cannot block the other calls.
     private static final int MAX_SEARCHES = 16;
 
-    /// Finds a mistyped path before records are lost.
+    /// Checks that the audit file is writable, to catch a mistyped path before records are lost.
     ///
     /// @throws RefusedStart if `--audit-file` cannot be written
     static void check(ProcessConfig.Audit audit) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import kv.api.spi.backup.BackupTarget;
 import kv.member.log.Log;
 
-/// Asks the target of the backup once at the start, in the background. The first call of a client
-/// loads its code and finds its credentials, which takes seconds that a new leader does not have.
-/// A follower with wrong settings is also noticed before it leads. Stateless.
+/// Makes one background call to the backup target at startup. A client's first call loads its code
+/// and finds its credentials, which would delay a new leader by seconds. The call also reveals
+/// wrong settings on a follower before it becomes leader. Stateless.
 final class BackupProbe {
 
     private static final Log LOG = Log.of(BackupProbe.class);

@@ -38,10 +38,10 @@ import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
 import kv.transport.netty.EventLoops;
 
-/// Makes the checks of a first start on a directory of etcd, and changes nothing. It runs
-/// [StartChecks] as the start does. Where the start opens the data and the ports, it only reads and
-/// tries them, because etcd may be running. A refusal only skips the checks that depend on the
-/// refused one. Confined to one thread.
+/// Runs the checks of a first start on a data directory of etcd, and changes nothing. It runs
+/// [StartChecks] as a real start does, but only reads the data and tries the ports, because etcd
+/// may be running. A refusal skips only the checks that depend on the refused one. Confined to one
+/// thread.
 public final class DryRun {
 
     private static final FileAccess FILES = DiskFiles.INSTANCE;
@@ -81,7 +81,8 @@ public final class DryRun {
         }
     }
 
-    /// In a container, often only the data directory is writable. etcd ignores a folder there.
+    /// Creates a scratch folder in the temporary directory, or else in the data directory, which is
+    /// often the only writable place in a container. etcd ignores an extra folder there.
     private static Path createScratch(Path data) throws IOException {
         try {
             return Files.createTempDirectory("kvd-check-");
@@ -150,7 +151,7 @@ public final class DryRun {
             ReadableLog.requireUnused(log);
             return false;
         } catch (StoreRefusal usedOrUnreadable) {
-            return Files.isReadable(log.path()); // reading the data reports the rest
+            return Files.isReadable(log.path()); // the data check reports an unreadable log
         }
     }
 
@@ -234,7 +235,8 @@ public final class DryRun {
         return tls;
     }
 
-    /// Self-signed certificates that are still missing must not be created in the data directory.
+    /// Returns a configuration that creates any missing self-signed certificates in the scratch
+    /// folder, and not in the data directory.
     private ServerConfig withoutNewFiles() {
         MemberConfig member = config.member();
         return !TlsPorts.createsFiles(config) ? config : config.with(new MemberConfig(member.name(),

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import kv.member.config.RefusedStart;
 import kv.server.flags.NothingToRun;
 
-/// The results of checks. A [DryRun] prints each as a line when it is known; a start ends at the
-/// first refusal. Confined to one thread.
+/// Collects the results of the startup checks. A [DryRun] prints each result as a line at once; a
+/// real start ends at the first refusal. Confined to one thread.
 public final class Findings {
 
     /// A check with a result that later checks need.
@@ -36,7 +36,7 @@ public final class Findings {
         this.goesOn = goesOn;
     }
 
-    /// Creates findings that print nothing, and throw the failure of a step.
+    /// Creates the collector for a real start, which prints nothing and rethrows a step's failure.
     static Findings ofStart() {
         return new Findings(_ -> { }, false);
     }
@@ -59,9 +59,9 @@ public final class Findings {
         lines.accept(String.format("%-8s %s: %s", result, topic, text));
     }
 
-    /// Runs a step, and reports its failure in the words of a start.
+    /// Runs a check, and reports a failure with the message that a real start would give.
     ///
-    /// @return empty if it has failed
+    /// @return the result of the check; empty if the check has failed
     <T> Optional<T> attempt(String topic, Step<T> step) {
         try {
             return Optional.of(step.run());

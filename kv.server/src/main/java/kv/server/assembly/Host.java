@@ -6,11 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import kv.member.config.ServerConfig;
 
-/// The program around a server. It does at each step what concerns the whole process: the log,
-/// signals, and reports to a service manager. By default it does nothing.
+/// Callbacks to the program that hosts a server. The host handles what concerns the whole process:
+/// the log, signals, and reports to a service manager. By default each callback does nothing.
 public interface Host {
 
-    /// The host of a server in an application.
+    /// The host of a server that is embedded in an application. It does nothing.
     Host NONE = new Host() { };
 
     /// Called when the configuration has been read, before anything is opened or logged.
@@ -19,7 +19,7 @@ public interface Host {
     default void configured(ServerConfig config, Runnable stop) {
     }
 
-    /// Called from time to time while a start takes minutes.
+    /// Called periodically during a slow start, to show that the start is still running.
     default void working() {
     }
 

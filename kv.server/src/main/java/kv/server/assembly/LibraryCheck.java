@@ -18,10 +18,10 @@ public final class LibraryCheck {
     private static final String NEEDED_NETTY = "Netty 4.2.1 or later";
     private static final String NEEDED_PROTOBUF = "protobuf-java 4";
     private static final String OLDER_NETTY = "4\\.([01]\\.|2\\.0\\.).*";
-    /// Each jar of Netty has this file.
+    /// The resource in which each Netty jar records its version.
     private static final String NETTY_VERSIONS = "META-INF/io.netty.versions.properties";
-    /// A class of each of the older jars that could replace one of kvd's. Such a jar does no harm
-    /// if it comes after a new one with the same classes.
+    /// For each Netty artifact, one class that shows from which jar the artifact is loaded. An old
+    /// jar is harmless if it comes after a new jar with the same classes.
     private static final Map<String, String> NETTY_CLASSES = Map.of(
             "netty-common", "util/Version",
             "netty-buffer", "buffer/ByteBuf",
@@ -37,9 +37,9 @@ public final class LibraryCheck {
     private LibraryCheck() {
     }
 
-    /// Checks the libraries that this class sees.
+    /// Checks the versions of Netty and protobuf that kvd's class loader finds.
     ///
-    /// @throws RefusedStart if one is too old
+    /// @throws RefusedStart if a library is too old
     public static void run() {
         ClassLoader loader = LibraryCheck.class.getClassLoader();
         checkNetty(loader);
@@ -66,8 +66,8 @@ public final class LibraryCheck {
         }
     }
 
-    /// The version of a jar, if it is too old and its classes are used. A jar that was merged from
-    /// old and new ones may have the classes of either.
+    /// Returns the Netty version of a jar, if it is too old and its classes are used. A jar that
+    /// was merged from old and new jars may have the classes of either, and is accepted.
     private static Optional<String> olderNettyInUse(URL versions, ClassLoader loader)
             throws IOException {
         var listed = new Properties();

@@ -26,9 +26,9 @@ final class PluginHandlers {
         this.plan = plan;
     }
 
-    /// Returns the server's own handlers of a port, and those of the plugins that want it.
+    /// Returns the server's own handlers for a port, plus those of the plugins that serve the port.
     ///
-    /// @throws RefusedStart if two have the same path
+    /// @throws RefusedStart if two handlers have the same path
     List<HttpHandler> with(List<HttpHandler> own, Port port) {
         List<HttpHandler> all = new ArrayList<>(own);
         Map<String, String> owners = new HashMap<>();

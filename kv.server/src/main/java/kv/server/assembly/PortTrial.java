@@ -14,9 +14,9 @@ import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
 import kv.transport.netty.EventLoops;
 
-/// Opens ports without a member behind them, to learn whether a start would be refused. They stay
-/// open until the trial is closed, so that two of them with one address are found too. Confined to
-/// one thread.
+/// Opens ports without a member behind them, to learn whether a start would be refused. The ports
+/// stay open until the trial is closed, so that two ports with the same address are detected too.
+/// Confined to one thread.
 ///
 /// Each method throws [RefusedStart] as the start would.
 final class PortTrial implements AutoCloseable {

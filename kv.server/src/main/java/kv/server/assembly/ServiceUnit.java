@@ -18,7 +18,7 @@ record ServiceUnit(String name) {
     private static final Pattern IN_GROUPS = Pattern.compile("(?m)/(\\w[^/\\s]*\\.service)$");
     private static final long LIMIT_S = 5;
 
-    /// The unit of a process; empty if it has none, or that cannot be seen.
+    /// Finds the systemd unit of a process; empty if it has none, or if its cgroups are unreadable.
     static Optional<ServiceUnit> of(long pid) {
         try {
             return in(Files.readString(Path.of("/proc", Long.toString(pid), "cgroup")));
@@ -27,15 +27,16 @@ record ServiceUnit(String name) {
         }
     }
 
-    /// The unit that a list of control groups names.
+    /// Finds the systemd unit in the content of `/proc/PID/cgroup`.
     static Optional<ServiceUnit> in(String groups) {
         Matcher unit = IN_GROUPS.matcher(groups);
         return unit.find() ? Optional.of(new ServiceUnit(unit.group(1))) : Optional.empty();
     }
 
-    /// Reports a setting with which Java cannot run. Reports nothing if systemd cannot be asked.
+    /// Reports a refusal if the unit has `MemoryDenyWriteExecute=yes`, with which Java cannot run.
+    /// Reports nothing if systemd cannot be queried.
     ///
-    /// @param systemctl the program that asks it
+    /// @param systemctl the name or path of the `systemctl` program
     void check(String systemctl, Findings findings) {
         try {
             Process process = new ProcessBuilder(systemctl, "show",

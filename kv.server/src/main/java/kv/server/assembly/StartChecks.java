@@ -13,19 +13,19 @@ import kv.member.service.auth.token.TokenOptions;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 
-/// The list of the checks that need neither a port nor the data directory. A start runs it before
-/// it changes its disk or its cluster, and so does [DryRun]. No check may change anything.
+/// The startup checks that need neither a port nor the data directory. A start runs them before it
+/// changes its disk or its cluster, and [DryRun] runs them too. No check may change anything.
 ///
 /// @param assembly closes the parts that a check has to create
-/// @param findings gets the results, and decides whether a refusal ends the list
+/// @param findings collects the results, and decides whether a refusal ends the checks
 record StartChecks(ServerConfig config, Assembly assembly, Findings findings) {
 
-    /// What the checks have found or created. A part that was refused is missing.
+    /// The member's dependencies that the checks have found or created. A refused one is empty.
     record Parts(Optional<Plugin<StorageProvider>> engine,
             Map<String, Authenticator> authenticators, Optional<BackupTarget> backup) {
     }
 
-    /// @param plugins empty if they cannot be loaded; the checks that need them are then skipped
+    /// @param plugins empty if the plugins cannot be loaded; the checks that need them are skipped
     Parts run(Optional<PluginCatalog> plugins) {
         final var engine = plugins.flatMap(found ->
                 findings.attempt("plugins", () -> ServerAssembler.engine(config, found)));

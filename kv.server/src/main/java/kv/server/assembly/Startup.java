@@ -26,13 +26,14 @@ import kv.server.plugin.PluginUse;
 import kv.server.port.AdvertisedHost;
 import kv.server.port.DefaultHost;
 
-/// One server, from the first step of its start to its stop. The caller's thread runs the steps
-/// that need no other member; a thread of its own opens the client port later. Any thread may close
-/// the server at any time.
+/// The lifecycle of one server, from the first step of its start to its stop. The caller's thread
+/// runs the steps that need no other member; a separate thread opens the client port later. Any
+/// thread may close the server at any time.
 public final class Startup implements AutoCloseable {
 
     private static final Log LOG = Log.of(Startup.class);
-    /// For steps that may block, and so must not run on the loop that triggers them.
+    /// Creates threads for steps that may block, and so must not run on the loop that triggers
+    /// them.
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().name("kvd-server").daemon(false).factory();
 
@@ -55,7 +56,7 @@ public final class Startup implements AutoCloseable {
 
     /// Starts a server. If the host stops it in the meantime, the result is a stopped server.
     ///
-    /// @param transports those that the application has created
+    /// @param transports the transports that the embedding application has created
     /// @throws NothingToRun if the arguments are malformed, or ask for help or the version
     /// @throws RefusedStart if the start fails; nothing is left running
     public static Startup run(List<String> arguments, Map<String, String> environment,
@@ -115,7 +116,8 @@ public final class Startup implements AutoCloseable {
         return catalog(config).hasScheme(scheme);
     }
 
-    /// Whose directory it is. The flags decide that only for an empty one.
+    /// Determines whether the data directory belongs to a member or a proxy. The flags decide only
+    /// for an empty directory.
     private static DataDirectoryKind identifyDirectory(ServerConfig config) {
         DataDirectoryKind found = DataDirectoryKind.of(config.member().dataDirectory());
         boolean proxy = config.process().proxy().mode() != ProcessConfig.ProxyMode.OFF;
@@ -147,9 +149,9 @@ public final class Startup implements AutoCloseable {
         ready.complete(null);
     }
 
-    /// Runs until the server stops, so that the end after a failure needs no new thread. It watches
-    /// for failures only after the last step of the start, so that the host never hears of a
-    /// failure first and of a start afterwards.
+    /// Serves clients once the member is ready, and then waits for a failure or the stop. The
+    /// thread stays, so that stopping after a failure needs no new thread. It handles failures only
+    /// after the start's last step, so that the host never hears of a failure before the start.
     private void supervise(ServerAssembler server, RunningMember member) {
         awaitAny(member.ready(), member.failure(), stopped);
         if (!stopped.isDone() && !member.failure().isDone() && serveClients(server, member)) {
@@ -170,7 +172,7 @@ public final class Startup implements AutoCloseable {
         CompletableFuture.anyOf(events).exceptionally(_ -> null).join();
     }
 
-    /// @return false if that has failed, and the server is stopped
+    /// @return false if serving clients has failed, and the server has been stopped
     private boolean serveClients(ServerAssembler server, RunningMember member) {
         try {
             member.ready().join();
@@ -194,14 +196,15 @@ public final class Startup implements AutoCloseable {
         }
     }
 
-    /// Stops all parts, and then notifies of the first reason that was given.
+    /// Stops all parts, and then completes `ready` and `stopped` with the first reason for
+    /// stopping.
     ///
-    /// @return whether this was the first; later failures are consequences of the stop
+    /// @return whether this call was the first stop; later failures are consequences of the stop
     private boolean stop(Optional<Throwable> failure) {
         boolean first = reason.compareAndSet(null, failure);
         assembly.close();
         if (catalog != null) {
-            catalog.close(); // a start that was overtaken by the stop may have initialized more
+            catalog.close(); // a concurrent start may have initialized more plugins
         }
         ready.completeExceptionally(reason.get().orElseGet(
                 () -> new CancellationException("the server was closed before it was ready")));
@@ -214,7 +217,7 @@ public final class Startup implements AutoCloseable {
         return ready;
     }
 
-    /// Completes when all parts have stopped; with the reason, unless the server was closed.
+    /// Completes when all parts have stopped. Fails with the reason, unless the server was closed.
     public CompletableFuture<Void> stopped() {
         return stopped;
     }

@@ -45,7 +45,7 @@ final class WebClient implements AutoCloseable {
     ///
     /// @param form the body of the request; may be empty
     /// @throws java.util.concurrent.CompletionException if there is no response
-    /// @throws IllegalArgumentException if it redirects to an invalid URL
+    /// @throws IllegalArgumentException if a redirect has an invalid URL
     byte[] ask(String method, URI url, byte[] form) {
         URI next = url;
         for (int redirects = 0; ; redirects++) {

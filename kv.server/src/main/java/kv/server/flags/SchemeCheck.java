@@ -24,7 +24,7 @@ record SchemeCheck(Predicate<String> ofPlugin) {
 
     /// Checks the flags that are lists of URLs.
     ///
-    /// @param onCommandLine the names of the flags that are not from a variable or a file
+    /// @param onCommandLine the flags that were set on the command line, not by variable or file
     void flags(FlagValues values, Set<String> onCommandLine) {
         for (String name : values.names()) {
             Flag flag = FlagTable.find(name).orElseThrow();

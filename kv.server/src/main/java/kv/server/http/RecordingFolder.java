@@ -14,7 +14,7 @@ final class RecordingFolder {
     private RecordingFolder() {
     }
 
-    /// Returns the temporary folder if it is writable, and otherwise the spare one.
+    /// Returns the system's temporary folder if it is writable, and otherwise prepares `spare`.
     ///
     /// @throws IOException if the spare folder is needed and has less than `bytes` free
     static Path prepare(Path spare, long bytes) throws IOException {
@@ -36,7 +36,7 @@ final class RecordingFolder {
         return spare;
     }
 
-    /// The recorder's own API has no setting for its folder.
+    /// Sets the flight recorder's folder through JMX, because its Java API has no such setting.
     private static void moveRecorder(Path folder) throws IOException {
         try {
             ManagementFactory.getPlatformMBeanServer().invoke(

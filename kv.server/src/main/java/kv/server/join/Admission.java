@@ -10,16 +10,17 @@ import kv.server.join.IntentFile.Intent;
 import kv.server.join.IntentFile.Step;
 import kv.store.schema.MemberRow;
 
-/// Gets a member without a log an entry in the cluster's list that no process has used.
+/// Obtains an entry in the cluster's member list for a member that has no log yet. The entry must
+/// be one under which no process has run before.
 ///
 /// @param self the name and the peer URLs of this member
-/// @param replacement empty if an entry that has been used must stay
+/// @param replacement present with `--join-replace`, which allows removing a used entry
 record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile file,
         Optional<Replacement> replacement, SharedLimits limits) {
 
     private static final Log LOG = Log.of(Admission.class);
 
-    /// Takes one step.
+    /// Runs one round, which removes the former entry, adds a learner, or finds an unused entry.
     ///
     /// @return the cluster in which the member starts; empty if there are more steps
     /// @throws Obstacle if the step is not possible now
@@ -29,7 +30,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         intent.ifPresent(begun -> requireSameCluster(begun, roster));
         Optional<MemberRow> entry = ownEntry(roster);
         if (entry.isPresent() && unused(entry.get(), intent)) {
-            limits.checkNew(roster); // an operator may have added it, or a start with other flags
+            limits.checkNew(roster); // may be from an operator, or a start with other flags
             return Optional.of(new ClusterBootstrap(
                     entry.get(), roster.members(), roster.clusterId(), true));
         }
@@ -57,7 +58,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         try {
             cluster.addLearner(self.peerUrls());
         } catch (RefusedStart refusal) {
-            // Otherwise a learner that an operator adds next would count as this member's own.
+            // Undo the intent, or a learner that an operator adds next would count as self-added.
             earlier.ifPresentOrElse(file::write, file::delete);
             throw refusal;
         }
@@ -73,7 +74,7 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         }
     }
 
-    /// The entry with this member's peer URLs, and with its name or none yet.
+    /// Finds the member list's entry that has this member's peer URLs, and its name or no name yet.
     private Optional<MemberRow> ownEntry(Roster roster) {
         List<MemberRow> similar = roster.members().stream().filter(member ->
                 member.name().equals(self.name())
@@ -89,9 +90,10 @@ record Admission(MemberRow self, MemberApi cluster, PeerPorts peers, IntentFile 
         return similar.stream().findFirst();
     }
 
-    /// A member publishes its name when it first runs. Until then, only its own record tells.
-    /// Without one, the entry is an operator's, or the record was lost with the disk; a member that
-    /// may replace itself assumes the second.
+    /// Whether no process has run under an entry. A member publishes its name when it first runs;
+    /// before that, only its intent file shows whether the entry was used. Without that file,
+    /// either an operator added the entry or the file was lost with the disk; `--join-replace`
+    /// assumes the loss.
     private boolean unused(MemberRow entry, Optional<Intent> intent) {
         return entry.name().isEmpty()
                 && intent.filter(begun -> begun.memberId() == entry.id()).isEmpty()

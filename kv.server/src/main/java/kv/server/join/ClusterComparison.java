@@ -10,9 +10,10 @@ import kv.member.RunningMember;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 
-/// Finds out in the background whether `--join` names another cluster than that of the data. It
-/// only reports that: a start must not depend on these endpoints, and a member must not stop
-/// because another cluster has taken over an address, as after a restore. Any thread.
+/// Checks in the background whether `--join` names another cluster than the one that the local data
+/// belongs to. A mismatch is only reported: a start must not depend on these endpoints, and a
+/// member must not stop because another cluster has taken over an address, as after a restore. Any
+/// thread.
 final class ClusterComparison implements AutoCloseable {
 
     private static final Log LOG = Log.of(ClusterComparison.class);
@@ -22,16 +23,17 @@ final class ClusterComparison implements AutoCloseable {
 
     /// The endpoints that are not known to belong to the member's cluster.
     private final Map<String, MemberApi> open;
-    /// The id of the other cluster at each endpoint that has one.
+    /// The cluster id of each endpoint that belongs to another cluster, by URL.
     private final Map<String, Long> others = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /// @param endpoints the calls at each URL of `--join`
+    /// @param endpoints a client for each URL of `--join`
     ClusterComparison(Map<String, MemberApi> endpoints) {
         open = new ConcurrentHashMap<>(endpoints);
     }
 
-    /// Begins when the member is ready. One with the data of a former cluster may never be.
+    /// Starts the check when the member is ready, or after a timeout, because a member with the
+    /// data of a former cluster may never become ready.
     void start(RunningMember member) {
         Thread thread = Thread.ofPlatform().name("kvd-join-check").daemon()
                 .unstarted(() -> run(member));
@@ -40,7 +42,7 @@ final class ClusterComparison implements AutoCloseable {
     }
 
     private void run(RunningMember member) {
-        // So the usual restart, with the URLs of the cluster's own members, makes no call.
+        // Skip the URLs of known members, so that an ordinary restart makes no call.
         Predicate<String> listed = url -> member.ready().isDone()
                 && member.members().stream().anyMatch(row -> row.clientUrls().contains(url));
         try {
@@ -58,8 +60,8 @@ final class ClusterComparison implements AutoCloseable {
 
     /// Asks each endpoint that may belong to another cluster.
     ///
-    /// @param listed whether an endpoint is known to be a member's
-    /// @return whether none is left
+    /// @param listed whether an endpoint is a client URL in the local member list
+    /// @return whether no endpoint remains to be checked
     boolean round(long clusterId, Predicate<String> listed) {
         open.forEach((url, cluster) -> {
             if (listed.test(url) || settled(url, cluster, clusterId)) {

@@ -6,20 +6,22 @@ import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.transport.peer.PeerIdentity;
 
-/// Notes which members have reached this one at its advertised peer URL. Every member, also one of
-/// etcd, requests its streams there. That a learner catches up proves nothing, because it gets the
-/// entries over the streams that it has requested itself. Any thread.
+/// Records which members have reached this member at its advertised peer URL. Every member, of etcd
+/// too, requests its Raft streams there. Catching up does not prove that a learner is reachable,
+/// because it receives the entries over streams that it has requested itself. Any thread.
 final class IncomingStreams {
 
     private static final String PREFIX = "/raft/stream";
-    /// Far more than a cluster has members; requests with invented ids cannot fill the heap.
+    /// Limits the recorded ids, so that requests with invented ids cannot fill the heap. It is far
+    /// above any cluster's size.
     private static final int MAX_MEMBERS = 1_000;
     private static final int MAX_ID_CHARS = 16;
 
     private final Set<String> members = ConcurrentHashMap.newKeySet();
 
-    /// Makes the handler of streams note the requests for those of a member. Any other handler is
-    /// returned as it is, because the type of the one for snapshots decides how it gets a body.
+    /// Wraps the handler of Raft streams to record the requests addressed to `memberId`. Any other
+    /// handler is returned unwrapped, because the snapshot handler's type decides how it receives a
+    /// body.
     HttpHandler watch(HttpHandler link, long memberId) {
         if (!link.prefixes().contains(PREFIX)) {
             return link;

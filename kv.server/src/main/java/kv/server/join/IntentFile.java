@@ -11,8 +11,8 @@ import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 
-/// The file `member/join.intent`, which exists while a join is unfinished. It is synced before the
-/// step that it names. One thread at a time.
+/// The file `member/join.intent`, which records the current step of an unfinished join. It is
+/// synced before that step is taken. One thread at a time.
 record IntentFile(FileAccess files, Path path) {
 
     private static final Log LOG = Log.of(IntentFile.class);
@@ -23,7 +23,7 @@ record IntentFile(FileAccess files, Path path) {
         REMOVE,
         /// Adding a learner, whose id is not known yet. No log has been used for it.
         ADD,
-        /// Running as a learner that is to get a vote.
+        /// Running as a learner that is to be promoted to voter.
         PROMOTE
     }
 
@@ -31,7 +31,8 @@ record IntentFile(FileAccess files, Path path) {
     record Intent(Step step, long clusterId, long memberId) {
     }
 
-    /// A damaged file counts as none. That is safe, because it only withholds a promotion.
+    /// Reads the intent. A damaged file counts as absent, which is safe because that only withholds
+    /// a promotion.
     Optional<Intent> read() {
         if (!files.exists(path)) {
             return Optional.empty();

@@ -28,8 +28,8 @@ import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.JsonDocument;
 
-/// The part of `--join` and `--replica` in one start of a member. The starting thread calls the
-/// methods in the order in which they stand here, also without the flags; any thread may close.
+/// Carries out `--join` and `--replica` during one start of a member. The starting thread calls the
+/// methods in the order of their declaration, even without these flags; any thread may close.
 public final class Join implements AutoCloseable {
 
     private static final Log LOG = Log.of(Join.class);
@@ -37,13 +37,13 @@ public final class Join implements AutoCloseable {
     private final ServerConfig config;
     private final IntentFile file;
     private final PeerPorts peers;
-    /// Empty without `--join`.
+    /// The client for the endpoints of `--join`; empty without that flag.
     private final Optional<MemberApi> cluster;
     private final SharedLimits limits;
     private final ClusterComparison comparison;
     private final IncomingStreams streams = new IncomingStreams();
     private final Rounds rounds = new Rounds(Clock.SYSTEM);
-    /// Whether the member has come without data to this start.
+    /// Whether the member had no data when this start began.
     private volatile boolean fresh;
     private volatile boolean wantsVote;
     /// Whether the member has passed [#checkCaughtUp].
@@ -113,18 +113,18 @@ public final class Join implements AutoCloseable {
         return admitted;
     }
 
-    /// Checks a replica at each start, before the member answers any other.
+    /// Checks the memory of a replica at each start, before the member answers its peers.
     ///
     /// @param members the cluster as the member knows it
-    /// @throws RefusedStart if it has too little memory
+    /// @throws RefusedStart if the replica has too little memory
     public void checkReplica(long id, List<MemberRow> members) {
         if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
             limits.checkRestart(members);
         }
     }
 
-    /// Binds the intent to the member's id. Called when the log exists, and before the member
-    /// answers any other. A replica has no further step, and so drops the intent.
+    /// Writes the member's id into the join intent. Called when the log exists, and before the
+    /// member answers its peers. A replica is never promoted, and so deletes the intent.
     public void claim(RunningMember member) {
         file.read().ifPresent(intent -> {
             var own = new Intent(Step.PROMOTE, member.clusterId(), member.memberId());
@@ -142,7 +142,8 @@ public final class Join implements AutoCloseable {
         });
     }
 
-    /// The handlers of the peer port for the links of other members, and for those that join.
+    /// Returns the peer port's handlers for Raft traffic, which now record who reaches this member,
+    /// plus the handler that serves [LeaderSettings] to joining members.
     public List<HttpHandler> peerHandlers(List<HttpHandler> links, long memberId) {
         String settings = LeaderSettings.of(config).own().toString();
         return Stream.concat(
@@ -150,7 +151,8 @@ public final class Join implements AutoCloseable {
                 Stream.of(JsonDocument.at(LeaderSettings.PATH, () -> settings))).toList();
     }
 
-    /// Whether another voter, if there is one, has reached the member since its start. Any thread.
+    /// Whether another voter has reached this member since its start, or no other voter exists. Any
+    /// thread.
     public boolean isReached(RunningMember member) {
         List<Long> others = member.members().stream()
                 .filter(row -> !row.learner() && row.id() != member.memberId())
@@ -168,8 +170,8 @@ public final class Join implements AutoCloseable {
         return wantsVote;
     }
 
-    /// Reports the state of the member from now on, and has it promoted in the background if it has
-    /// added itself. Called when it has been started.
+    /// Registers the join's status and metrics, and starts the promotion in the background if the
+    /// member has added itself. Called after the member has started.
     public void finish(RunningMember member, MetricRegistry metrics) {
         var report = new JoinReport(
                 Clock.SYSTEM, this::wantsVote, () -> limits.replica() && member.learner());
@@ -187,10 +189,11 @@ public final class Join implements AutoCloseable {
         }
     }
 
-    /// Checks the memory of a new member or a replica after its replay. Only then does the first
-    /// know the size of the data, and the engine of the second may have lacked the list of members.
+    /// Checks the memory of a new member or a replica after its log replay. Only then does a new
+    /// member know the size of the data, and a replica's engine may have been missing the member
+    /// list before.
     ///
-    /// @throws RefusedStart if it has too little
+    /// @throws RefusedStart if the member has too little memory
     public void checkCaughtUp(RunningMember member) {
         if (member.learner() && (fresh || wantsVote)) {
             limits.checkCaughtUp(member.members(), member.room().neededBytes());
@@ -217,7 +220,8 @@ public final class Join implements AutoCloseable {
         }
     }
 
-    /// A member that runs does not stop for its credentials, which may be corrected meanwhile.
+    /// Runs one round of the promotion. A refusal is only retried, because a running member must
+    /// not stop over credentials that may be corrected meanwhile.
     private static boolean granted(VoteRequest request) {
         try {
             return request.round();

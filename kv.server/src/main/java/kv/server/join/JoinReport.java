@@ -10,11 +10,12 @@ import kv.api.report.JoinStatusReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 
-/// Tells operators whether this member is `joining`, `stuck` in its join, or a `replica`. Any
+/// Reports to operators whether this member is `joining`, `stuck` in its join, or a `replica`. Any
 /// thread.
 final class JoinReport {
 
-    /// Catching up may take any time. A member that has done so gets its vote within seconds.
+    /// How long after catching up a joining member is reported as stuck. Catching up may take any
+    /// time, but the promotion then normally takes seconds.
     private static final long STUCK_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Clock clock;

@@ -10,13 +10,13 @@ import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.store.schema.MemberRow;
 
-/// The settings that hold for the whole cluster while this member leads. They are changed one
-/// member at a time, so a new member that differs is not refused, but warns.
+/// The settings that apply to the whole cluster while this member is leader. Operators change them
+/// one member at a time, so a new member with other values only logs a warning.
 ///
 /// @param own the values of this member, by the names of their flags
 record LeaderSettings(JsonObject own) {
 
-    /// Where members tell them on the peer port. etcd and kvd 0.4.0 lack the path.
+    /// The path at which the peer port serves these settings. etcd and kvd 0.4.0 do not have it.
     static final String PATH = "/members/settings";
 
     private static final Log LOG = Log.of(LeaderSettings.class);
@@ -30,7 +30,7 @@ record LeaderSettings(JsonObject own) {
                         : GoDuration.format(Duration.ofNanos(compaction.retention())));
         own.addProperty("auto-compaction-mode",
                 compaction.mode() == CompactionConfig.Mode.SPACE ? "space" : "not space");
-        // The URL may have a secret.
+        // Report only whether the URL is set, because it may contain a secret.
         own.addProperty("backup-url", config.storage().backup().isPresent() ? "set" : "not set");
         own.addProperty("election-timeout", config.timing().electionMs());
         own.addProperty("heartbeat-interval", config.timing().heartbeatMs());
@@ -44,7 +44,7 @@ record LeaderSettings(JsonObject own) {
                 "next-step", "unless that is intended, restart this member with their value"));
     }
 
-    /// Describes each setting that some voters tell, and that none has as this member does.
+    /// Describes each setting for which some voters report a value, but none has the local value.
     List<String> differences(List<JsonObject> voters) {
         return own.entrySet().stream().flatMap(setting -> {
             var theirs = voters.stream().map(voter -> voter.get(setting.getKey()))

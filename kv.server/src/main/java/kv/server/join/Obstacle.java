@@ -7,7 +7,7 @@ final class Obstacle extends RuntimeException {
 
     private final String nextStep;
 
-    /// @param nextStep what the operator can do if it lasts
+    /// @param nextStep what the operator can do if the obstacle persists
     Obstacle(String reason, String nextStep) {
         super(reason, null, false, false);
         this.nextStep = nextStep;

@@ -14,7 +14,7 @@ import kv.member.cluster.version.Program;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.client.PeerRequest;
 
-/// What a join asks the members on their peer ports, where it needs no login. The caller waits.
+/// Queries other members on their peer ports during a join, which needs no login. Calls block.
 ///
 /// @param timeoutMs the time limit of each request
 record PeerPorts(Network network, long timeoutMs) {
@@ -31,21 +31,22 @@ record PeerPorts(Network network, long timeoutMs) {
         remote.clusterVersion(urls).join().ifPresent(ClusterStart::requireSupported);
     }
 
-    /// Those of the members that do not answer now.
+    /// Returns the given members that do not answer on their peer ports now.
     List<MemberRow> silent(List<MemberRow> members) {
         List<Optional<Program>> programs = programs(members);
         return IntStream.range(0, members.size()).filter(i -> programs.get(i).isEmpty())
                 .mapToObj(members::get).toList();
     }
 
-    /// Asks the members at once, and returns their answers in the same order.
+    /// Asks the members in parallel which program they run. The answers are in the same order, and
+    /// empty for members that do not answer.
     List<Optional<Program>> programs(List<MemberRow> members) {
         var remote = new RemoteCluster(network, timeoutMs);
         return members.stream().map(member -> remote.program(urls(member))).toList()
                 .stream().map(CompletableFuture::join).toList();
     }
 
-    /// Asks the members at once for a JSON document, and returns those that arrive.
+    /// Requests a JSON document from the members in parallel, and returns the ones that arrive.
     List<JsonObject> documents(List<MemberRow> members, String path) {
         return members.stream().map(member -> network
                 .askAny(urls(member), url -> PeerRequest.get(url, path, timeoutMs))
@@ -55,7 +56,7 @@ record PeerPorts(Network network, long timeoutMs) {
                 .stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
     }
 
-    /// Whether a member answers, and says that it is going to ask for a vote.
+    /// Whether a member answers, and reports that it is a learner that will request its promotion.
     boolean joins(MemberRow member) {
         return new RemoteCluster(network, timeoutMs).joins(urls(member)).join();
     }

@@ -35,8 +35,8 @@ import kv.api.text.SavedText;
 import kv.member.config.Discovery;
 import kv.store.schema.MemberRow;
 
-/// Calls the cluster as a client, at one endpoint of `--join` until a call fails there. The
-/// password goes only to these endpoints.
+/// Calls the cluster as an etcd client. It uses one endpoint of `--join` until a call fails there,
+/// and then the next. The password is sent only to these endpoints.
 final class RemoteMemberApi implements MemberApi {
 
     private static final String CREDENTIALS = "give --join-user and --join-password-file, or"
@@ -133,8 +133,9 @@ final class RemoteMemberApi implements MemberApi {
         }
     }
 
-    /// With users, older releases of etcd refuse a promotion that a follower forwards. The user
-    /// has not chosen the leader's URL, so the token goes there only with TLS.
+    /// Retries a promotion directly at the leader, because with authentication on, older releases
+    /// of etcd refuse a promotion that a follower forwards. The user has not chosen the leader's
+    /// URL, so the token is sent there only over TLS.
     private boolean promotedByLeader(long id, Roster roster) {
         Optional<String> url = roster.find(roster.leader()).stream()
                 .flatMap(leader -> leader.clientUrls().stream())
@@ -173,9 +174,9 @@ final class RemoteMemberApi implements MemberApi {
         }
     }
 
-    /// What the file can mean, its exact bytes first: a byte order mark or a blank is part of a
-    /// password that was set from the same file. Read for each login, so that a corrected file
-    /// needs no restart.
+    /// The candidate passwords from `--join-password-file`. The exact bytes come first, because a
+    /// byte order mark or a blank is part of a password that was set from the same file. Read for
+    /// each login, so that a corrected file needs no restart.
     private List<String> passwords() {
         try {
             byte[] bytes = SavedText.bytes(settings.passwordFile().orElseThrow());
@@ -230,7 +231,8 @@ final class RemoteMemberApi implements MemberApi {
         return failure.code().equals(Optional.of(code));
     }
 
-    /// Turns to the next endpoint. A new session also ends gRPC's long pauses between two dials.
+    /// Switches to the next endpoint after a failure. The new session also resets gRPC's long
+    /// reconnect backoff.
     private Obstacle leave(String reason, String nextStep) {
         final var obstacle = new Obstacle(endpoint() + ": " + reason, nextStep);
         disconnect();

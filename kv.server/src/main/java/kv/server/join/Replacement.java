@@ -5,12 +5,12 @@ import kv.store.schema.MemberRow;
 
 /// `--join-replace`: decides when the entry of a member whose data is lost may be removed.
 ///
-/// @param maxLearners this member's `--max-learners`, which stands for that of the cluster
+/// @param maxLearners this member's `--max-learners`, assumed to equal that of the cluster
 record Replacement(PeerPorts peers, int maxLearners) {
 
     /// @throws Obstacle if the entry must stay for now
     void check(Roster roster, MemberRow lost) {
-        // This process turns every peer away, so an answer comes from another.
+        // This process still rejects all peers, so any answer comes from another process.
         if (peers.silent(List.of(lost)).isEmpty()) {
             throw new Obstacle("another process answers at the peer URL of this member",
                     "stop it, or give this member another --name and other peer URLs");
@@ -21,8 +21,9 @@ record Replacement(PeerPorts peers, int maxLearners) {
         }
     }
 
-    /// The list of members does not prove this: the former process may still run, and have been
-    /// part of the quorum that confirmed it.
+    /// Requires that a quorum of the remaining voters answers. The linearizable member list does
+    /// not prove that: the lost member's process may still run, and have been part of the
+    /// confirming quorum.
     private void requireQuorum(List<MemberRow> others) {
         List<MemberRow> silent = peers.silent(others);
         if (others.size() - silent.size() < Roster.quorum(others.size())) {
@@ -32,8 +33,9 @@ record Replacement(PeerPorts peers, int maxLearners) {
         }
     }
 
-    /// Without a place for a learner, the cluster would stay smaller. A member that joins gives up
-    /// its place by itself, and may need this removal for that.
+    /// Requires a free learner slot, without which the removed voter could not rejoin. Joining
+    /// learners are not counted: they free their slots by promotion, and may need this removal for
+    /// that.
     private void requirePlace(List<MemberRow> learners) {
         List<MemberRow> staying = learners.stream().filter(one -> !peers.joins(one)).toList();
         if (staying.size() >= maxLearners) {

@@ -7,14 +7,14 @@ import kv.store.schema.MemberRow;
 /// The members of a cluster, from a linearizable read.
 ///
 /// @param leader the id of the leader; 0 if it is unknown
-/// @param commitIndex the newest committed entry
-/// @param space that of the member which has answered
+/// @param commitIndex the index of the newest committed entry
+/// @param space the database size and quota of the member that has answered
 record Roster(long clusterId, long leader, long commitIndex, List<MemberRow> members, Space space) {
 
     /// The disk space of a member.
     ///
     /// @param usedBytes the part of its database that is in use
-    /// @param quotaBytes negative if it has no quota; 0 if it does not tell, as etcd 3.5
+    /// @param quotaBytes negative without a quota; 0 if it is not reported, as by etcd 3.5
     record Space(long usedBytes, long quotaBytes) {
     }
 

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 
-/// Repeats the rounds of a join, and logs what they wait for. One thread runs them; any thread may
-/// close.
+/// Repeats the rounds of a join with backoff, and logs what blocks them. One thread runs the
+/// rounds; any thread may close.
 final class Rounds implements AutoCloseable {
 
     private static final Log LOG = Log.of(Rounds.class);
@@ -31,8 +31,8 @@ final class Rounds implements AutoCloseable {
 
     /// Runs rounds until one has a result.
     ///
-    /// @param waiting is told each obstacle
-    /// @throws CancellationException once the rounds are closed
+    /// @param waiting receives the obstacle of each blocked round
+    /// @throws CancellationException once this loop is closed
     <T> T until(Supplier<Optional<T>> round, Consumer<Obstacle> waiting) {
         long pauseMs = SHORTEST_PAUSE_MS;
         while (!closed) {
@@ -52,7 +52,8 @@ final class Rounds implements AutoCloseable {
         throw new CancellationException("the server was closed while it joined");
     }
 
-    /// Progress changes the numbers in a reason, so they do not make it a new one.
+    /// Logs each distinct obstacle once per interval. Numbers in its message are ignored in the
+    /// comparison, because they change with progress.
     private void log(Obstacle obstacle) {
         if (clock.nowNs() - loggedSinceNs > LOG_AGAIN_NS) {
             loggedSinceNs = clock.nowNs();

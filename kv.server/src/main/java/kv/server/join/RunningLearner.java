@@ -9,9 +9,9 @@ import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
 import kv.member.call.OwnCall;
 
-/// The member of this server, as its join sees it.
+/// Adapts the local running member to the interface that its promotion needs.
 ///
-/// @param checked whether it has replayed its log, and passed the checks that follow
+/// @param checked whether the member has replayed its log, and then passed the memory check
 record RunningLearner(RunningMember member, BooleanSupplier checked)
         implements VoteRequest.Learner {
 

@@ -8,20 +8,22 @@ import kv.member.log.Log;
 import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
 
-/// Checks the two settings by which one member limits the writes of all, because every member
-/// stores all data: its memory and its quota. Each check throws a [RefusedStart] with the value
-/// that the member needs. The settings of the voters always suffice, so that a cluster that is full
-/// can still replace a member.
+/// Checks the memory and the quota of a joining member or a replica. Every member stores all data,
+/// so the smallest of each limits the writes of the whole cluster. A failed check throws a
+/// [RefusedStart] with the value that the member needs. The voters' own settings always pass, so
+/// that a full cluster can still replace a member.
 ///
 /// @param dataBytes this member's memory for data
-/// @param quotaBytes its quota; negative for none
-/// @param replica whether it is to be a replica
+/// @param quotaBytes this member's quota; negative for none
+/// @param replica whether this member runs with `--replica`
 record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean replica) {
 
     private static final Log LOG = Log.of(SharedLimits.class);
-    /// Machines of one size differ by less than one part in this many.
+    /// Memory limits that differ by at most 1/32 count as equal, because machines of the same
+    /// nominal size vary slightly.
     private static final int TOLERANCE = 32;
-    /// With less memory, the launcher makes the heap smaller than half of it.
+    /// The least memory to advise. Below it, the launcher gives the heap less than half of the
+    /// memory.
     private static final long LEAST_ADVISED_MB = 320;
     private static final long MB = 1 << 20;
 
@@ -38,8 +40,9 @@ record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean re
         checkMemory(rooms(voters), 0);
     }
 
-    /// Checks a new member by its own count, which is the only one if the voters run etcd. The
-    /// check is left out if no voter answers, because the member may be restarting.
+    /// Checks a new member's memory against the data size that it has measured itself, which is the
+    /// only figure if the voters run etcd. Skipped if no voter answers, because the member may be
+    /// restarting.
     void checkCaughtUp(List<MemberRow> members, long neededBytes) {
         List<Program> voters = voters(members);
         if (!voters.isEmpty()) {
@@ -54,7 +57,8 @@ record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean re
         }
     }
 
-    /// A voter may be smaller than the others, so that a cluster can move to smaller machines.
+    /// Warns if this member has less memory than all voters. A smaller voter is allowed, so that a
+    /// cluster can move to smaller machines.
     void warnIfSmallest(List<MemberRow> members) {
         limitToBeLowered(rooms(voters(members))).ifPresent(limitBytes -> LOG.warn(
                 "this member has less memory than the voters, and lowers the limit for the data of"
@@ -63,7 +67,8 @@ record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean re
                         limitBytes)));
     }
 
-    /// Unlike memory, a quota costs nothing, so a lower one is taken for a forgotten flag.
+    /// Refuses a quota below the cluster's, or too small for the data if the cluster's is unknown.
+    /// Unlike memory, a quota costs nothing, so a lower one is treated as a forgotten flag.
     private void checkQuota(Roster.Space space) {
         if (quotaBytes < 0) {
             return;
@@ -103,13 +108,13 @@ record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean re
         });
     }
 
-    /// The smallest limit of the voters, if this member has less.
+    /// The smallest data memory limit among the voters; empty unless this member has clearly less.
     private Optional<Long> limitToBeLowered(List<Program.Room> voters) {
         return voters.stream().map(Program.Room::limitBytes).min(Long::compare)
                 .filter(least -> dataBytes < least - least / TOLERANCE);
     }
 
-    /// The size of which the data fills three quarters.
+    /// Adds a third as headroom, so that `bytes` is three quarters of the result.
     private static long withReserve(long bytes) {
         return bytes + bytes / 3;
     }
@@ -126,7 +131,7 @@ record SharedLimits(PeerPorts peers, long dataBytes, long quotaBytes, boolean re
                 .stream().flatMap(Optional::stream).toList();
     }
 
-    /// Members of etcd report no room.
+    /// The memory capacities that the voters report. Members of etcd report none.
     private static List<Program.Room> rooms(List<Program> voters) {
         return voters.stream().flatMap(voter -> voter.room().stream()).toList();
     }

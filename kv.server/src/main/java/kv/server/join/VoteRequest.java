@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import kv.store.schema.MemberRow;
 
-/// Has a learner that runs promoted, once it has caught up, the leader has reached it, and its vote
-/// endangers no quorum.
+/// Requests the promotion of the local learner, once it has caught up, the leader has reached it,
+/// and another voter does not endanger the quorum.
 ///
 /// @param reachedBy whether the member with an id has reached this one at its advertised URL
 record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers, LongPredicate reachedBy) {
 
-    /// What a join needs to know of its own member.
+    /// The state of the local member on which its promotion depends.
     interface Learner {
 
         long id();
@@ -19,16 +19,17 @@ record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers, LongPredica
 
         long appliedIndex();
 
-        /// Whether it serves clients, and has just applied all that the leader had committed.
+        /// Whether the member serves clients, and has just applied all that the leader had
+        /// committed.
         boolean caughtUp();
 
-        /// Whether it serves clients and knows that it has a vote.
+        /// Whether the member serves clients and knows that it is a voter.
         boolean votes();
     }
 
-    /// Takes one step.
+    /// Runs one round, which requests the promotion if all conditions are met.
     ///
-    /// @return whether the member has its vote
+    /// @return whether the member is a voter
     /// @throws Obstacle if the step is not possible now
     boolean round() {
         if (self.votes()) {
@@ -53,7 +54,8 @@ record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers, LongPredica
         return false;
     }
 
-    /// As a leader, this member would get no renewals of leases from those that cannot reach it.
+    /// Requires that the leader has reached this member at its peer URL. If an unreachable member
+    /// became leader, the others could not forward lease renewals to it.
     private void requireReached(Roster roster) {
         MemberRow leader = roster.find(roster.leader()).orElseThrow(() -> new Obstacle(
                 "the cluster has no leader", "check that more than half of the voters run"));
@@ -66,8 +68,9 @@ record VoteRequest(Learner self, MemberApi cluster, PeerPorts peers, LongPredica
         }
     }
 
-    /// The new quorum must not depend on this member, which may fail at its first vote. Only the
-    /// second voter of a cluster has no such choice.
+    /// Requires that enough voters answer to form the new quorum without this member, which may
+    /// fail right after its promotion. The exception is a cluster's second voter, which every
+    /// quorum needs.
     private void requireQuorum(List<MemberRow> voters) {
         List<MemberRow> silent = peers.silent(voters);
         int needed = Math.min(voters.size(), Roster.quorum(voters.size() + 1));

@@ -4,7 +4,8 @@ import kv.api.service.Services;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 
-/// What the server offers to all its plugins. It grows while the server starts. Any thread.
+/// The metrics registry, services and client memory that the server offers to all plugins. They are
+/// added as the start proceeds. Any thread.
 public final class Facilities {
 
     private volatile MetricRegistry metrics = MetricRegistry.none();

@@ -15,8 +15,8 @@ public final class InstalledTransports implements Transports {
     private final Map<String, String> environment;
     private Transports all;
 
-    /// Called by ServiceLoader, which would turn an exception into an error. So the plugins are
-    /// opened later.
+    /// Called by ServiceLoader. The plugins are opened only on first use, because ServiceLoader
+    /// would turn an exception here into an error.
     public InstalledTransports() {
         this(System.getenv());
     }

@@ -18,8 +18,8 @@ import kv.api.spi.transport.TransportProvider;
 /// A kind of plugin.
 ///
 /// @param type the interface that its plugins implement
-/// @param description what they do, for messages
-/// @param naming finds the name of one
+/// @param description what plugins of this kind do, for messages
+/// @param naming returns the name of a plugin of this kind
 record Kind<P>(Class<P> type, String description, Function<P, String> naming) {
 
     static final Kind<StorageProvider> STORAGE = of(StorageProvider.class, "storage engine");

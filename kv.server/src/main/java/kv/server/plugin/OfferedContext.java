@@ -13,8 +13,8 @@ import kv.api.spi.plugin.PluginLog;
 import kv.api.spi.plugin.Setting;
 import kv.member.log.Log;
 
-/// The context of one plugin. Its threads end when they have no work, so it needs no closing. Any
-/// thread.
+/// The [PluginContext] that the server gives to one plugin. Its threads end when they have no work,
+/// so it needs no closing. Any thread.
 final class OfferedContext implements PluginContext {
 
     private final Settings settings;
@@ -26,7 +26,7 @@ final class OfferedContext implements PluginContext {
     private Services services;
 
     /// @param loader the context class loader of the plugin's threads
-    /// @param measured whether its calls are requests of clients
+    /// @param measured whether the plugin's calls count as client requests
     OfferedContext(Settings settings, Facilities facilities, ClassLoader loader, boolean measured) {
         this.settings = settings;
         this.facilities = facilities;

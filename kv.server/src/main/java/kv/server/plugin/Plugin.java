@@ -27,7 +27,7 @@ public final class Plugin<P> {
     private boolean initialized;
 
     /// @param origin the entry of the plugin directory; empty if the plugin is included
-    /// @param loader its context class loader
+    /// @param loader the context class loader for calls into the plugin
     Plugin(Kind<P> kind, P found, Optional<Path> origin, ClassLoader loader, PluginConfig config,
             Facilities facilities) {
         this.kind = kind;
@@ -49,7 +49,7 @@ public final class Plugin<P> {
         return name;
     }
 
-    /// The plugin itself, initialized.
+    /// Returns the plugin's provider, and initializes it on first use.
     public synchronized P provider() {
         if (!initialized) {
             origin.ifPresent(_ -> Logging.include(packageName));
@@ -61,7 +61,7 @@ public final class Plugin<P> {
         return provider;
     }
 
-    /// The plugin itself, for what it only declares, such as its schemes.
+    /// Returns the provider without initializing it, to read declarations such as its URL schemes.
     public P declared() {
         return provider;
     }

@@ -14,15 +14,16 @@ import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 import kv.server.plugin.jar.InstalledJars;
 
-/// What the plugin directory contains. Every entry but its README is in one of the three parts.
+/// The content of the plugin directory. Every entry but its README appears in at least one
+/// component of this record.
 ///
 /// @param plugins the providers of all kinds
-/// @param files for each jar, and each entry without one, what it is used as, or why it is not
+/// @param files for each jar, and each entry without jars, its use or the reason why it is unused
 /// @param failures for each entry that cannot be loaded, the reason
 record PluginDirectory(
         List<Plugin<?>> plugins, Map<String, String> files, List<RefusedStart> failures) {
 
-    /// Begins the text for a file that nothing needs.
+    /// The prefix of the description of an unused file.
     static final String UNUSED = "not used";
 
     /// Loads all plugins of the configured directory, or of that of the installation.

@@ -9,12 +9,12 @@ import kv.api.spi.plugin.Setting;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 
-/// Which plugins may be used, and whether the flags that name them are right.
+/// Decides which plugins may be used, and validates the flags that name plugins.
 ///
 /// @param plugins the plugins to choose from, the installed ones of each kind first
 record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
 
-    /// Why nothing may use a plugin.
+    /// The reason why a plugin is unusable: disabled, replaced or not configured. Empty if usable.
     Optional<String> unusable(Plugin<?> plugin) {
         if (config.disabled().contains(plugin.name())) {
             return Optional.of("--disable-plugin=" + plugin.name());
@@ -32,7 +32,7 @@ record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
         return plugins.stream().filter(plugin -> plugin.name().equals(name));
     }
 
-    /// The reasons for which a server must not start.
+    /// The errors in the plugins and their flags that must prevent a start.
     ///
     /// @param files the names in the plugin directory, which may be disabled too
     Stream<RefusedStart> problems(Set<String> files) {

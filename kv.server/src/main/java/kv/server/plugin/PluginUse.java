@@ -13,16 +13,17 @@ import kv.api.spi.http.Port;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 
-/// Which plugins a server uses with its configuration, and why not the others. The start, its log,
-/// the console and `kvd plugins` all ask here, so they agree. Any thread.
+/// Decides which plugins a server uses with its configuration, and why it leaves out the others.
+/// The start, its log, the console and `kvd plugins` all use this record, so they agree. Any
+/// thread.
 public record PluginUse(PluginCatalog catalog, ServerConfig config) {
 
     private static final Log LOG = Log.of(PluginUse.class);
 
-    /// The kinds of which a server uses one plugin.
+    /// The plugin kinds of which a server uses at most one plugin.
     private static final List<Kind<?>> SINGLE = List.of(Kind.METRICS, Kind.CLIENT, Kind.CONSOLE);
 
-    /// The handlers that are turned on.
+    /// The HTTP handler plugins that are enabled.
     public List<Plugin<HttpHandlerProvider>> handlers() {
         return catalog.handlers().stream().filter(plugin -> unused(plugin).isEmpty()).toList();
     }

@@ -9,12 +9,13 @@ import kv.member.config.RefusedStart;
 
 /// The settings of one plugin. Immutable.
 ///
-/// @param plugin its name
-/// @param declared the settings that it has
+/// @param plugin the plugin's name
+/// @param declared the settings that the plugin declares
 /// @param given the operator's values, by key
 record Settings(String plugin, List<Setting<?>> declared, Map<String, String> given) {
 
-    /// Why the plugin is left out, if it needs a setting and has got none at all.
+    /// The reason to leave the plugin out, if it has a required setting and no setting at all is
+    /// given.
     Optional<String> lacking() {
         return declared.stream()
                 .filter(setting -> given.isEmpty() && setting.defaultText().isEmpty())
@@ -40,7 +41,8 @@ record Settings(String plugin, List<Setting<?>> declared, Map<String, String> gi
         }
     }
 
-    /// Any value may be a secret, and the parsers of Java quote theirs.
+    /// Hides a setting's value in an error message. Any value may be a secret, and Java's parsers
+    /// quote their input.
     private static String without(String value, String message) {
         return value.isBlank() ? message
                 : message.replaceAll("(?<!\\w)" + Pattern.quote(value) + "(?!\\w)", "<hidden>");

@@ -27,14 +27,16 @@ import kv.transport.tls.TlsPort;
 /// TLS, a limit of connections, and the protocols. A port is bound early, and served when its
 /// protocols can answer.
 ///
-/// @param owner closes the parts
+/// @param owner receives the parts of each port, and closes them at shutdown
 public record PortAssembler(
         PluginCatalog plugins, EventLoops loops, MetricRegistry metrics, Owner owner) {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
-    /// An idle client takes up to 8 KB of heap, so all together take at most a quarter of it.
+    /// The heap budgeted per client connection. An idle client takes up to 8 KB, so idle clients
+    /// together take at most a quarter of the heap.
     private static final long HEAP_FOR_CLIENT = 32 << 10;
-    /// On the other ports, requests that have arrived in part count in no share of the memory.
+    /// The heap budgeted per connection on the other ports, where partly received requests are not
+    /// counted in any share of the memory plan.
     private static final long HEAP_FOR_OTHER = 256 << 10;
 
     /// The parts of a port, in the order in which they must be closed.
@@ -79,14 +81,15 @@ public record PortAssembler(
         return listener;
     }
 
-    /// The connections that fit into the memory. The listener itself looks after the descriptors.
+    /// The number of connections that fit into the heap. The listener itself enforces the limit of
+    /// file descriptors.
     private static int connections(Port port) {
         return Math.clamp(Runtime.getRuntime().maxMemory()
                 / (port == Port.CLIENT ? HEAP_FOR_CLIENT : HEAP_FOR_OTHER), 1, Integer.MAX_VALUE);
     }
 
-    /// A metrics port has a loop of its own, so that probes get a response while clients keep the
-    /// others busy.
+    /// The event loops for a port. A metrics port has its own loop, so that probes get a response
+    /// while clients keep the other loops busy.
     private EventLoops loopsOf(Port port) {
         if (port != Port.METRICS) {
             return loops;

@@ -71,7 +71,8 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
         return SizeText.parse(settings.getOrDefault(name, "")).orElse(standard);
     }
 
-    /// Java counts the heap, the buffers and itself only for the whole process.
+    /// The used bytes of a share. Java measures the heap, the buffers and its runtime only for the
+    /// whole process, not per member.
     private long used(Share share, StorageEngine engine) {
         return switch (share) {
             case COLLECTOR -> uncountedHeap();

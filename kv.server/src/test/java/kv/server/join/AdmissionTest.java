@@ -71,7 +71,7 @@ class AdmissionTest {
                 .orElseThrow();
     }
 
-    /// Makes this member m1 with an empty disk.
+    /// Makes the member under test m1, restarted with an empty disk and `--join-replace`.
     private void loseDisk() {
         name = "m1";
         url = FakeCluster.url(1);

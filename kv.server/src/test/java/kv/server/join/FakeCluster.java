@@ -15,14 +15,16 @@ import kv.transport.peer.PeerLinks;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
 
-/// A cluster that does whatever it is asked, and notes that. The founder with id N is called mN.
+/// A fake cluster that accepts and records every membership change. The founder with id N is named
+/// mN.
 final class FakeCluster implements MemberApi, Network {
 
     static final long ID = 0xc1;
 
     final List<MemberRow> members = new ArrayList<>();
     final List<String> changes = new ArrayList<>();
-    /// By the URL of each member that answers, what it adds to its `/version`.
+    /// The extra JSON fields in each running member's `/version`, by peer URL. Other members do not
+    /// answer.
     final Map<String, String> running = new HashMap<>();
     long clusterId = ID;
     Roster.Space space = new Roster.Space(0, 0);

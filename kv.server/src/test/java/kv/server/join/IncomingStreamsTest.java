@@ -17,7 +17,7 @@ class IncomingStreamsTest {
         }
     }
 
-    /// Otherwise a member that joins would wait for ever for the body of its snapshot.
+    /// If the handler lost its type, a joining member would wait forever for its snapshot's body.
     @Test
     void theHandlerOfSnapshotsStillGetsItsBodyInPieces() {
         assertInstanceOf(StreamedHandler.class,

@@ -16,22 +16,24 @@ import kv.member.backup.archive.Piece;
 /// The disk space that a restore needs, and the space that was free before it began. The need is
 /// a low estimate, so that no restore is refused on a disk on which the member could run.
 ///
-/// @param directory an existing one on that disk
+/// @param directory an existing directory on the disk that the restore writes to
 public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
 
-    /// What a member needs besides twice its space in use, by docs/maintenance.md.
+    /// The disk space that a running member needs on top of twice its data; see
+    /// docs/maintenance.md.
     private static final long MEMBER_RESERVE_BYTES = 256_000_000;
 
-    /// What the space of a restore depends on.
+    /// The inputs for estimating the disk space of a restore.
     ///
-    /// @param snapshot the one from which it starts
-    /// @param end the piece with its last entry, which may be the snapshot
-    /// @param engine the name of the storage engine that it uses
-    /// @param writesFile whether it writes a snapshot file beside the engine's files
+    /// @param snapshot the snapshot from which the restore starts
+    /// @param end the piece with the last restored entry, which may be the snapshot
+    /// @param engine the name of the storage engine to restore into
+    /// @param writesFile whether the restore writes a snapshot file beside the engine's files
     public record Plan(Piece snapshot, Piece end, String engine, boolean writesFile) {
     }
 
-    /// Reads the recorded sizes, and looks at the disk. Blocks.
+    /// Estimates the needed space from the sizes in the backup, and measures the free space.
+    /// Blocks.
     ///
     /// @param destination the directory or the file that the restore creates
     public static RestoreSpace of(Archive archive, Plan plan, Path destination) throws IOException {
@@ -49,10 +51,11 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     private static long neededBytes(Archive archive, Plan plan) throws IOException {
         Optional<Header> snapshot = header(archive, plan.snapshot());
         Optional<Long> recorded = inUseBytes(snapshot, plan.engine());
-        // Without a record, assume that the engine compresses as well as the backup.
+        // Without a recorded size, assume that the engine compresses as well as the backup.
         long first = recorded.isPresent() ? recorded.get() : archive.storedBytes(plan.snapshot());
         long last = inUseBytes(header(archive, plan.end()), plan.engine()).orElse(first);
-        // The file is not compressed. It is smaller than the snapshot if the data has shrunk since.
+        // A snapshot file is uncompressed. Scale its size down if the data has shrunk since the
+        // backup's snapshot.
         double fileBytes = plan.writesFile() ? snapshot.map(Header::sizeBytes).orElse(0L)
                 * Math.min(1, (last + 1.0) / (first + 1)) : 0;
         return Math.max(first, last + (long) fileBytes);
@@ -67,7 +70,7 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
         try {
             return Optional.of(archive.header(piece));
         } catch (DamagedPiece _) {
-            return Optional.empty(); // the restore reports it, or does without the piece
+            return Optional.empty(); // the restore reports the damage, or skips the piece
         }
     }
 

@@ -1,4 +1,4 @@
-/// Tells before a restore whether the disk has room for it.
+/// Checks before a restore whether the disk has enough free space.
 ///
 /// [RestoreSpace][kv.daemon.backup.disk.RestoreSpace] compares the sizes that the backup has
 /// recorded with the free space.

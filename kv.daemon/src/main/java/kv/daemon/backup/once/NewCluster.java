@@ -13,12 +13,12 @@ import kv.store.file.StoreRefusal;
 import kv.store.wal.ReadableLog;
 import kv.store.wal.WalDirectory;
 
-/// The cluster that a restore founds. Its id follows from the flags alone, so each member knows
-/// it before any of them runs. Blocks.
+/// The new cluster that a restore founds. Its id is derived from the flags alone, so each member
+/// knows the id before any member runs. The methods block.
 public record NewCluster(long id) {
 
-    /// Whether a member has a log, and so needs no restore. If that is too damaged to name its
-    /// cluster, the member's start reports it.
+    /// Whether the data directory already has a log, and so needs no restore. A log that is too
+    /// damaged to name its cluster also counts; the member's start reports the damage.
     ///
     /// @param walDirectory directory of the log, if it is outside of the data directory
     /// @throws StoreRefusal if the log is of another cluster, or a member uses the directory
@@ -42,8 +42,8 @@ public record NewCluster(long id) {
         }
     }
 
-    /// A history that the cluster has written. From then on the restored moment is outdated, and
-    /// a member without data must get them from the others.
+    /// Finds a backup history that this cluster has written. Once one exists, the restored moment
+    /// is outdated, and a member without data must get its data from the other members.
     public Optional<History> historyIn(Ancestry backup) throws IOException {
         for (History history : backup.histories().reversed()) {
             if (backup.writer(history).filter(writer -> writer.clusterId() == id).isPresent()) {

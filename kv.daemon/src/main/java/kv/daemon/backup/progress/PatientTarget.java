@@ -12,9 +12,9 @@ import kv.api.spi.backup.StoredObject;
 import kv.api.spi.backup.UnreadableObject;
 import kv.member.loop.Clock;
 
-/// Repeats the calls of a target that fails for a while, because the next restore would begin from
-/// nothing. The first call is not repeated: its failure is more likely a wrong URL or password.
-/// Any thread.
+/// A backup target that retries calls during an outage, because a failed restore would have to
+/// start over. Nothing is retried until one call has succeeded: an earlier failure is more likely a
+/// wrong URL or password. Any thread.
 public final class PatientTarget implements BackupTarget {
 
     private static final long FIRST_PAUSE_MS = 250;
@@ -60,7 +60,7 @@ public final class PatientTarget implements BackupTarget {
 
     @Override
     public void write(String name, Content content) throws IOException {
-        target.write(name, content); // the content can be called only once
+        target.write(name, content); // not retried: the content can be written only once
     }
 
     @Override
@@ -87,7 +87,8 @@ public final class PatientTarget implements BackupTarget {
         target.close();
     }
 
-    /// Opens its object again after a failure, and skips what it has delivered.
+    /// A stream that reopens its object after a read failure, and skips the bytes already
+    /// delivered.
     private final class Resumed extends InputStream {
 
         private final String name;

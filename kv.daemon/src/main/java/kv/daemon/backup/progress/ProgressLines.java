@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import kv.api.text.SizeText;
 
-/// Prints how far long work is, one line for each 64 MiB. One thread at a time.
+/// Prints the progress of a long operation, one line for each 64 MiB. One thread at a time.
 public final class ProgressLines {
 
     private static final long STEP_BYTES = 64L << 20;
@@ -22,13 +22,13 @@ public final class ProgressLines {
         this.done = done;
     }
 
-    /// Counts more bytes, and prints a line if it is due.
+    /// Adds to the processed bytes, and prints a line after every 64 MiB.
     public void add(long bytes) {
         addedBytes += bytes;
         reached(addedBytes);
     }
 
-    /// Returns a stream that counts the blocks that pass through it.
+    /// Returns a stream that counts the byte arrays written through it as progress.
     public OutputStream counting(OutputStream target) {
         return new FilterOutputStream(target) {
             @Override
@@ -39,7 +39,7 @@ public final class ProgressLines {
         };
     }
 
-    /// Prints a line if it is due, for work of unknown size.
+    /// Takes the bytes processed so far of an unknown total, and prints a line after every 64 MiB.
     public void reached(long bytes) {
         if (bytes - shownBytes >= STEP_BYTES) {
             shownBytes = bytes;
@@ -47,7 +47,7 @@ public final class ProgressLines {
         }
     }
 
-    /// Prints a line if it is due.
+    /// Takes the bytes processed so far and their total, and prints a line after every 64 MiB.
     public void reached(long bytes, long totalBytes) {
         if (bytes - shownBytes >= STEP_BYTES) {
             shownBytes = bytes;

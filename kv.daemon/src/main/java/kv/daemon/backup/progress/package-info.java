@@ -1,8 +1,8 @@
-/// Keeps a long command going, and visible.
+/// Progress output and retries for long-running commands.
 ///
-/// [ProgressLines][kv.daemon.backup.progress.ProgressLines] reports how far it is, and
-/// [PatientTarget][kv.daemon.backup.progress.PatientTarget] waits for a target that fails for a
-/// while.
+/// [ProgressLines][kv.daemon.backup.progress.ProgressLines] prints the progress, and
+/// [PatientTarget][kv.daemon.backup.progress.PatientTarget] retries calls while the backup target
+/// is unavailable.
 ///
 /// Not here: the commands themselves (kv.daemon.backup), and the retries of a member's writer.
 package kv.daemon.backup.progress;

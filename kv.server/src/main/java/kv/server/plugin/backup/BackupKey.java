@@ -13,9 +13,9 @@ import java.util.List;
 import kv.api.text.SavedText;
 import kv.member.config.RefusedStart;
 
-/// A key for backups.
+/// An encryption key for backups.
 ///
-/// @param id the first eight bytes of its SHA-256
+/// @param id the first eight bytes of the key's SHA-256
 /// @param cipher Tink's AES-GCM-HKDF streaming, with the parameters of the stored format
 public record BackupKey(long id, StreamingAead cipher) {
 
@@ -50,7 +50,7 @@ public record BackupKey(long id, StreamingAead cipher) {
     }
 
     private static BackupKey of(byte[] key) throws GeneralSecurityException {
-        // Not through a keyset: its stream reports every failure of the source as a wrong key.
+        // Avoid a Tink keyset: its stream reports every failure of the source as a wrong key.
         return new BackupKey(
                 ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(key)).getLong(),
                 new AesGcmHkdfStreaming(key, "HmacSha256", KEY_BYTES, SEGMENT_BYTES, 0));

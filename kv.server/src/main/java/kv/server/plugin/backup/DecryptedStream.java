@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import kv.api.spi.backup.UnreadableObject;
 
-/// The content of an encrypted object. It tells damage from a failure of the target, for both of
-/// which Tink throws a plain [IOException]. One thread.
+/// The plaintext of an encrypted backup object. It distinguishes damage from a failure of the
+/// backup target, although Tink throws a plain [IOException] for both. One thread.
 final class DecryptedStream extends InputStream {
 
     private final String name;
     private final InputStream clear;
     private boolean targetFailed;
 
-    /// @param stored positioned at Tink's header
+    /// @param stored the encrypted stream, positioned at Tink's header
     DecryptedStream(String name, BackupKey key, InputStream stored) throws IOException {
         this.name = name;
         try {

@@ -14,17 +14,18 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.api.spi.backup.UnreadableObject;
 
-/// Encrypts the objects of a target. An object is [#MAGIC], the id of its key, and a stream of
-/// Tink whose associated data is the object's name. So no object can pass for another one.
+/// A backup target that encrypts the objects of another target. An object consists of [#MAGIC], the
+/// id of its key, and a Tink stream whose associated data is the object's name. So no object can be
+/// substituted for another.
 ///
 /// With keys, a clear object is refused, because anyone with access to the target could have put
 /// it there. Without keys, objects are stored as they are, and an encrypted one is refused with
 /// that reason. Any thread.
 ///
-/// @param keys the first encrypts, and all decrypt; may be empty
+/// @param keys the first key encrypts, and any key can decrypt; may be empty
 public record Encryption(BackupTarget target, List<BackupKey> keys) implements BackupTarget {
 
-    /// Its last character is the version of the format.
+    /// The prefix of every encrypted object. Its last character is the version of the format.
     private static final byte[] MAGIC = "KVDENC01".getBytes(UTF_8);
     private static final int HEADER_BYTES = MAGIC.length + Long.BYTES;
 
@@ -39,7 +40,7 @@ public record Encryption(BackupTarget target, List<BackupKey> keys) implements B
         try {
             OutputStream clear = key.cipher().newEncryptingStream(out, name.getBytes(UTF_8));
             content.writeTo(clear);
-            clear.close(); // marks the last segment, which a failed content must not get
+            clear.close(); // marks the last segment, so it must not run after a failed write
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot encrypt " + name, e);
         }

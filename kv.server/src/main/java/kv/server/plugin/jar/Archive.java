@@ -21,8 +21,8 @@ import java.util.zip.ZipFile;
 /// A jar, or a directory of classes.
 ///
 /// @param names the paths of its files, with slashes
-/// @param descriptor its `module-info`
-/// @param services for each service, the providers that it declares in either way
+/// @param descriptor the archive's `module-info`, if it has one
+/// @param services the providers of each service, from `module-info` or `META-INF/services`
 record Archive(Path path, Set<String> names, Optional<ModuleDescriptor> descriptor,
         Map<String, List<String>> services) {
 
@@ -74,7 +74,7 @@ record Archive(Path path, Set<String> names, Optional<ModuleDescriptor> descript
         });
     }
 
-    /// Whether it has a class whose path begins with `prefix`.
+    /// Whether the archive has a class whose path begins with `prefix`.
     boolean hasClassIn(String prefix) {
         return classes().anyMatch(name -> name.startsWith(prefix));
     }

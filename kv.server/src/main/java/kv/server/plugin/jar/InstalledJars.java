@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// modules. An automatic module would read two copies of a library, and kvd itself may be on the
 /// class path.
 ///
-/// @param path the entry
+/// @param path the jar or folder in the plugin directory
 /// @param services for each service, the names of the provider classes
 /// @param jars every jar by its path in the plugin directory, with what it is used as
 public record InstalledJars(Path path, ClassLoader loader, Map<String, List<String>> services,
@@ -32,7 +32,8 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
 
     private static final List<String> API = List.of("kv/api/", "kv/transport/", "kv/net/");
 
-    /// For the classes of a library, the types of kvd that have them in their signatures.
+    /// For each library's package prefix, the kvd types that expose the library in their
+    /// signatures.
     private static final Map<String, List<String>> EXPOSED_BY = Map.of(
             "com/google/protobuf/", List.of("kv/api/pb/", "kv/api/method/", "kv/api/service/Reply"),
             "io/netty/", List.of("kv/transport/"));
@@ -133,7 +134,8 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
         }
     }
 
-    /// A jar without a descriptor, or on the class path, may be any module except one of the JDK.
+    /// Whether a required module is certainly missing. A jar without a descriptor, or on the class
+    /// path, could be any module except one of the JDK.
     private static boolean isMissing(String module, List<Archive> all) {
         if (ModuleLayer.boot().findModule(module).isPresent() || all.stream().anyMatch(archive ->
                 archive.descriptor().filter(found -> found.name().equals(module)).isPresent())) {

@@ -35,7 +35,8 @@ final class OwnFirstLoader extends URLClassLoader {
         this.services = services;
     }
 
-    /// Does not ask the parent first: the JDK's loaders also find the classes of kvd's modules.
+    /// Loads a class without asking the parent first, because the JDK's loaders also find the
+    /// classes of kvd's modules.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
@@ -60,8 +61,8 @@ final class OwnFirstLoader extends URLClassLoader {
         return own != null ? own : KVD.getResource(name);
     }
 
-    /// A service file is made from what the jars declare, because `provides` in a `module-info`
-    /// has no effect outside of a module layer.
+    /// Finds resources, and generates service files from the providers that the jars declare,
+    /// because `provides` in a `module-info` has no effect outside of a module layer.
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         boolean service = name.startsWith(Archive.SERVICES);

@@ -9,14 +9,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.spi.storage.StorageEngine;
 
-/// Surrounds each call of a provider: the plugin's class loader is the context class loader, and an
-/// exception gets a [PluginFailure].
+/// A dynamic proxy around a plugin's provider. It makes the plugin's class loader the context class
+/// loader during each call, and adds a [PluginFailure] to any exception.
 ///
-/// What an installed provider creates, such as an engine or a handler, gets the class loader too.
-/// That of an included one is called directly, so requests cost nothing more. Any thread.
+/// Objects that an installed provider creates, such as an engine or a handler, get the class loader
+/// through a proxy too. Those of an included provider are called directly, so requests have no
+/// overhead. Any thread.
 ///
 /// @param target the plugin's object
-/// @param blame names the plugin; empty for an object that a provider has created
+/// @param blame added to exceptions to name the plugin; empty for an object that a provider has
+///     created
 public record PluginCalls(Object target, ClassLoader loader, Optional<PluginFailure> blame)
         implements InvocationHandler {
 
