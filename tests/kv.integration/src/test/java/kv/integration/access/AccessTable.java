@@ -20,12 +20,12 @@ final class AccessTable {
 
     private static final Path TABLE =
             Path.of(System.getProperty("kvd.root"), "tests/golden/api/access.tsv");
-    /// The secret of the tokens.
+    /// The HMAC secret that signs the test's JWTs.
     static final String KEY = "a secret of thirty-two characters";
-    /// The index of the first caller that has no certificate of its own.
+    /// Index of the table's first column whose caller has no client certificate of its own.
     static final int FIRST_TOKEN = 4;
     static final String NO_MESSAGE = "no message";
-    /// The header `X-Forwarded-For` of all calls.
+    /// The value of the header `X-Forwarded-For` that all calls send.
     static final String FORWARDED_FOR = "192.0.2.9";
     private static final long YEAR_2100_S = 4_102_444_800L;
 
@@ -46,12 +46,12 @@ final class AccessTable {
     private AccessTable() {
     }
 
-    /// The names of the columns, then a line for each call: method, request and responses.
+    /// The table's lines: the column names, then the method, request and responses of each call.
     static List<String> lines() throws IOException {
         return Files.readAllLines(TABLE);
     }
 
-    /// The tokens of the callers from [#FIRST_TOKEN] on; empty for the one without a login.
+    /// The token of each caller, from column [#FIRST_TOKEN] on; empty for the anonymous caller.
     static List<String> tokens(long revision) throws Exception {
         return List.of(
                 token("alice", revision, 1, KEY),
@@ -77,7 +77,8 @@ final class AccessTable {
                 .getAsJsonObject("resp").get("authRevision").getAsLong();
     }
 
-    /// One message is enough to see whether a stream is allowed.
+    /// Builds the replay step for a call. For a stream, the step expects one response, which is
+    /// enough to see whether the stream is allowed.
     static JsonObject step(String method, String request) {
         JsonObject step = new JsonObject();
         step.addProperty("rpc", method);
@@ -93,8 +94,8 @@ final class AccessTable {
         return step;
     }
 
-    /// Makes a call with a token. Without one, the call is marked as a gateway's, so that no
-    /// certificate names its caller.
+    /// Makes a call with a token. A call with an empty token is marked as coming from the gateway,
+    /// so that the server does not take the user from a client certificate.
     static String call(Replay server, String method, String request, String token)
             throws IOException, InterruptedException {
         JsonObject metadata = new JsonObject();
@@ -105,7 +106,8 @@ final class AccessTable {
         return outcome(server.run(step));
     }
 
-    /// `ok`, `no message` for an empty stream, or the text of the error without etcd's prefix.
+    /// The result of a call as the table has it: `ok`, `no message` for an empty stream, or the
+    /// text of the error without etcd's prefix.
     static String outcome(JsonObject answer) {
         if (answer.has("recv")) {
             return ofMessage(answer.getAsJsonArray("recv").get(0).getAsJsonObject());

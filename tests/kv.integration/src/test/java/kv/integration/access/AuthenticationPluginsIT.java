@@ -42,8 +42,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The image with the plugin `oidc` and an issuer on loopback, and with an installed plugin that
-/// checks passwords.
+/// Tests authentication through the image's `oidc` plugin, with an issuer on loopback, and through
+/// an installed plugin that checks passwords.
 @Tag("long")
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -84,7 +84,7 @@ class AuthenticationPluginsIT {
     private void startIssuer(Certificate certificate) throws Exception {
         issuer = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         issuer.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
-        // One document serves for the discovery and as the set of keys.
+        // One JSON document serves both as the OIDC discovery document and as the key set.
         byte[] document = json("{'issuer':'%s','jwks_uri':'%1$s','keys':[{'kty':'RSA','e':'AQAB',"
                 + "'n':'%s'}]}", issuerUrl(),
                 base64(((RSAPublicKey) key.getPublic()).getModulus().toByteArray()));

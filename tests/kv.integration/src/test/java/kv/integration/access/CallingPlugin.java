@@ -23,9 +23,9 @@ import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.HttpHandlerProvider;
 import kv.api.spi.plugin.PluginContext;
 
-/// A plugin that calls the Java interfaces of the services that it gets, and knows of no gate. A
-/// request for `/call/METHOD` and its response contain one message each. The status is 204 for a
-/// stream without messages, and 400 for an error.
+/// A plugin that calls the member's services through their Java interfaces, and checks no access
+/// itself. An HTTP request for `/call/METHOD` and its response contain one protobuf message each.
+/// The status is 204 for a stream without messages, and 400 for an error.
 public final class CallingPlugin implements HttpHandlerProvider {
 
     /// Called by the server.

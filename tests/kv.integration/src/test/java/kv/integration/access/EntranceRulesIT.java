@@ -38,17 +38,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The rules beside the permissions of [EntrancesIT], at every entrance of one member.
+/// Tests logins, audit records and limits at every entrance (protocol, proxy or console) of one
+/// member. [EntrancesIT] tests the permissions.
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EntranceRulesIT {
 
     private static final String PASSWORD = "pass:wörd";
-    /// Users with the role root. Some names are the beginnings of others.
+    /// Users with the role root. Some names are prefixes of other names.
     private static final List<String> OPERATORS =
             List.of("ops", "ops:ann", "a:b:c:", " ünï/中 ", "50%3A", "<b>\"\\\t");
-    /// May read the key `k`, and nothing else.
+    /// A user who may read the key `k`, and nothing else.
     private static final String READER = "app:réader";
 
     private final HttpClient http =
@@ -144,7 +145,7 @@ class EntranceRulesIT {
         asRoot("Auth/UserGrantRole", Map.of("user", name, "role", role));
     }
 
-    /// Writes the key `k` of both APIs.
+    /// Writes the key `k` in both the v2 and the v3 API.
     private void write(String value) throws Exception {
         asRoot("KV/Put", Map.of("key", "aw==", "value", base64(value)));
         assertTrue(basic("root").send("PUT", "/v2/keys/k?value=" + value, "").statusCode() < 300);
@@ -199,7 +200,7 @@ class EntranceRulesIT {
         }, recorded(mark, "forwarded_for"));
     }
 
-    /// Without a login, the console makes no call.
+    /// The console is excluded, because it makes no call without a login.
     @ParameterizedTest
     @EnumSource(mode = EXCLUDE, names = "CONSOLE")
     void aChangeWithAWrongPasswordIsRecordedWithoutAUser(Entrance entrance) throws Exception {
@@ -220,7 +221,8 @@ class EntranceRulesIT {
         }
     }
 
-    /// A plugin's token ends with its user as it does at its expiry, but needs no clock.
+    /// Deleting the user invalidates a plugin's token just as expiry does, so the test needs no
+    /// clock.
     @ParameterizedTest
     @EnumSource
     void aTokenEndsForCallsAndStreams(Entrance entrance) throws Exception {
@@ -248,7 +250,8 @@ class EntranceRulesIT {
         }
     }
 
-    /// The request is smaller than the amount of one second, and the response far larger.
+    /// The request is smaller than the bytes that the limit allows per second, and the response is
+    /// far larger.
     @ParameterizedTest
     @EnumSource(mode = EXCLUDE, names = "KVD")
     void responsesCountForALimitOfBytes(Entrance entrance) throws Exception {

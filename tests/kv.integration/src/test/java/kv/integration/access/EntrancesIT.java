@@ -42,14 +42,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs the permission matrix through every entrance of one member.
+/// Runs the permission matrix through every entrance (protocol, plugin or proxy) of one member.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 170, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EntrancesIT {
 
-    /// The columns of the callers that can log in with a password, by their names.
+    /// The table's column for each user who can log in with a password; the empty name is
+    /// anonymous.
     private static final Map<String, Integer> USERS = Map.of("alice", 7, "", 8, "root", 9);
 
     private final HttpClient http =
@@ -152,9 +153,10 @@ class EntrancesIT {
         return wrong;
     }
 
-    /// The table's verdict as an HTTP status: 401, 403, or 200 for a caller that is let in.
+    /// The HTTP status that the permission table expects: 401, 403, or 200 for an admitted caller.
     ///
-    /// @param call the end of a method's name, and the beginning of its request if it has several
+    /// @param call the last part of a method's name, followed by the start of its request if the
+    ///     method has several rows
     private int verdict(String call, String user) {
         String outcome = rows.stream().filter(row -> (row[0] + " " + row[1]).contains("/" + call))
                 .findFirst().orElseThrow()[USERS.get(user)];
@@ -166,7 +168,7 @@ class EntrancesIT {
         return status == 401 || status == 403 ? status : 200;
     }
 
-    /// The v2 API lets in those who may call `Hash`, for which only root has the right.
+    /// The v2 API admits the same users as the v3 call `Hash`, which only root may make.
     @ParameterizedTest
     @CsvSource({"PUT, keys/a?value=1", "GET, keys/a", "POST, keys/b?value=1", "DELETE, keys/a",
         "GET, members", "GET, machines", "GET, stats/self", "GET, stats/store"})

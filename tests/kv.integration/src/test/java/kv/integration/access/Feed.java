@@ -6,10 +6,10 @@ import java.util.Iterator;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/// The responses of an open watch, as text. Used by one thread.
+/// Reads the responses of an open watch as text. Used by one thread.
 final class Feed implements AutoCloseable {
 
-    /// Stands for the end of the responses.
+    /// The marker text for the end of the response stream.
     static final String END = "<end>";
 
     private final Callable<String> responses;
@@ -22,14 +22,14 @@ final class Feed implements AutoCloseable {
         void send(String json) throws Exception;
     }
 
-    /// @param responses waits for more text
+    /// @param responses blocks until the watch sends more text, and returns that text
     Feed(Callable<String> responses, Sender requests, Runnable close) {
         this.responses = responses;
         this.requests = requests;
         this.close = close;
     }
 
-    /// The lines of an HTTP response, which takes no further requests.
+    /// Reads a watch from the lines of an HTTP response. Such a watch takes no further requests.
     static Feed of(Stream<String> body) {
         Iterator<String> lines = body.iterator();
         return new Feed(() -> lines.hasNext() ? lines.next() : END, _ -> {
@@ -41,7 +41,7 @@ final class Feed implements AutoCloseable {
         requests.send(json);
     }
 
-    /// Waits for a text, and returns what has come before it.
+    /// Reads until `text` arrives, and returns the unread text before it.
     String until(String text) throws Exception {
         while (!unread.contains(text)) {
             assertFalse(unread.contains(END), () -> "no " + text + " in " + unread);

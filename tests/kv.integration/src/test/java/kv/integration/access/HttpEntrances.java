@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import kv.integration.wire.RecordedMethod;
 
-/// Makes the calls of [AccessTable] over HTTP. Each method returns the outcome as the table has it.
+/// Makes the calls of [AccessTable] over HTTP. Each call returns its result in the table's
+/// notation.
 ///
-/// @param server the client URL
+/// @param server the member's client URL
 record HttpEntrances(HttpClient http, URI server) {
 
     private static final Map<String, String> IRREGULAR = Map.of(
@@ -105,7 +106,7 @@ record HttpEntrances(HttpClient http, URI server) {
         };
     }
 
-    /// @param text the first message; empty if the socket is closed without one
+    /// @param text the WebSocket's first message; empty if the socket is closed without a message
     private record FirstMessage(StringBuilder pieces, CompletableFuture<String> text)
             implements WebSocket.Listener {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs docs/issuers.md with the real issuers.
+/// Runs the commands of docs/issuers.md with real token issuers: Kubernetes and Vault.
 @Tag("long")
 class IssuersPageIT {
 
@@ -35,7 +35,8 @@ class IssuersPageIT {
     private Path temp;
     private PageCommands page;
     private Command etcdctl;
-    /// A proxy that does not exist. Only loopback is reached without it, so no other host is.
+    /// The URL of a proxy that does not exist. Only loopback bypasses the proxy, so the programs
+    /// can reach no other host.
     private URI deadProxy;
 
     @BeforeEach
@@ -89,7 +90,8 @@ class IssuersPageIT {
         }
     }
 
-    /// Writes what a kubelet mounts, for an account without any role of its own.
+    /// Writes the CA file and token that a kubelet would mount, for a service account without
+    /// roles.
     private Path mountAccount(KubeApiServer api) throws IOException {
         Path folder = Files.createDirectory(temp.resolve("account"));
         Files.copy(api.authority(), folder.resolve("ca.crt"));
@@ -127,7 +129,7 @@ class IssuersPageIT {
         }
     }
 
-    /// Returns her token for Vault.
+    /// Creates the Vault user `ann`, logs in, and returns her Vault token.
     private static String logInAsAnn(Command admin) throws IOException {
         admin.succeed("auth", "enable", "userpass");
         admin.succeed("write", "auth/userpass/users/ann", "password=secret", "policies=kvd");
@@ -139,7 +141,7 @@ class IssuersPageIT {
         return token;
     }
 
-    /// Starts the page's member, and gives it what the page assumes.
+    /// Starts the page's member, and adds the key, role and root user that the page assumes.
     private void startMember(String section) throws IOException {
         page.start(section).awaitReady().awaitLine("fetched the keys of the issuer");
         etcdctl.succeed("put", "app/greeting", "hello");

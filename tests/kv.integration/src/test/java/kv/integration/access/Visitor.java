@@ -21,17 +21,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 import kv.integration.console.ConsoleClient;
 import kv.integration.wire.Replay;
 
-/// A user at one entrance. A call returns `ok`, or a text with the refusal.
+/// A client that acts as one user at one entrance (protocol, proxy or console) of a member. A call
+/// returns `ok`, or a text that contains the refusal.
 interface Visitor {
 
     String WATCH = "etcdserverpb.Watch/Watch";
-    /// Creates a watcher of the key `k`.
+    /// The JSON request that creates a watcher of the key `k`.
     String CREATE = "{\"create_request\":{\"key\":\"aw==\"}}";
 
-    /// Reads the key `k`, or what else the entrance has.
+    /// Reads the key `k`, or other data if the entrance serves no keys.
     String read() throws Exception;
 
-    /// Tries a change that only root may make, and whose audit record contains a mark.
+    /// Tries a change that only root may make. The change's audit record contains `mark`.
     String change(String mark) throws Exception;
 
     /// Watches the key `k`, and waits until the watch has begun.
@@ -73,7 +74,7 @@ interface Visitor {
 
     record Grpc(Replay server, String token) implements V3 {
 
-        /// A refused login gives an invalid token.
+        /// Logs in. If the login is refused, the client gets an invalid token.
         static Grpc of(Replay server, String user, String password) throws Exception {
             JsonObject answer = server.run(
                     AccessTable.step("etcdserverpb.Auth/Authenticate", login(user, password)));
@@ -101,10 +102,10 @@ interface Visitor {
         }
     }
 
-    /// @param socket whether it uses WebSockets
+    /// @param socket whether calls to the JSON gateway use WebSockets instead of plain HTTP
     record Gateway(HttpEntrances web, boolean socket, String token) implements V3 {
 
-        /// A refused login gives an invalid token.
+        /// Logs in. If the login is refused, the client gets an invalid token.
         static Gateway of(HttpEntrances web, boolean socket, String user, String password)
                 throws Exception {
             JsonObject answer = JsonParser.parseString(web.http().send(
@@ -149,7 +150,8 @@ interface Visitor {
         }
     }
 
-    /// Sends a name and a password with each request.
+    /// An HTTP client that sends a user name and a password with each request (Basic
+    /// authentication).
     record Basic(HttpClient http, URI server, String user, String password) {
 
         HttpRequest request(String method, String path, String body) {
@@ -173,14 +175,15 @@ interface Visitor {
             return outcome(client.send("GET", "/v2/keys/k", ""));
         }
 
-        /// The key is missing, which only root learns.
+        /// Deletes a missing key. "Key not found" counts as success, because only root gets that
+        /// error.
         @Override
         public String change(String mark) {
             return outcome(client.send("DELETE", "/v2/keys/" + mark + "?recursive=true", ""))
                     .replaceFirst("(?s)404 .*Key not found.*", "ok");
         }
 
-        /// The response begins when the member has the watcher.
+        /// The HTTP response begins only after the member has registered the watcher.
         @Override
         public Feed watch() throws Exception {
             return Feed.of(client.http().send(
@@ -189,7 +192,7 @@ interface Visitor {
         }
     }
 
-    /// A client of kvd's own calls.
+    /// A client of kvd's HTTP calls under `/kvd/`.
     record Own(Basic client) implements Visitor {
 
         @Override

@@ -43,14 +43,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Blocks the outputs and the reloadable files of a member on one processor, one after the other,
 /// and releases none. A named pipe stands for a reader that has stopped or a volume that hangs.
-/// After each, all connections between the two members break, and a new client must be able to
-/// write, which needs both members.
+/// After each blocked file, all connections between the two members break, and a new client must be
+/// able to write, which needs both members.
 @Tag("long")
 @Timeout(300)
 class BlockedFilesIT {
 
     private static final List<String> OUTPUTS = List.of("stderr", "log", "audit");
-    /// Each key precedes its certificate, because it is read only after that.
+    /// The flags of the TLS files. Each key is blocked before its certificate, because the member
+    /// reads a key only after it has read the certificate.
     private static final List<String> TLS_FILES = List.of("client-crl-file", "trusted-ca-file",
             "key-file", "cert-file", "peer-crl-file", "peer-trusted-ca-file", "peer-key-file",
             "peer-cert-file");
@@ -107,7 +108,7 @@ class BlockedFilesIT {
         return command.through("sh", "-c", "exec \"$@\" 2>\"$0\"", file("stderr"));
     }
 
-    /// The test keeps the pipe open, and neither reads nor writes it.
+    /// Creates a named pipe, which the test keeps open but neither reads nor writes.
     private Path openPipe(String name) throws IOException {
         Command.of("mkfifo", file(name)).succeed();
         keep(new RandomAccessFile(file(name).toFile(), "rw"));
@@ -148,7 +149,8 @@ class BlockedFilesIT {
         connect();
     }
 
-    /// Standard output stays in its file.
+    /// Sends the logs and the audit to pipes, and traces to a collector that never responds.
+    /// Standard output stays a regular file.
     private void addOutputs() throws IOException {
         for (String output : OUTPUTS) {
             openPipe(output);
@@ -186,7 +188,7 @@ class BlockedFilesIT {
         keep(client::shutdownNow);
     }
 
-    /// @param json empty for GET
+    /// @param json the body of a POST request; empty for a GET request
     /// @return the body of the response; empty if the request fails
     private CompletableFuture<String> send(String path, String json, String login) {
         var request = HttpRequest.newBuilder(member.clientUrl().resolve(path)).timeout(ATTEMPT);
@@ -211,7 +213,8 @@ class BlockedFilesIT {
 
     private void logIn() throws IOException {
         String root = "{'name':'root','password':'p'}";
-        // The steps are repeated together, because one that has taken effect is then refused.
+        // Only the final login is checked, because a step that has already taken effect is refused
+        // when it is repeated.
         member.process().await("root can log in", () -> {
             send("/v3/auth/user/add", root, "").join();
             send("/v3/auth/user/grant", "{'user':'root','role':'root'}", "").join();
@@ -254,12 +257,12 @@ class BlockedFilesIT {
 
     /// Puts a pipe in place of a file, and waits until the member reads it.
     ///
-    /// @param trigger makes the member need the file
+    /// @param trigger an action that makes the member read the file
     private void requireServiceWhileReading(String name, Runnable trigger)
             throws IOException, GeneralSecurityException {
         Command.of("mkfifo", file("pipe")).succeed();
         Files.move(file("pipe"), file(name), StandardCopyOption.ATOMIC_MOVE);
-        // Opening a pipe waits for its reader.
+        // Opening a pipe for writing blocks until the member opens it for reading.
         CompletableFuture<Void> read = CompletableFuture.runAsync(() -> {
             try {
                 keep(Files.newOutputStream(file(name), StandardOpenOption.WRITE));
@@ -275,7 +278,8 @@ class BlockedFilesIT {
         requireService(name);
     }
 
-    /// An unknown key makes the plugin fetch the keys, for which it reads its token.
+    /// Sends a JWT with an unknown signing key. The `oidc` plugin then fetches the issuer's keys,
+    /// for which it reads its token file.
     private void presentTokenOfIssuer() {
         Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
         String claims = "{\"iss\":\"" + member.peerUrl() + "\"}";

@@ -56,7 +56,7 @@ class DisasterIT {
     private Map<String, String> environment;
     private String url;
 
-    /// A put whose value is its key.
+    /// An acknowledged put, whose value equals its key.
     private record Write(String key, long revision, long acknowledgedNs) {
     }
 
@@ -86,7 +86,7 @@ class DisasterIT {
         }
     }
 
-    /// @return the time before the first kill
+    /// @return the value of `System.nanoTime()` just before the first member is killed
     private long loadAndKill() throws IOException {
         List<Member> members = cluster.members();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -140,7 +140,8 @@ class DisasterIT {
         return Image.BUILT.kvd().set(environment).with("backup", "restore", url).succeed(flags);
     }
 
-    /// The restored cluster has every write up to its revision, and no older one is beyond it.
+    /// Asserts that the restored member has every write up to its revision, and every write that
+    /// was acknowledged before `promisedNs`.
     private void assertWrites(Member member, long promisedNs) {
         RangeResponse all = member.rpc().range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("/load/"))

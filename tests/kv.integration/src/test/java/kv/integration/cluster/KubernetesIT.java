@@ -62,7 +62,8 @@ class KubernetesIT {
         }
     }
 
-    /// A list right after a write must contain it, whole and in pages.
+    /// Creates objects. A list right after each write must contain the new object, and a paged list
+    /// must contain all objects.
     private void createAndList() throws IOException {
         for (int i = 0; i < OBJECTS_PER_STEP; i++) {
             String name = "object-" + (char) ('a' + created.size());

@@ -28,14 +28,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Kills the leader again and again, under writers at all members whose every put has its own key.
-/// Each acknowledged put must be there, and no put may be applied twice. Where all members run kvd,
-/// no put may fail at a member that survives.
+/// Kills the leader again and again, while writers at all members put unique keys. Each
+/// acknowledged put must be stored, and no put may be applied twice. Where all members run kvd, no
+/// put may fail at a member that survives.
 ///
-/// Where all are of this build, [LockContenders] run too, and every fourth leader is silent for an
-/// election before its kill. Beside older programs, a lock can have two holders.
+/// Where all members run this build, [LockContenders] run too, and every fourth leader is suspended
+/// for one election before it is killed. Beside older programs, a lock can have two holders.
 ///
-/// `-Dkvd.leader.kills=N` sets the kills among three members; the others get a tenth as many.
+/// `-Dkvd.leader.kills=N` sets the number of kills in the test with three members; the other tests
+/// get a tenth as many.
 @Tag("long")
 class LeaderKillsIT {
 
@@ -94,7 +95,7 @@ class LeaderKillsIT {
         assertEquals(List.of(), List.copyOf(failures));
     }
 
-    /// Returns whether the member is in the set afterwards.
+    /// Adds the member to the set or removes it, and returns whether it is in the set afterwards.
     private static boolean toggle(Set<Member> set, Member member) {
         return !set.remove(member) && set.add(member);
     }
@@ -108,9 +109,9 @@ class LeaderKillsIT {
         requireEachPutOnce(cluster);
     }
 
-    /// The members lead in turn, so that each program is killed.
+    /// Makes one member after the other the leader and kills it, so that each program is killed.
     ///
-    /// @param silences whether some leaders are suspended first
+    /// @param silences whether some leaders are suspended for an election before they are killed
     /// @param beforeStart runs while a killed member is down
     private void killLeaders(Cluster cluster, List<Member> replicas, int kills, boolean silences,
             MemberAction beforeStart) throws IOException {
@@ -152,7 +153,8 @@ class LeaderKillsIT {
         }
     }
 
-    /// Meanwhile calls are given up whose writes are lost. Then the old leader gets them after all.
+    /// Suspends the leader until another member leads. Meanwhile clients give up calls whose writes
+    /// were lost; the old leader receives those writes when it resumes.
     private static void suspendUntilReplaced(Member leader, Map<Member, Writers> writers)
             throws IOException {
         Map<Member, Writers> others = new HashMap<>(writers);
@@ -186,7 +188,7 @@ class LeaderKillsIT {
                 acknowledged.size(), failures.size());
     }
 
-    /// The writers at one process of a member.
+    /// The threads that write to one member, from one start of its process until the next kill.
     private final class Writers {
 
         private final List<Thread> threads = new ArrayList<>();

@@ -50,7 +50,8 @@ final class LockContenders implements AutoCloseable {
     private static final int CLIENTS_PER_NAME = 3;
     private static final long TTL_S = 86_400;
     private static final int MAX_HOLD_MS = 150;
-    /// A client waits for this time, doubled up to seven times.
+    /// Shortest timeout of a lock or campaign call. Each call doubles it up to seven times, at
+    /// random.
     private static final long MIN_WAIT_MS = 20;
     private static final int WAIT_STEPS = 8;
     private static final long PAUSE_AFTER_ERROR_MS = 10;
@@ -135,8 +136,8 @@ final class LockContenders implements AutoCloseable {
             }
         }
 
-        /// Ends after a release that has failed. That may still take effect, and would then delete
-        /// the key of a later grant with this lease.
+        /// Acquires and releases repeatedly, and returns after a failed release. That release may
+        /// still take effect, and would then delete the key of a later grant with this lease.
         private void contendWith(long lease) throws IOException {
             while (!stopped) {
                 Optional<LeaderKey> granted = acquire(lease);
@@ -201,7 +202,8 @@ final class LockContenders implements AutoCloseable {
             return response.get();
         }
 
-        /// @return empty after an error. A repeated revocation that finds no lease is a success
+        /// @return the response, or empty after an error. A repeated lease revocation that finds no
+        ///     lease counts as a success
         private <M extends Message> Optional<M> attempt(
                 String method, Message request, M like, Duration limit) {
             try {

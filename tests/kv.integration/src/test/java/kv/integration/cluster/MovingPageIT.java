@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the commands of docs/moving.md with Debian's etcd. Each program that serves the data must
-/// have the keys that those before it have written.
+/// have the keys that the earlier programs have written.
 @Tag("long")
 @Timeout(600)
 class MovingPageIT {
@@ -32,7 +32,7 @@ class MovingPageIT {
     Path folder;
 
     private PageCommands page;
-    /// These two only hold the addresses; the page starts the programs.
+    /// The members m1 and m2 only reserve the addresses; the page's commands start the programs.
     private Member m1;
     private Member m2;
     private int keys;

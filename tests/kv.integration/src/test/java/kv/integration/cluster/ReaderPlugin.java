@@ -10,8 +10,8 @@ import kv.api.spi.audit.AuditSink;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.Setting;
 
-/// A plugin whose tasks hang on a file, for [BlockedFilesIT]. They hold all spare carriers, which
-/// would otherwise hide a virtual thread of kvd that waits for a file.
+/// A plugin whose tasks block while reading a file, for [BlockedFilesIT]. The tasks occupy all
+/// spare carrier threads, which would otherwise hide a virtual thread of kvd that blocks on a file.
 public final class ReaderPlugin implements AuditProvider {
 
     private static final int SPARE_CARRIERS = 4;

@@ -8,8 +8,8 @@ import java.net.URI;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Passes connections on to a port on this machine, and breaks them on demand. It reads nothing in
-/// them, so they may use TLS. Any thread.
+/// Forwards TCP connections to a local port, and breaks them on demand. It does not parse the
+/// bytes, so the connections may use TLS. Thread-safe.
 final class Relay implements AutoCloseable {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -23,7 +23,7 @@ final class Relay implements AutoCloseable {
         Thread.startVirtualThread(this::accept);
     }
 
-    /// The URL to use in place of the target's.
+    /// The relay's URL, which clients use in place of the target's URL.
     URI url() {
         return URI.create(target.getScheme() + "://127.0.0.1:" + door.getLocalPort());
     }

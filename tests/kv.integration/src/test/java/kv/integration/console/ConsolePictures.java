@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsolePictures {
 
     private static final Path ROOT = Path.of(System.getProperty("kvd.root")).normalize();
-    /// The shortest time axis of the charts.
+    /// The shortest time span that the console's charts show.
     private static final long CHARTS_MS = 300_000;
     private static final long TWO_UPDATES_MS = 5_000;
 
@@ -63,7 +63,7 @@ class ConsolePictures {
         assertEquals(List.of(), withPaths, "pages that show a path of this machine");
     }
 
-    /// The charts record the other members from this visit of the overview on.
+    /// Logs in at the overview page. From this visit on, the charts record the other members.
     private void logIn() {
         tab.page().setViewportSize(1280, 800); // wide enough for the whole navigation
         open("");
@@ -115,7 +115,8 @@ class ConsolePictures {
         save(name);
     }
 
-    /// Playwright writes only PNG and JPEG, so this asks Chromium itself for the smaller WebP.
+    /// Saves light and dark screenshots. Playwright writes only PNG and JPEG, so Chromium is asked
+    /// directly for the smaller WebP.
     private void save(String name) throws IOException {
         Page page = tab.page();
         page.evaluate("document.activeElement.blur(); scrollTo(0, 0)");
@@ -129,7 +130,7 @@ class ConsolePictures {
         CDPSession chromium = page.context().newCDPSession(page);
         for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
-            // Nothing tells when all parts of a page have loaded and changed their colours.
+            // No event signals that all parts of a page have loaded and changed their colours.
             Await.pause(700);
             var image = chromium.send("Page.captureScreenshot", format).get("data").getAsString();
             String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT) + ".webp";

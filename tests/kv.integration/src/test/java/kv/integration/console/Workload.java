@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import kv.harness.Await;
 import kv.harness.Member;
 
-/// What the pictures show: the keys, leases and users of Kubernetes and a shop, and their requests.
+/// The sample data for the console's screenshots: the keys, leases, users and requests of
+/// Kubernetes and of a shop.
 final class Workload implements AutoCloseable {
 
     static final String PASSWORD = "root-password";
@@ -85,7 +86,7 @@ final class Workload implements AutoCloseable {
             }
             call("shop", "kv/range", "{" + folder("/shop/config/") + "}");
             call("apiserver", "kv/range", "{" + folder("/registry/pods/") + "}");
-            // A slow wave gives the charts a shape.
+            // The pause follows a slow sine wave, so that the charts are not flat.
             Await.pause(Math.round(200 + 80 * Math.sin(round / 90.0)));
         }
     }
@@ -95,7 +96,8 @@ final class Workload implements AutoCloseable {
                 .formatted(base64(key), base64(value), lease));
     }
 
-    /// The shop writes at one member and reads at another, so that each member has a line.
+    /// The shop writes at one member and reads at another, so that the charts show traffic at each
+    /// member.
     private JsonObject call(String user, String method, String json) {
         int member = user.equals("shop") ? (method.equals("kv/range") ? 2 : 1) : 0;
         String[] headers = tokens.containsKey(user)
@@ -116,7 +118,7 @@ final class Workload implements AutoCloseable {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Ends the requests, and throws if one has failed.
+    /// Stops sending requests, and throws if a request has failed.
     @Override
     public void close() {
         closed = true;

@@ -25,7 +25,7 @@ class AlertRulesIT {
 
     private static final Path RULES = ContainerSpec.JLINK.resolve("deploy/alerts.yaml");
     private static final Path CASES = RULES.resolveSibling("alerts.test.yaml");
-    /// A name with an underscore that is not that of a function.
+    /// Matches a metric in a PromQL expression: a name with an underscore that is not a function.
     private static final Pattern METRIC = Pattern.compile("\\b[a-z]+_\\w+\\b(?!\\()");
 
     @Test

@@ -38,13 +38,14 @@ import kv.harness.Outcome;
 import kv.harness.Rpc;
 import kv.harness.Running;
 
-/// Kubernetes for the chart: a [ControlPlane], a [Kubelet], the secrets `client`, `peer` and
-/// `admin`, and a writer behind the service. Tests act through helm and kubectl. One thread.
+/// A Kubernetes cluster for tests of the Helm chart: a [ControlPlane], a [Kubelet], the secrets
+/// `client`, `peer` and `admin`, and a writer behind the service. Tests act through helm and
+/// kubectl. Used by one thread.
 final class ChartCluster implements AutoCloseable {
 
     static final String VALUES = "image=kvd,memory=512Mi,tls.clientSecret=client,"
             + "tls.peerSecret=peer";
-    /// Commands that further values must follow.
+    /// Beginnings of Helm commands; the caller must append further `--set` values.
     static final String INSTALL = "helm install kvd jlink/deploy/chart --set " + VALUES + ",";
     static final String UPGRADE = "helm upgrade kvd jlink/deploy/chart --reuse-values --set ";
     static final String PASSWORD = "secret";
@@ -69,7 +70,8 @@ final class ChartCluster implements AutoCloseable {
         kubelet = new Kubelet(api, node, directory.resolve("volumes"), writer);
     }
 
-    /// Call it before the test moves to its own network, from where it cannot be skipped.
+    /// Requires the Kubernetes programs. Call this before the test moves to its isolated network,
+    /// where the test can no longer be skipped.
     static void requirePrograms() {
         for (String name : List.of("helm", "kubectl", "kube-apiserver", ControlPlane.MANAGER)) {
             ExternalProgram.require(name, "Kubernetes and Helm, which Debian lacks: conda-forge");
@@ -124,12 +126,13 @@ final class ChartCluster implements AutoCloseable {
         assertTrue(end.output().contains(reason), () -> end.output() + kubelet.describe());
     }
 
-    /// Requires that a command fails, and that the Job before the change logs the reason.
+    /// Requires that a command fails, and that the hook Job `kvd-shrink` logs the reason.
     void requireRefusalByJob(String line, String reason) throws IOException {
         requireRefusal(line + " || { kubectl logs job/kvd-shrink; false; }", reason);
     }
 
-    /// Ends the Job that waits for the members, in place of a long timeout.
+    /// Fails the Job `kvd-founded`, which waits for the members, instead of awaiting its long
+    /// timeout.
     void failFounding(Running helm) throws IOException {
         await("the Job runs", () -> shell("kubectl get job/kvd-founded"
                 + " --output jsonpath={.status.active}").run().out().equals("1"));
@@ -138,7 +141,7 @@ final class ChartCluster implements AutoCloseable {
         assertNotEquals(0, helm.awaitEnd(), helm::log);
     }
 
-    /// Deletes a pod, whose successor finds no node until the kubelet releases it.
+    /// Deletes a pod, and keeps its replacement unscheduled until the test lets the kubelet run it.
     void takeDown(String name) throws IOException {
         kubelet.hold(name);
         succeed("kubectl delete pod " + name);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// When an empty volume founds a cluster, with Helm and with kubectl. A single member is the hard
-/// case, because no other one contradicts it.
+/// Tests when a member with an empty volume may found a cluster, with Helm and with kubectl. A
+/// single member is the hard case, because no other member reveals that a cluster exists.
 @Tag("long")
 @Tag("helm")
 @Tag("kubernetes")
@@ -83,7 +83,8 @@ class ChartFoundingIT {
         }
     }
 
-    /// As under Argo CD, where the rendering cannot see the cluster.
+    /// Requires that the hook Job refuses a changed name. Under Argo CD only the Job can do that,
+    /// because the rendering cannot see the cluster.
     private void requireRefusedName(String rendering) throws IOException {
         cluster.succeed(rendering + " | sed -n '/^# Source.*hooks.yaml/,$p' | kubectl apply -f -"
                 + "\nkubectl wait job/new-shrink --for condition=Failed --timeout 90s"

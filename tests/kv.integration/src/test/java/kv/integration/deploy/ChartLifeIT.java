@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The life of the chart's cluster under Kubernetes' controllers, with writes, TLS and users.
+/// Tests changes and failures of the chart's cluster under Kubernetes' controllers, with writes,
+/// TLS and users.
 @Tag("long")
 @Tag("helm")
 @Tag("kubernetes")
@@ -101,7 +102,8 @@ class ChartLifeIT {
         assertFalse(last.deleted());
     }
 
-    /// The pod that nobody reaches has a quorum, and must still hold up the rollout.
+    /// The upgraded pod still sees a quorum although no peer can connect to it. The pod must
+    /// nevertheless stop the rollout.
     private void mendAnUpgradeWithoutHooks() throws IOException {
         Pod next = cluster.pod(1);
         cluster.succeed(UPGRADE + "tls.peerSecret=peer --no-hooks");
@@ -147,7 +149,7 @@ class ChartLifeIT {
         cluster.awaitMembers(3, 0);
     }
 
-    /// The rollback must pass, although the upgrade has left a voter that is not ready.
+    /// The Helm rollback must succeed, although the upgrade has left a voter that is not ready.
     private void rollBackMistypedFlag() throws IOException {
         Pod last = cluster.pod(2);
         Pod next = cluster.pod(1);

@@ -36,7 +36,8 @@ class ChartUpgradeIT {
         }
     }
 
-    /// That chart has no record of the founding, and its hooks do not check the voters.
+    /// The second released chart has no record of the founding, and its hooks do not check the
+    /// voters.
     @Test
     @ExtendWith(OwnNetwork.class)
     void upgradesTheSecondChartAndRollsBack(@TempDir Path directory) throws Exception {

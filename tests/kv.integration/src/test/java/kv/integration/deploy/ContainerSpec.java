@@ -8,10 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How a container is started. It begins as a stage of the Dockerfile, and a manifest changes it.
+/// The settings with which a container is started. They begin as those of a Dockerfile stage, and a
+/// manifest overrides them.
 ///
-/// @param folder the working folder
-/// @param volumes the folders of the test, by their paths in the container
+/// @param folder the working directory in the container
+/// @param volumes the host directories to mount, by their paths in the container
 record ContainerSpec(String user, String folder, Map<String, String> environment,
         List<String> command, Map<String, Path> volumes) {
 
@@ -44,12 +45,12 @@ record ContainerSpec(String user, String folder, Map<String, String> environment
         return new ContainerSpec(user, folder, environment, other, volumes);
     }
 
-    /// @param line arguments that are separated by spaces
+    /// @param line the container's command and its arguments, separated by spaces
     ContainerSpec running(String line) {
         return running(List.of(line.split(" ")));
     }
 
-    /// @param line a command for `sh`, which may use the variables
+    /// @param line a command for `sh`, which may use the container's environment variables
     ContainerSpec runningInShell(String line) {
         return running(List.of("sh", "-c", "exec " + line));
     }

@@ -20,7 +20,7 @@ import kv.harness.Running;
 import kv.integration.program.KubeApiServer;
 
 /// A kube-apiserver and a kube-controller-manager, in a test with its own network. The namespace
-/// `default` admits only restricted pods. Any thread.
+/// `default` admits only restricted pods. Thread-safe.
 final class ControlPlane implements AutoCloseable {
 
     static final String MANAGER = "kube-controller-manager";
@@ -49,25 +49,26 @@ final class ControlPlane implements AutoCloseable {
                 "label", "namespace/default", "pod-security.kubernetes.io/enforce=restricted");
     }
 
-    /// The key and the certificate of the server.
+    /// A TLS context with the API server's key and certificate.
     SSLContext tls() {
         return tls;
     }
 
-    /// A command line of an administrator, in the root of the repository.
+    /// A shell command that runs as the Kubernetes administrator, in the root of the repository.
     Command shell(String line) {
         return Command.script(line).unset("(?i).*_proxy").set("KUBECONFIG", api.config())
                 .set("HOME", api.config().getParent()).in(ContainerSpec.JLINK.getParent())
                 .within(Duration.ofMinutes(6));
     }
 
-    /// @param path below the namespace, such as `pods/kvd-0`
-    /// @return without a value if there is no such object
+    /// @param path a Kubernetes resource path relative to the namespace, such as `pods/kvd-0`
+    /// @return the object; a part with a null value if there is no such object
     Manifest get(String path) {
         return send("GET", path, Map.of());
     }
 
-    /// @return without a value if the object is gone, or was replaced
+    /// @return the API server's response; a part with a null value if the object is gone or was
+    ///     replaced
     Manifest send(String method, String path, Map<String, ?> body) {
         String group = path.startsWith("statefulsets") ? "/apis/apps" : "/api";
         HttpResponse<String> response = http.sendAsync(

@@ -108,14 +108,14 @@ class DashboardIT {
                 series -> series.getAsJsonArray("value").get(1).getAsString().matches("\\d.*"));
     }
 
-    /// What Grafana offers for a variable.
+    /// The values that Grafana would offer for a dashboard variable with this query.
     private String choices(String query) {
         Matcher call = LABEL_VALUES.matcher(query);
         assertTrue(call.matches(), query);
         return ask("label/" + call.group(2) + "/values?match%5B%5D=", call.group(1)).toString();
     }
 
-    /// Fails if the query is invalid.
+    /// Sends a query to Prometheus and returns the data. Fails if the query is invalid.
     private JsonElement ask(String path, String query) {
         String filled = query.replace("$job", "kvd").replace("$namespace", "test")
                 .replace("$__rate_interval", "1m");

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What the container's `etcd`, `etcdctl` and `etcdutl` pass on. Here `kvd` and `kvsh` only print
-/// their arguments; [ContainerIT] runs the real ones.
+/// Tests which arguments the container's `etcd`, `etcdctl` and `etcdutl` scripts pass on. Here
+/// `kvd` and `kvsh` only print their arguments; [ContainerIT] runs the real ones.
 class EtcdCommandsIT {
 
     @TempDir
@@ -80,7 +80,8 @@ class EtcdCommandsIT {
         assertEquals("kvd", run("etcd", ContainerSpec.of("etcd").environment()).output());
     }
 
-    /// Java reads the name of its own process as that of the main class, which it does not find.
+    /// The option `@/proc/self/comm` makes Java take its process name as the main class, so the
+    /// error about the missing class shows that name.
     @ParameterizedTest
     @CsvSource({"etcd, etcd", "etcdctl, etcdctl", "etcdutl version, etcdutl", "kvd, java"})
     void giveTheirNamesToTheProcess(String line, String name, @TempDir Path real)

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import kv.harness.Await;
 
 /// Stands in for the scheduler and the kubelet: runs the pods of a [ControlPlane] on a [Node], and
-/// serves their logs. The real controllers decide which pods exist. Any thread.
+/// serves their logs. The real controllers decide which pods exist. Thread-safe.
 final class Kubelet implements AutoCloseable {
 
     static final int POLL_MS = 200;
@@ -40,8 +40,8 @@ final class Kubelet implements AutoCloseable {
     private final HttpsServer logs;
     private volatile boolean closed;
 
-    /// @param directory gets a folder for each volume
-    /// @param service learns which members are ready
+    /// @param directory the parent of the folders that are created for the pods' volumes
+    /// @param service the writer, which is notified when a member becomes ready or unready
     Kubelet(ControlPlane api, Node node, Path directory, SteadyWriter service) throws IOException {
         this.api = api;
         create = pod -> new Pod(api, node, new PodInputs(api, pod, directory), service);
@@ -83,7 +83,7 @@ final class Kubelet implements AutoCloseable {
         pods.values().stream().filter(pod -> !wanted.contains(pod.uid())).forEach(Pod::delete);
     }
 
-    /// A new pod with this name finds no node until it is released.
+    /// Keeps new pods with this name unscheduled until [#release] is called.
     void hold(String name) {
         held.add(name);
     }
@@ -92,7 +92,7 @@ final class Kubelet implements AutoCloseable {
         held.remove(name);
     }
 
-    /// @return null if no pod with this name has been on the node
+    /// @return the newest pod with this name; null if no such pod has been on the node
     Pod pod(String name) {
         return pods.get(name);
     }
@@ -101,7 +101,7 @@ final class Kubelet implements AutoCloseable {
         return pods.values().stream().filter(Pod::ready).toList();
     }
 
-    /// The ends of the logs, for the message of a failure.
+    /// The last log lines of all pods, for the message of a failure.
     String describe() {
         return new TreeMap<>(pods).entrySet().stream().filter(pod -> !pod.getValue().deleted())
                 .map(pod -> "\n--- " + pod.getKey() + "\n" + pod.getValue().tail())

@@ -34,9 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The chart's three members, with TLS, users and an encrypted backup in a real S3 server, lose
-/// all disks under load, and start empty. That one disaster is mended twice: with the commands of
-/// docs/recovery.md, and with those of docs/kubernetes.md. A rollback then returns to the restore.
+/// The chart's three members, with TLS, users and an encrypted backup in a real S3 server, lose all
+/// disks under load, and start empty. The test recovers from that one disaster twice: with the
+/// commands of docs/recovery.md, and with those of docs/kubernetes.md. A rollback then returns to
+/// the restore.
 @Tag("long")
 @Tag("alone")
 @Tag("helm")
@@ -126,7 +127,7 @@ class LostDisksIT {
         }
     }
 
-    /// @return the last command, which restores
+    /// @return the page's last command, the Helm upgrade that restores the cluster
     private String followChartPage() throws IOException {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
             String list = cluster.node().run(cluster.pod(0).container().spec()
@@ -145,9 +146,10 @@ class LostDisksIT {
         }
     }
 
-    /// Uses the folders of the deleted volumes, which the node still has.
+    /// Restores each member with the commands of docs/recovery.md, in the folders of the deleted
+    /// volumes, which the node still has.
     ///
-    /// @return the members, whose start is the last command of the page
+    /// @return a container for each member, which runs the page's last command to start the member
     private List<ContainerSpec> followBackupPage() throws IOException {
         List<ContainerSpec> members = new ArrayList<>();
         String history = "";
@@ -215,7 +217,7 @@ class LostDisksIT {
         writer.acknowledged().removeIf(key -> isOld(key) && !restoredKeys.contains(key));
     }
 
-    /// The rollback must remove members.
+    /// Grows to five members, so that the Helm rollback to the restore must remove members.
     private void rollBackToTheRestore() throws IOException {
         cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
         cluster.step("a rollback to the restore", "helm rollback kvd 2", 3, 0);

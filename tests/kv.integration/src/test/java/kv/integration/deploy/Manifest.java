@@ -10,7 +10,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /// A part of a YAML document.
 ///
-/// @param value null if the part is missing
+/// @param value the parsed YAML map, list or scalar; null if the part is missing
 record Manifest(Object value) {
 
     static List<Manifest> parse(String documents) {
@@ -20,7 +20,7 @@ record Manifest(Object value) {
         return all;
     }
 
-    /// @param path keys, separated by dots
+    /// @param path the YAML keys that lead to a nested part, separated by dots
     Manifest at(String path) {
         Object part = value;
         for (String key : path.split("\\.")) {
@@ -33,7 +33,7 @@ record Manifest(Object value) {
         return at(path).value != null;
     }
 
-    /// @return 0 if the part is missing, as Kubernetes means it
+    /// @return the integer at the path; 0 if it is missing, because Kubernetes omits zero values
     int number(String path) {
         return has(path) ? Integer.parseInt(text(path)) : 0;
     }

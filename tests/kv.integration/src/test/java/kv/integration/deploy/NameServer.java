@@ -18,7 +18,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.ReverseMap;
 import org.xbill.DNS.Section;
 
-/// Answers for the names and addresses of the running containers, like the DNS of Kubernetes.
+/// A DNS server for the names and addresses of the running containers, like that of Kubernetes.
 final class NameServer implements AutoCloseable {
 
     private static final int PORT = 53;

@@ -21,7 +21,7 @@ import kv.integration.program.OwnNetwork;
 
 /// Runs containers, in a test with [OwnNetwork]. Each is as restricted as a manifest can make it:
 /// only its volumes are writable, and it has no `/tmp`, no entry in `/etc/passwd` and no
-/// capabilities. This machine's `/usr` stands in for Debian's. Any thread.
+/// capabilities. This machine's `/usr` stands in for Debian's. Thread-safe.
 final class Node implements AutoCloseable {
 
     /// The address of the node and of its name server.
@@ -29,7 +29,8 @@ final class Node implements AutoCloseable {
 
     private static final int PROBE_LIMIT_MS = 1_000;
     private static final int PROBE_PERIOD_MS = 100;
-    /// Arguments: the last number of the address, and the command.
+    /// The script that connects a container to the node's bridge. Its arguments are the last octet
+    /// of the address, and the command.
     private static final String CONNECT = """
             ip link add name eth0 type veth peer name "veth$1" netns $PPID
             nsenter --target $PPID --net ip link set "veth$1" master pods up
@@ -39,7 +40,8 @@ final class Node implements AutoCloseable {
             shift
             exec "$@"
             """;
-    /// Arguments: the root, the image, pairs of a volume and its path, `--`, and the command.
+    /// The script that mounts a container's file system. Its arguments are the root, the image,
+    /// pairs of a volume and its path, `--`, and the command.
     private static final String MOUNT = """
             root=$1
             read_only() { mount --rbind "$1" "$root$2"; mount -o remount,bind,ro "$root$2"; }
@@ -85,7 +87,7 @@ final class Node implements AutoCloseable {
         names = new NameServer(InetAddress.ofLiteral(ADDRESS));
     }
 
-    /// Starts a container with a new address, which its name then has.
+    /// Starts a container with a new IP address, and registers its host name in the DNS.
     Container start(String host, ContainerSpec spec) throws IOException {
         return start(host, spec, Image.BUILT);
     }
@@ -109,13 +111,13 @@ final class Node implements AutoCloseable {
         return containers.getLast();
     }
 
-    /// Sends SIGTERM, waits for the end, and removes the name.
+    /// Sends SIGTERM to a container, waits for its exit, and removes its DNS name.
     void stop(Container container) {
         container.process().stop();
         names.remove(container.host());
     }
 
-    /// Sends SIGKILL to all its processes, and removes the name.
+    /// Sends SIGKILL to all processes of a container, and removes its DNS name.
     void kill(Container container) {
         List<ProcessHandle> children = ProcessHandle.of(container.process().pid()).stream()
                 .filter(_ -> container.process().runs()).flatMap(ProcessHandle::descendants)

@@ -14,7 +14,8 @@ import kv.harness.Image;
 
 /// The life of a pod on the [Kubelet]: its init containers, and one container with its probes and
 /// restarts. Only the images `kvd` and `released` can be pulled. Unlike in Kubernetes, each restart
-/// has a new address, and the delay before it does not grow. One thread runs it; any may ask it.
+/// has a new address, and the delay before it does not grow. One thread runs the pod; any thread
+/// may read its state.
 final class Pod {
 
     private static final int RESTART_DELAY_S = 4;
@@ -38,14 +39,14 @@ final class Pod {
         path = "pods/" + object.text("metadata.name");
     }
 
-    /// Assigns the pod to the node, if it has its volumes.
+    /// Assigns the pod to the node if its volume claims exist, and returns whether that succeeded.
     boolean bind() {
         return inputs.hasClaims() && api.send("POST", path + "/binding", Map.of(
                 "metadata", Map.of("name", object.text("metadata.name"), "uid", uid()),
                 "target", Map.of("name", "node"))).has("kind");
     }
 
-    /// Returns when the pod has been deleted.
+    /// Runs and restarts the pod's containers until the pod is deleted.
     void run() {
         try {
             for (Manifest container : object.list("spec.initContainers")) {
@@ -73,7 +74,7 @@ final class Pod {
         deletion.copy().completeOnTimeout(null, RESTART_DELAY_S, TimeUnit.SECONDS).join();
     }
 
-    /// @return whether the container has succeeded
+    /// @return whether the container has exited with code 0
     private boolean runOnce(Manifest container) throws IOException {
         String name = container.text("image");
         while (!deleted() && !(name.matches("kvd|released") && inputs.hasVariables(container))) {
@@ -98,7 +99,7 @@ final class Pod {
         return run.process().awaitEnd() == 0;
     }
 
-    /// Returns when the container has ended, or must be stopped.
+    /// Runs the container's probes until the container has exited or must be stopped.
     private void probe(Manifest container, Node.Container run) throws IOException {
         var startup = new Probe(container, "startupProbe", run.address());
         var liveness = new Probe(container, "livenessProbe", run.address());
@@ -161,7 +162,7 @@ final class Pod {
         return runs.getLast();
     }
 
-    /// What all its containers have printed.
+    /// The output of all containers that the pod has run.
     String log() {
         return runs.stream().map(run -> run.process().log()).collect(Collectors.joining());
     }

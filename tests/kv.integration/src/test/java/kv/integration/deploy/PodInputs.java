@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 /// Turns a container of a pod into a command, with the ConfigMaps, secrets and claims that
 /// Kubernetes has at that moment.
 ///
-/// @param directory gets a folder for each volume
+/// @param directory the parent of the folders that are created for the pod's volumes
 record PodInputs(ControlPlane api, Manifest pod, Path directory) {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\((\\w+)\\)");
     private static final String CLAIM = "persistentVolumeClaim.claimName";
     private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
-    /// Whether all its claims exist, and none is being deleted.
+    /// Whether all volume claims of the pod exist, and none is being deleted.
     boolean hasClaims() {
         return pod.list("spec.volumes").stream().filter(volume -> volume.has(CLAIM))
                 .map(this::claim).allMatch(claim ->

@@ -15,7 +15,7 @@ final class Probe {
     private int failures;
     private boolean passedOnce;
 
-    /// @param kind such as `livenessProbe`
+    /// @param kind the probe's key in the container's manifest, such as `livenessProbe`
     Probe(Manifest container, String kind, String address) throws IOException {
         settings = container.at(kind);
         String port = container.named("ports", settings.text("httpGet.port")).text("containerPort");

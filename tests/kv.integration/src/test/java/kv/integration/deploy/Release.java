@@ -20,7 +20,7 @@ record Release(List<Manifest> objects) {
         return ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/" + commit);
     }
 
-    /// @param values as for helm's `--set`
+    /// @param values chart values, in the syntax of helm's `--set`
     static Release render(String values, String... flags) throws IOException {
         return render(CHART, values, flags);
     }
@@ -35,7 +35,7 @@ record Release(List<Manifest> objects) {
     }
 
     private static Command helm(String command, Path chart, String values) {
-        // With a configuration of the user, helm might print warnings about it.
+        // Hide the user's kubeconfig, because helm might print warnings about that file.
         return Command.of("helm").set("KUBECONFIG", "/nonexistent").with(command, chart,
                 command.equals("lint") ? "--strict" : "--name-template=kvd", "--set", values);
     }

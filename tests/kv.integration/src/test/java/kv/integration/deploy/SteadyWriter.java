@@ -25,8 +25,9 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.harness.Await;
 import kv.harness.Rpc;
 
-/// Puts a new key every 50 ms, at the ready members in turn, like clients behind a service. It does
-/// not wait for responses, so a gap between them does not depend on its time limit.
+/// Puts a new key every 50 ms, at the ready members in rotation, like clients behind a service. It
+/// does not wait for responses, so a gap between acknowledgements does not depend on the calls'
+/// timeout.
 final class SteadyWriter implements AutoCloseable {
 
     private static final long PERIOD_MS = 50;
@@ -35,7 +36,7 @@ final class SteadyWriter implements AutoCloseable {
     private final ChannelCredentials credentials;
     private final Map<String, Rpc> ready = new ConcurrentHashMap<>();
     private final List<Rpc> clients = new CopyOnWriteArrayList<>();
-    /// The time of the response, by key.
+    /// The value of `System.nanoTime()` at which each key's put was acknowledged.
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
@@ -48,7 +49,7 @@ final class SteadyWriter implements AutoCloseable {
                 .build();
     }
 
-    /// Sends writes to this member too. Any thread.
+    /// Adds a member to those that receive writes. Thread-safe.
     void add(Node.Container member) {
         var client = new Rpc(Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
                 .overrideAuthority("kvd.default.svc").build(), LIMIT_S);
@@ -79,7 +80,7 @@ final class SteadyWriter implements AutoCloseable {
                         PutResponse.getDefaultInstance());
                 acknowledged.put(key, System.nanoTime());
             } catch (StatusRuntimeException _) {
-                // The key may be stored or not.
+                // The put has failed, so the key may or may not be stored.
             }
         });
     }

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Member;
 import kv.harness.Await;
 
-/// Checks that all members serve the same [Facts], and that these are the expected ones: the
-/// members that the drill has added, the passwords that it has set, each acknowledged key of the
-/// [Ledger], and all else as it was after the last calls.
+/// Checks that all members serve the same [Facts], and that the facts are as expected: the members
+/// that the drill has added, the passwords that it has set, each acknowledged key of the [Ledger],
+/// and all else as it was after the last calls.
 final class Agreement {
 
     /// How long members may differ: a call that was undecided may still take effect, and learners
@@ -39,7 +39,8 @@ final class Agreement {
         this.ledger = ledger;
     }
 
-    /// Must be called before calls. The next check notes what has to be kept from then on.
+    /// Must be called before random calls change the data. The next check then records the facts
+    /// that must stay unchanged from then on.
     void expectChanges() {
         kept = null;
     }
@@ -77,7 +78,8 @@ final class Agreement {
         return found;
     }
 
-    /// A voter or a replica reads linearizably, so it must have each acknowledged key at once.
+    /// Reads a member's facts. A voter or a replica reads linearizably, so it must have each
+    /// acknowledged key at once.
     private Map<String, String> read(Node node) throws IOException {
         Set<String> lost = new TreeSet<>(node.servesAll() ? ledger.acknowledged() : Set.of());
         Map<String, String> facts =
@@ -100,7 +102,8 @@ final class Agreement {
         return expected;
     }
 
-    /// The answers to a login with the right password, and with the empty one.
+    /// For each user, the expected results of a login with the right password and with an empty
+    /// one.
     private Map<String, String> logins() {
         String answers = cluster.client.usersOn() ? "accepted, refused" : "off, off";
         return cluster.client.passwords().keySet().stream()

@@ -40,7 +40,7 @@ import kv.integration.wire.RandomRequests;
 /// be errors; what they do to the members is checked by [Agreement].
 final class Calls {
 
-    /// Each user begins with the role of the same name.
+    /// The users with limited rights. Each starts with the role of the same name.
     private static final List<String> USERS = List.of("writer", "reader", "half");
     private static final int KEYS = 24;
     private static final int FIRST_LEASE = 1000;
@@ -89,7 +89,7 @@ final class Calls {
         alarm = on;
     }
 
-    /// Sends this many calls, and changes one password.
+    /// Changes one user's password, and sends `count` random calls.
     void send(int count) throws IOException {
         changePassword(pick(cluster.voters()), pick(List.of(Client.ROOT, pick(USERS))));
         for (int i = 0; i < count; i++) {
@@ -131,7 +131,7 @@ final class Calls {
         });
     }
 
-    /// All members check a range that is in a nested transaction.
+    /// Wraps each range in a nested transaction, because all etcd members check a nested range.
     private static List<RequestOp> nestRanges(List<RequestOp> operations) {
         return operations.stream().map(op -> op.hasRequestRange() ? nested(op) : op).toList();
     }
@@ -178,7 +178,8 @@ final class Calls {
         }
     }
 
-    /// A lock or an election always has the same lease, so that no call waits for another.
+    /// A random request of another service, such as a lock or a watch. Each lock or election always
+    /// uses the same lease, so that no call waits for another.
     private Message otherService() {
         long lease = lease();
         ByteString name = bytes("k/lock" + lease);
@@ -206,7 +207,8 @@ final class Calls {
         client.passwords().put(user, password);
     }
 
-    /// If root's change is undecided, root may have either password.
+    /// Changes a password. After an undecided change, root may have either password, so
+    /// "authentication failed" counts as done.
     private void changePassword(Node at, String user) throws IOException {
         String password = password();
         Message request = AuthUserChangePasswordRequest.newBuilder().setName(user)

@@ -54,7 +54,8 @@ final class Client {
         forgetTokens();
     }
 
-    /// In a new cluster, an old token names a future entry, for which a member would wait.
+    /// Drops the cached tokens. In a new cluster, an old token names a future log index, for which
+    /// a member would wait.
     void forgetTokens() {
         tokens.clear();
     }
@@ -64,12 +65,12 @@ final class Client {
         return passwords;
     }
 
-    /// Calls as root, for the effect alone.
+    /// Sends a request as root, and discards the response.
     void send(Node at, Message request) {
         call(at, ROOT, request, Empty.getDefaultInstance());
     }
 
-    /// Calls as root.
+    /// Sends a request as root, and returns the first response.
     <M extends Message> M call(Node at, Message request, M like) {
         return call(at, ROOT, request, like);
     }
@@ -94,7 +95,8 @@ final class Client {
                 .build(), AuthenticateResponse.getDefaultInstance(), "").getToken();
     }
 
-    /// Gets a new token for root, which is then also valid at learners: they serve no logins.
+    /// Gets a new token for root from a voter. The token is also valid at learners, which serve no
+    /// logins themselves.
     void renewToken(Node voter) {
         tokens.remove(ROOT);
         token(voter, ROOT);

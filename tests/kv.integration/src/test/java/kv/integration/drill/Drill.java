@@ -37,13 +37,14 @@ final class Drill {
     private Program etcd;
     private boolean moving;
 
-    /// The programs of a drill.
+    /// The server programs (versions of etcd and kvd) that a drill runs.
     ///
-    /// @param first what the founders run: `etcd`, or the version from which they upgrade to it
+    /// @param first the program of the founding members: `etcd`, or the older version from which
+    ///     they upgrade to `etcd`
     record Programs(Program first, Program etcd, Program kvd) {
     }
 
-    /// What is done with a drill.
+    /// A sequence of actions on a drill's cluster.
     @FunctionalInterface
     interface Script {
         void run(Drill drill) throws IOException;
@@ -60,7 +61,7 @@ final class Drill {
     }
 
     /// Runs a script in a temporary directory, which is kept after a failure. With every third seed
-    /// the logs are long, so that members join by the log.
+    /// the members keep long Raft logs, so that new members catch up without a snapshot.
     ///
     /// @param repeat the command that repeats the run
     /// @throws AssertionError with the steps, the members' logs and `repeat`
@@ -90,12 +91,12 @@ final class Drill {
         sendCalls();
     }
 
-    /// From now on, steps may use kvd.
+    /// Begins the move from etcd to kvd: from now on, steps may use kvd.
     void beginMove() {
         moving = true;
     }
 
-    /// Takes the steps in this order, except that one waits until it is possible.
+    /// Runs the steps in the given order, but postpones a step until it is possible.
     void take(List<Step> steps) throws IOException {
         List<Step> left = new ArrayList<>(steps);
         for (Optional<Step> next = next(left); next.isPresent(); next = next(left)) {
@@ -108,7 +109,8 @@ final class Drill {
         return left.stream().filter(step -> step.possible(this)).findFirst();
     }
 
-    /// Takes one step under load, and then sends calls. Before the move, one check is enough.
+    /// Runs one step under write load, and then sends random calls. Before the move to kvd, the
+    /// members are compared only after the calls.
     void take(String name, Script step) throws IOException {
         cluster.journal.step(name);
         ledger.resume();
@@ -122,7 +124,7 @@ final class Drill {
         sendCalls();
     }
 
-    /// Checks the members in the middle of a step.
+    /// Checks that the members agree, in the middle of a step.
     void check() throws IOException {
         cluster.awaitServing();
         ledger.pause();
@@ -130,7 +132,7 @@ final class Drill {
         ledger.resume();
     }
 
-    /// Sends calls in place of the load, and checks the members.
+    /// Pauses the write load, sends random calls, and checks that the members agree.
     void sendCalls() throws IOException {
         boolean loaded = ledger.pause();
         agreement.expectChanges();
@@ -145,7 +147,7 @@ final class Drill {
         }
     }
 
-    /// Makes etcd store that it has applied all calls. A request for its hash commits its database.
+    /// Makes etcd persist that it has applied all calls. A `Hash` request commits etcd's database.
     private void endWithCommittedWrite() throws IOException {
         for (Node node : cluster.voters()) {
             ledger.write(node);
@@ -155,13 +157,13 @@ final class Drill {
         }
     }
 
-    /// Stops or kills a member.
+    /// Stops a member with SIGTERM or SIGKILL, chosen at random.
     void stop(Node node) throws IOException {
         cluster.stop(node, chance(2));
     }
 
-    /// Starts a member with a program. kvd must refuse to begin beside an etcd that checks fewer
-    /// rights while users are on.
+    /// Starts a member with a program. While authentication is on, kvd must refuse its first start
+    /// beside an etcd that checks fewer permissions.
     void start(Node node, Program program) throws IOException {
         Program before = node.program;
         boolean joins = Files.notExists(node.process.directory());
@@ -175,7 +177,8 @@ final class Drill {
         startWithoutUsers(node, joins ? Optional.empty() : Optional.of(before));
     }
 
-    /// Takes the way out of the refusal. The etcd that had the directory must still run on it.
+    /// Starts a kvd that has refused to start, with authentication turned off meanwhile. The etcd
+    /// that had the data directory before must still run on it.
     private void startWithoutUsers(Node node, Optional<Program> before) throws IOException {
         if (before.isPresent()) {
             node.become(before.get());
@@ -200,7 +203,8 @@ final class Drill {
         return cluster.members(node -> node.started && EtcdFault.checksFewerRights(node.program));
     }
 
-    /// Replaces the cluster with a restored one. Writes after the snapshot would be lost.
+    /// Replaces the cluster with one restored from a snapshot. The write load pauses, because
+    /// writes after the snapshot would be lost.
     void restore(List<Program> members) throws IOException {
         ledger.pause();
         Node source = any();
@@ -248,7 +252,8 @@ final class Drill {
         }
     }
 
-    /// The cluster must have the version of its etcd as long as a member can go back to it.
+    /// Waits until the cluster version is that of the drill's etcd, as it must be while a member
+    /// can go back to etcd.
     private void awaitVersion() throws IOException {
         if (cluster.members(node -> node.holdsVersion).isEmpty()) {
             return;
@@ -275,7 +280,7 @@ final class Drill {
         return moving;
     }
 
-    /// True in one of so many cases.
+    /// Returns true with a probability of 1 in `cases`.
     boolean chance(int cases) {
         return random.nextInt(cases) == 0;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
-/// Moves clusters that have a past under etcd to kvd and back; see [Drill].
+/// Moves clusters that have already run on etcd to kvd and back; see [Drill].
 ///
 /// | Property | Meaning | Default |
 /// |---|---|---|
@@ -114,7 +114,7 @@ class DrillIT {
         return drill.shuffled(steps);
     }
 
-    /// Each move has a takeover, a join and a lost majority, and some of the other steps.
+    /// The steps of the move to kvd: a takeover, a join, a lost majority, and some random others.
     private static List<Step> move(Drill drill) {
         List<Step> steps = new ArrayList<>(List.of(Step.TAKEOVER, Step.JOIN_KVD, Step.MINORITY));
         steps.addAll(drill.shuffled(List.of(Step.TAKEOVER, Step.RETURN, Step.RETURN, Step.KILL,
@@ -124,7 +124,8 @@ class DrillIT {
         return drill.shuffled(steps.subList(0, MOVE_STEPS));
     }
 
-    /// The newest given etcd of the minor version before this one; or else this one.
+    /// The newest etcd in `given` of the minor version before `etcd`; `etcd` itself if there is
+    /// none.
     private static Program previous(Program etcd, List<Program> given) {
         String minor = "3." + (Integer.parseInt(etcd.minor().substring("3.".length())) - 1);
         return given.stream().filter(other -> other.minor().equals(minor))

@@ -34,7 +34,7 @@ import kv.harness.Cluster;
 import kv.harness.Program;
 
 /// The members of a drill, and what an operator does with them. Each operation waits until it has
-/// taken effect, and fails as soon as a member ends that should be running.
+/// taken effect, and fails as soon as a member exits that should be running.
 final class DrilledCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(150);
@@ -52,7 +52,8 @@ final class DrilledCluster implements AutoCloseable {
     private final Cluster processes;
     private Consumer<kv.harness.Member> equipment = _ -> { };
 
-    /// @param shortLogs whether members keep so few entries that others need snapshots
+    /// @param shortLogs whether members keep so few log entries that a lagging member needs a
+    ///     snapshot
     DrilledCluster(Path directory, boolean shortLogs) {
         this.directory = directory;
         this.shortLogs = shortLogs;
@@ -78,7 +79,7 @@ final class DrilledCluster implements AutoCloseable {
         return members(node -> node.started && node.servesAll());
     }
 
-    /// Prepares each member that is created from now on.
+    /// Sets an action that configures each member that is created from now on.
     void equip(Consumer<kv.harness.Member> preparation) {
         equipment = preparation;
     }
@@ -194,7 +195,8 @@ final class DrilledCluster implements AutoCloseable {
         });
     }
 
-    /// Converts the directory of a stopped kvd member for an etcd, in place or by way of another.
+    /// Converts the data directory of a stopped kvd member for an etcd, in place or through a
+    /// second directory.
     void migrate(Node node, Program etcd, boolean inPlace) throws IOException {
         journal.step("  migrate " + node + " to " + etcd + (inPlace ? " in place" : ""));
         node.process.migrateTo(etcd, inPlace);
@@ -207,7 +209,8 @@ final class DrilledCluster implements AutoCloseable {
         launch(node, List.of(Cluster.JOINING));
     }
 
-    /// Starts a kvd, and returns whether it refuses to run. A refusal must name the way out.
+    /// Starts a kvd, and returns whether it refuses to run. The log of a refusal must contain
+    /// `wayOut`, the remedy.
     boolean refuses(Node node, String wayOut) throws IOException {
         start(node);
         node.started = false;
@@ -251,7 +254,8 @@ final class DrilledCluster implements AutoCloseable {
         try {
             return status(learner).getRaftAppliedIndex() >= index;
         } catch (StatusRuntimeException failure) {
-            // A snapshot has skipped the entry of the token, and a learner serves no login.
+            // A snapshot has skipped the log entry that created the token, and a learner serves no
+            // login.
             if (failure.getMessage().contains("not supported for learner")) {
                 return false;
             }
@@ -289,7 +293,7 @@ final class DrilledCluster implements AutoCloseable {
         return answer.getFirst();
     }
 
-    /// Waits for a condition, whose calls may be undecided meanwhile.
+    /// Waits for a condition, and ignores calls that fail with an undecided result meanwhile.
     void await(String what, Await.Question condition) throws IOException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         StatusRuntimeException last = null;
@@ -310,7 +314,7 @@ final class DrilledCluster implements AutoCloseable {
         throw new AssertionError("timed out waiting until " + what, last);
     }
 
-    /// Pauses longer with each turn, so that on a busy machine the members get the processors.
+    /// Sleeps longer with each attempt, so that on a busy machine the members get the processors.
     static void rest(int turn) {
         Await.pause(Math.min(LONGEST_REST_MS, SHORTEST_REST_MS * (turn + 1)));
     }
@@ -323,7 +327,7 @@ final class DrilledCluster implements AutoCloseable {
         }
     }
 
-    /// The members according to one of them.
+    /// The member list as one member reports it.
     List<Member> list(Node at) {
         return client.call(at, MemberListRequest.getDefaultInstance(),
                 MemberListResponse.getDefaultInstance()).getMembersList();

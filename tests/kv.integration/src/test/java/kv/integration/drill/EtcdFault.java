@@ -2,15 +2,16 @@ package kv.integration.drill;
 
 import kv.harness.Program;
 
-/// Faults that a cluster of etcd has without kvd. The drill avoids or tolerates each only with the
-/// versions that have it.
+/// Known bugs of etcd, which occur without kvd too. The drill avoids or tolerates each bug only
+/// with the versions that have it.
 enum EtcdFault {
 
     /// Only the member that answers a transaction checks its ranges. If one is compacted or not
     /// permitted, that member drops the writes and the others apply them (etcd issue 18667).
     RANGE_CHECKED_BY_ONE_MEMBER("3.7.0"),
 
-    /// With users on, the leader refuses a promotion that a follower forwards (etcd issue 20757).
+    /// With authentication on, the leader refuses a promotion that a follower forwards (etcd issue
+    /// 20757).
     FORWARDED_PROMOTION_REFUSED("3.5.33"),
 
     /// After `member update`, a learner is listed as a voter and cannot be promoted, although it
@@ -35,7 +36,8 @@ enum EtcdFault {
         return program.before(absentFrom);
     }
 
-    /// Whether kvd refuses to begin beside a program while users are on.
+    /// Whether a program is an etcd that checks fewer permissions than kvd, so that kvd refuses its
+    /// first start beside it while authentication is on.
     static boolean checksFewerRights(Program program) {
         return !program.before("3.5.0") && program.before(firstWithAllChecks(program));
     }

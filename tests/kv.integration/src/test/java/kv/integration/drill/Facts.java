@@ -27,7 +27,8 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 
-/// Reads what one member serves, as lines of text by name, such as `key k/a` or `user root`.
+/// Reads the state that one member serves, as a map from a name, such as `key k/a` or `user root`,
+/// to a line of text.
 final class Facts {
 
     static final String KEY = "key ";
@@ -90,7 +91,7 @@ final class Facts {
         }
         for (String role : client.call(node, AuthRoleListRequest.getDefaultInstance(),
                 AuthRoleListResponse.getDefaultInstance()).getRolesList()) {
-            // What is listed for the role root depends on the version; it is not stored.
+            // The permissions listed for the role root depend on the version, and are not stored.
             facts.put("role " + role, role.equals(Client.ROOT) ? "" : client.call(node,
                     AuthRoleGetRequest.newBuilder().setRole(role).build(),
                     AuthRoleGetResponse.getDefaultInstance()).getPermList().stream()
@@ -103,7 +104,7 @@ final class Facts {
                 login(client, node, user, password) + ", " + login(client, node, user, "")));
     }
 
-    /// Returns `accepted`, `refused`, or `off` if authentication is.
+    /// Tries a login, and returns `accepted`, `refused`, or `off` if authentication is off.
     static String login(Client client, Node node, String user, String password) {
         try {
             client.login(node, user, password);

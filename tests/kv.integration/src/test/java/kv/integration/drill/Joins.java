@@ -29,9 +29,10 @@ final class Joins {
     private final Optional<Certificate> tls;
     private int disks;
 
-    /// Must be created before the cluster is founded.
+    /// Creates the steps. Call this before the cluster is founded, because it adds members' flags.
     ///
-    /// @param folder gets the password and the disks that are lost
+    /// @param folder the directory for the password files and for the data directories of lost
+    ///     disks
     /// @param tls the certificate of all members, if they have one
     Joins(Drill drill, Path folder, Optional<Certificate> tls) {
         this.drill = drill;
@@ -60,7 +61,7 @@ final class Joins {
         }
     }
 
-    /// A replica joins, or the one that there is loses its disk.
+    /// Lets a replica join; if a replica exists already, that replica loses its disk and rejoins.
     void replica() throws IOException {
         List<Node> replicas = cluster.members(node -> node.replica);
         Node node = replicas.isEmpty() ? cluster.expect(drill.kvd()) : replicas.getFirst();
@@ -71,7 +72,8 @@ final class Joins {
         awaitJoined(node, true);
     }
 
-    /// A voter heals the loss of its disk. Then that disk comes back, and its member must stop.
+    /// A voter loses its disk and rejoins as a new member. Then the old disk comes back, and the
+    /// removed member on that disk must exit.
     void lostDiskComesBack() throws IOException {
         Node node = drill.any();
         final boolean ofKvd = node.isKvd();
@@ -111,8 +113,8 @@ final class Joins {
         awaitJoined(node, false);
     }
 
-    /// Two voters lose their disks while the third is down. They must wait, also when it is back.
-    /// Once one of the disks is found again, the other member heals.
+    /// Two voters lose their disks while the third is down. Both must wait, also when the third is
+    /// back. Once one of the disks is found again, the other member rejoins.
     void twoLostDisks() throws IOException {
         List<Node> voters = drill.shuffled(cluster.voters());
         Node third = voters.getFirst();
@@ -149,7 +151,8 @@ final class Joins {
         awaitJoined(node, false);
     }
 
-    /// Kills a member and empties its directory. It is kvd afterwards, and gets no calls.
+    /// Kills a member and moves its data directory away. The member runs kvd afterwards, and gets
+    /// no calls until it has rejoined.
     private Path loseDisk(Node node) throws IOException {
         node.learner = true;
         node.replica = false;
@@ -190,7 +193,7 @@ final class Joins {
         node.learner = replica;
     }
 
-    /// The entry with a member's peer URL, according to a voter.
+    /// The entry of a voter's member list that has this member's peer URL.
     private Optional<Member> entry(Node node) throws IOException {
         return cluster.ask("a list of members", () -> cluster.list(cluster.voters().getFirst()))
                 .stream().filter(entry -> entry.getPeerURLsList()

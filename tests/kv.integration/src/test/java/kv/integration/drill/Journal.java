@@ -8,8 +8,8 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a drill has done. The steps are kept for the report of a failure; they and all calls are
-/// also written to `drill.log`, beside the logs of the members.
+/// The log of a drill's steps and calls. The steps are kept for the report of a failure; steps and
+/// calls are also written to `drill.log`, beside the logs of the members.
 final class Journal {
 
     private final Path file;

@@ -9,10 +9,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.PutRequest;
 
-/// Writes new keys to all members in turn while a step runs, and remembers the acknowledged ones.
+/// Writes new keys to all members in rotation while a step runs, and remembers which writes were
+/// acknowledged.
 final class Ledger {
 
-    /// Sorts before the keys of [Calls], whose ranges may have no end.
+    /// The prefix of the written keys. It sorts before the keys of [Calls], whose ranges may have
+    /// no end.
     static final String PREFIX = "a/";
 
 
@@ -33,7 +35,7 @@ final class Ledger {
 
     /// Stops writing, and waits for the last write.
     ///
-    /// @return whether it was writing
+    /// @return whether the writer was running before this call
     boolean pause() {
         boolean was = writing;
         writing = false;

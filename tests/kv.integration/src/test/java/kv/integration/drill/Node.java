@@ -16,11 +16,12 @@ final class Node {
     volatile Program program;
     volatile long id;
     volatile boolean learner;
-    /// Whether it is a learner that serves all requests.
+    /// Whether the member is a learner that serves all requests.
     volatile boolean replica;
-    /// Whether its peer URL was changed while it was a learner.
+    /// Whether the member's peer URL was changed while it was a learner.
     boolean updatedAsLearner;
-    /// Whether it runs etcd or has etcd's files, and so keeps the cluster at etcd's version.
+    /// Whether the member runs etcd or has etcd's files, and so keeps the cluster at etcd's
+    /// version.
     boolean holdsVersion;
     /// Whether the drill has started the process and not stopped it.
     volatile boolean started;
@@ -30,7 +31,7 @@ final class Node {
         become(program);
     }
 
-    /// Runs another program from the next start on.
+    /// Makes the member run another program from its next start on.
     void become(Program other) {
         program = other;
         holdsVersion |= !other.isKvd();

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import kv.harness.Program;
 
-/// What an operator or a bad day does to the cluster of a [Drill]. Afterwards all members run.
+/// An operator's action or a failure that happens to the cluster of a [Drill]. After each step, all
+/// members run.
 enum Step {
 
     /// Adds a member that runs etcd.
@@ -184,7 +185,8 @@ enum Step {
         }
     },
 
-    /// Lets a member lead that runs the other program than the leader, if there is one.
+    /// Transfers the leadership to a kvd member, or from that member to another voter if it leads
+    /// already.
     MOVE_LEADER {
         @Override
         boolean possible(Drill drill) {
@@ -234,8 +236,8 @@ enum Step {
         return !drill.cluster.members(Node::isKvd).isEmpty();
     }
 
-    /// Most members join as learners. A single voter gets only learners, or it would lose its
-    /// majority.
+    /// Adds and starts a member, in most cases as a learner. A single voter gets only learners,
+    /// because a new voter would cost it its majority.
     private static void join(Drill drill, Program program) throws IOException {
         boolean learner = !drill.chance(4) || drill.cluster.voters().size() == 1;
         Node node = drill.cluster.add(program, learner, drill.any());

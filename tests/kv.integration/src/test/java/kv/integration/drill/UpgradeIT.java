@@ -41,7 +41,8 @@ class UpgradeIT {
         });
     }
 
-    /// The member misses calls, so that it catches up from a member of either release.
+    /// Upgrades a member. Calls are sent while it is down, so that it must catch up from a member
+    /// of either release.
     private static void upgrade(Drill drill, Node node) throws IOException {
         drill.cluster.stop(node, false);
         drill.cluster.awaitServing();

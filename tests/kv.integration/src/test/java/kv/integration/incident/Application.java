@@ -90,7 +90,7 @@ final class Application implements AutoCloseable {
                 RangeResponse.getDefaultInstance()).getCount();
     }
 
-    /// Reads a folder on several threads, until [#calmDown()].
+    /// Keeps reading a folder of keys on several threads, until [#calmDown()] is called.
     void flood(String folder) {
         flooding.set(true);
         for (int reader = 0; reader < READERS; reader++) {

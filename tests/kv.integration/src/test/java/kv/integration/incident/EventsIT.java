@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `kvsh events` tells what was done to a cluster.
+/// Tests that `kvsh events` reports what was done to a cluster.
 @Tag("slow")
 @Timeout(300)
 class EventsIT {

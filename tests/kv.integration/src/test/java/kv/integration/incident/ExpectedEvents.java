@@ -12,15 +12,17 @@ import kv.harness.Cluster;
 import kv.harness.Image;
 import kv.harness.Outcome;
 
-/// The events that the faults of a drill must leave. It knows only the output of `kvsh events`.
-/// Used by one thread.
+/// Checks that the faults of a drill leave the expected events, by reading only the output of
+/// `kvsh events`. Used by one thread.
 final class ExpectedEvents {
 
     private final Cluster cluster;
     private final List<Fault> faults = new ArrayList<>();
 
-    /// @param sequences patterns of sentences. Each must occur once, after those before it
-    /// @param possible patterns of true sentences that depend on timing
+    /// @param sequences lists of patterns for event sentences. Each pattern must match once, in the
+    ///     order of its list
+    /// @param possible patterns for correct event sentences that may or may not occur, depending on
+    ///     timing
     private record Fault(
             String name, Instant began, List<List<String>> sequences, List<String> possible) {
     }
@@ -32,9 +34,9 @@ final class ExpectedEvents {
         this.cluster = cluster;
     }
 
-    /// From now on, events belong to another fault.
+    /// Begins the next fault: events from now on are attributed to it.
     void begin(String name) {
-        Await.pause(1_000); // an event may have the time of a member's look before it
+        Await.pause(1_000); // an event may have the time of a member's previous poll
         faults.add(new Fault(name, Instant.now(), new ArrayList<>(), new ArrayList<>()));
         Await.pause(500);
     }
@@ -43,7 +45,7 @@ final class ExpectedEvents {
         faults.getLast().possible().addAll(List.of(patterns));
     }
 
-    /// Waits for sentences, which must keep their order.
+    /// Waits until the current fault has an event for each pattern. [#errors()] checks their order.
     void await(String... patterns) throws IOException {
         faults.getLast().sequences().add(List.of(patterns));
         try {
@@ -56,7 +58,7 @@ final class ExpectedEvents {
         }
     }
 
-    /// What is false, doubled, missing or out of order in the timeline, a line for each.
+    /// Describes each false, duplicate, missing or misordered event of the timeline, one per line.
     String errors() throws IOException {
         List<Event> all = read();
         List<String> errors = new ArrayList<>();

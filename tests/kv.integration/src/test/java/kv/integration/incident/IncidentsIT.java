@@ -99,7 +99,7 @@ class IncidentsIT {
         cluster.start();
     }
 
-    /// The browser logs each request that fails.
+    /// Failed requests are ignored, because the browser logs each of them as a problem.
     @AfterEach
     void pagesHadNoOtherProblems() {
         assertEquals(List.of(), tab.leave().stream()
@@ -240,7 +240,8 @@ class IncidentsIT {
         assertEquals(1000, app.count("/users/"));
     }
 
-    /// Returns the command that kvsh prints for the other keys.
+    /// Kills the member during an undo, and returns the command that kvsh prints for the remaining
+    /// keys.
     private String revertUntilItsMemberIsKilled(String undo) throws IOException {
         operator.begin(undo + " --max-txn-ops 1 --endpoints "
                 + cluster.member(3).clientUrl());

@@ -26,7 +26,7 @@ final class Operator implements AutoCloseable {
         screen.resize(300, 100);
     }
 
-    /// Enters a line on an empty screen, without waiting for its end.
+    /// Enters a command line on an empty screen, without waiting for the command to finish.
     void begin(String line) throws IOException {
         await("a prompt", text -> PROMPT.matcher(text).find());
         screen.type("C-l");
@@ -35,7 +35,7 @@ final class Operator implements AutoCloseable {
         await("a response", text -> text.lines().count() > 1);
     }
 
-    /// Waits for the end of the line, and returns the screen.
+    /// Waits until the entered command has finished, and returns the screen.
     String end() throws IOException {
         await("a prompt or a question",
                 text -> PROMPT.matcher(text).find() || text.endsWith("(yes/no)"));
@@ -43,7 +43,7 @@ final class Operator implements AutoCloseable {
         return await("a prompt", text -> PROMPT.matcher(text).find());
     }
 
-    /// Answers the question, if there is one.
+    /// Answers `yes` if kvsh is asking for confirmation.
     void agree() throws IOException {
         if (screen.text().endsWith("(yes/no)")) {
             screen.type("yes", "Enter");
@@ -56,14 +56,14 @@ final class Operator implements AutoCloseable {
         return end();
     }
 
-    /// Runs a line, whose output must contain a text.
+    /// Runs a command line, whose output must contain `expected`.
     String run(String line, String expected) throws IOException {
         String text = run(line);
         assertTrue(text.contains(expected), text);
         return text;
     }
 
-    /// Repeats a line until its output contains a text.
+    /// Repeats a command line until its output contains `expected`.
     String repeat(String line, String expected) throws IOException {
         var text = new AtomicReference<>("");
         try {
@@ -77,7 +77,7 @@ final class Operator implements AutoCloseable {
         return text.get();
     }
 
-    /// The command that `status` prints after a text. Commands are indented.
+    /// The command that `status` suggests after an explanation: the next indented line.
     String nextStep(String explanation) throws IOException {
         String status = repeat("status", explanation);
         Matcher command = Pattern.compile("\n  (\\S.*)").matcher(status);

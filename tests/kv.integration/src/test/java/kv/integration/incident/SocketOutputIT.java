@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Under systemd, standard output is a socket.
+/// Tests that the log and the audit reach a standard output that is a socket, as under systemd.
 @Tag("slow")
 @Timeout(60)
 class SocketOutputIT {

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The timeline tells the faults that a drill has made: no false event, none twice, none missing,
-/// and causes before their effects. `-Dkvd.seed=N` gives the faults another order.
+/// Tests that the timeline of events reports the faults that a drill has injected: no false event,
+/// none twice, none missing, and causes before their effects. `-Dkvd.seed=N` gives the faults
+/// another order.
 @Tag("long")
 @Tag("sick")
 @Tag("alone")
@@ -34,7 +35,7 @@ class TimelineDrillIT {
     private static final Path STEP_CLOCK = Path.of(System.getProperty("kvd.root"),
             "tests/kv.integration/src/test/resources/kv/integration/sick/step-clock.py");
     private static final String ELECTED = "m. became the leader \\(term \\d+\\)";
-    /// A member reports a return after five seconds.
+    /// Time to wait for late events: a member reports a peer's return only after five seconds.
     private static final long LATE_EVENTS_MS = 6_000;
 
     @TempDir
@@ -84,7 +85,7 @@ class TimelineDrillIT {
 
         wrong.kill();
         kvsh("member", "remove", "m1");
-        // The record of the orderly stop has gone with the member.
+        // The event of m1's orderly stop was lost with the removed member.
         events.allow("m2 and m3 (lost contact with|reached) m1.*", "m1 .* was removed.*");
         assertEquals("", events.errors());
     }
@@ -238,7 +239,8 @@ class TimelineDrillIT {
                 "The backup worked again at " + next.name() + ".");
     }
 
-    /// The events that only the leader had go with it, so this fault has a timeline of its own.
+    /// Removes the leader. Events that only the leader had are lost with it, so this fault is
+    /// checked in a separate timeline.
     private void removeLeader() throws IOException {
         events = new ExpectedEvents(cluster);
         events.begin("a removed leader");

@@ -98,7 +98,8 @@ class BackupPageIT {
         awaitBackup(member);
     }
 
-    /// The copy has the deleted keys, and neither the cluster nor the backup gets anything from it.
+    /// Rehearses a restore. The restored copy must have the deleted keys, and must change neither
+    /// the cluster nor the backup.
     private void rehearse(Member member) throws IOException {
         final long revision = member.revision();
         page.run(REHEARSAL);

@@ -40,7 +40,7 @@ class FirstHourPageIT {
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
         try (var ports = new Ports(); var commands = new PageCommands("docs/first-hour.md", temp)) {
-            // The election decides the roles, and the engine the sizes.
+            // The roles depend on the election and the sizes on the engine, so any text may match.
             page = commands.replace("follower", "…").replace("leader", "…")
                     .replace("m3 leads", "… leads").replace("28 kB", "…")
                     .set("ETCDCTL_COMMAND_TIMEOUT", "60s").set("ETCDCTL_DIAL_TIMEOUT", "60s");
@@ -55,7 +55,8 @@ class FirstHourPageIT {
                 page.repeat(RESTORE);
                 members = ProcessHandle.of(demo.pid()).orElseThrow().descendants().toList();
             } finally {
-                // As Ctrl-C does. A test that runs in the background inherits an ignored SIGINT.
+                // SIGTERM stands in for Ctrl-C, because a test that runs in the background inherits
+                // an ignored SIGINT.
                 demo.stop();
             }
             assertFalse(Files.exists(temp.resolve(DATA)), demo.log());

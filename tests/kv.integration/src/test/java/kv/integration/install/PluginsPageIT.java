@@ -40,7 +40,8 @@ class PluginsPageIT {
                     .replace("127.0.0.1:2379", first.clientUrl().getAuthority())
                     .replace("127.0.0.1:22379", cluster.member(2).clientUrl().getAuthority())
                     .replace("127.0.0.1:32379", cluster.member(3).clientUrl().getAuthority())
-                    // Only the members of the transport name their ports.
+                    // Only the transport example's commands name their ports; add free ports to the
+                    // others.
                     .replace("kvd --plugin-dir", "kvd --listen-client-urls " + first.clientUrl()
                             + " --advertise-client-urls " + first.clientUrl()
                             + " --listen-peer-urls " + first.peerUrl() + " --plugin-dir");

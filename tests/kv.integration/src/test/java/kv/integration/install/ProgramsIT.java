@@ -34,7 +34,8 @@ class ProgramsIT {
             "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ";
     private static final String LIBRARIES =
             " dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=lib";
-    /// A quarter of what the programs write; they delete all but a fortieth of it.
+    /// Limit for the size of a program's files at its end: a quarter of the bytes written. The
+    /// programs delete all but a fortieth of their data.
     private static final long MAX_BYTES_LEFT = 500_000;
 
     @TempDir

@@ -45,7 +45,7 @@ class RecoveryPageIT {
     private Command etcdctl;
     private Path directory;
     private Running server;
-    /// The list of the first cluster, with the id that its token gives.
+    /// The output of `member list` in the original cluster, whose member id derives from its token.
     private String members;
 
     @Test
@@ -109,7 +109,8 @@ class RecoveryPageIT {
 
     private void lostQuorum() throws IOException {
         put("fourth");
-        // Each member has another URL, because an id is derived from it and from the second.
+        // Each member has another URL, because a member id is derived from the URL and the current
+        // time in seconds.
         etcdctl.succeed("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
         server.kill();
         page.run(QUORUM);

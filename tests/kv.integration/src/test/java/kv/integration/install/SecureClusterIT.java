@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows docs/security.md from `kvd init` on, in a network of its own with the page's addresses.
-/// OpenSSL, curl, etcdctl and a browser judge the files.
+/// OpenSSL, curl, etcdctl and a browser verify the generated files.
 @Tag("long")
 @Timeout(600)
 class SecureClusterIT {

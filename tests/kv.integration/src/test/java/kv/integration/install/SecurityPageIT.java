@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the recipe of docs/security.md for an authority of one's own.
+/// Runs the commands of docs/security.md that set up TLS with a self-made certificate authority.
 @Tag("slow")
 class SecurityPageIT {
 

@@ -10,10 +10,11 @@ import io.grpc.Status;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
-/// The call of a row by one client, which discards the responses. Any thread.
+/// One client's gRPC call of a [Row], which discards the responses. Thread-safe.
 final class Call extends ClientCall.Listener<ByteString> {
 
-    /// The limit of most gRPC libraries. The test could not hold larger responses of a crowd.
+    /// Largest response that a client of the crowd accepts, as in most gRPC libraries. The test
+    /// could not hold larger responses for all clients.
     private static final int CROWD_RESPONSE_BYTES = 4 << 20;
     private static final String TOO_LARGE_FOR_CLIENT = "gRPC message exceeds maximum size";
 
@@ -45,7 +46,8 @@ final class Call extends ClientCall.Listener<ByteString> {
         call.cancel("the client has left", null);
     }
 
-    /// Completes when the call has ended; with `OK` also if the client has seen enough of it.
+    /// Completes when the call has ended; with `OK` also if the client has received all the
+    /// responses that it wants.
     CompletableFuture<Status> end() {
         return end;
     }

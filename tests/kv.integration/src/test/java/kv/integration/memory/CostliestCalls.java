@@ -61,15 +61,17 @@ import kv.api.pb.v3lockpb.UnlockRequest;
 /// sends them.
 final class CostliestCalls {
 
-    /// The password of each user is the same as the name.
+    /// The name of the root user. Each user's password equals the user's name.
     static final String ROOT = "root";
-    /// May read and write all keys. Unlike those of root, the permissions are checked key by key.
+    /// A user who may read and write all keys. Unlike root's, this user's permissions are checked
+    /// key by key.
     static final String USER = "user";
 
     private static final String NOBODY = "";
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final int LARGEST_BYTES = 1_500_000;
-    /// Enough for a crowd to exceed a small heap, and little enough for its disk.
+    /// Payload of each client in a crowd: large enough that the crowd exceeds a small heap, and
+    /// small enough for the member's disk.
     private static final int CROWD_BYTES = 250_000;
     private static final String PADDING = "x".repeat(LARGEST_BYTES);
     private static final ByteString VALUE = text(PADDING);
@@ -85,7 +87,8 @@ final class CostliestCalls {
 
         long leader();
 
-        /// The id of the member that is not yet started, or any other if there is none.
+        /// The id of the learner that is not yet started, or an arbitrary id if there is no
+        /// learner.
         long learner();
 
         String learnerUrl();
@@ -185,7 +188,7 @@ final class CostliestCalls {
                         .leftAfter(1));
     }
 
-    /// Makes room in a full store.
+    /// The calls that free space in a full store.
     List<Row> removals() {
         return List.of(
                 row("Lease/LeaseRevoke", USER, client -> LeaseRevokeRequest.newBuilder()
@@ -259,7 +262,8 @@ final class CostliestCalls {
                         .setID(facts.learner())).orRefused(absent).takingLong());
     }
 
-    /// Users and roles with long names. One that was refused for lack of room is missing later.
+    /// Calls on users and roles with long names. A user or role that was refused for lack of memory
+    /// is missing in later calls.
     List<Row> users() {
         return Stream.of(
                 row("Auth/RoleAdd", ROOT,
@@ -292,7 +296,7 @@ final class CostliestCalls {
                 .toList();
     }
 
-    /// Deletes all keys, and returns them.
+    /// The call that deletes all keys and returns their previous values.
     Row deletion() {
         return row("KV/DeleteRange", NOBODY, client ->
                 DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setPrevKv(true));
@@ -302,7 +306,7 @@ final class CostliestCalls {
         return Row.of("etcdserverpb." + method, user, request);
     }
 
-    /// The row of a method whose request has no field that makes it more expensive.
+    /// The call of a method whose request has no field that makes it more expensive.
     private static Row empty(String method, String user) {
         return row(method, user, client -> Empty.newBuilder());
     }
@@ -332,7 +336,8 @@ final class CostliestCalls {
         return VALUE.substring(0, client == 0 ? MEGABYTE : CROWD_BYTES);
     }
 
-    /// The transaction of a lock contains its name several times.
+    /// A long lock name, shorter than a value because a lock's transaction contains the name
+    /// several times.
     private static ByteString lock(int client) {
         return text("lock/" + client).concat(value(client).substring(0, value(client).size() / 8));
     }

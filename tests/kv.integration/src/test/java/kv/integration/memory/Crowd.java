@@ -15,11 +15,13 @@ import kv.harness.Await;
 /// Clients of one member, each with its own connection. Used by one thread.
 final class Crowd implements AutoCloseable {
 
-    /// How long clients do not read the responses to slow rows, which the member must then hold.
+    /// How long clients delay reading the responses to slow calls, which the member must hold
+    /// meanwhile.
     private static final long DEAF_MS = 500;
-    /// How long clients wait for a slow row, once one of them has its answer.
+    /// How long clients keep waiting for a slow call; checked each time a call has ended.
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
-    /// Has a line for each frame that arrives after a client has left.
+    /// gRPC's logger, which is silenced because it logs each frame that arrives after a
+    /// cancellation.
     private static final Logger STREAM_LOG =
             Logger.getLogger("io.grpc.internal.AbstractClientStream");
 
@@ -40,15 +42,15 @@ final class Crowd implements AutoCloseable {
         return call.end().join();
     }
 
-    /// Starts the calls of the first clients, which read nothing yet.
+    /// Starts the calls of up to `clients` clients other than client 0. They read no responses yet.
     List<Call> begin(Row row, String token, int clients) {
         return IntStream.rangeClosed(1, Math.min(clients, channels.size() - 1))
                 .mapToObj(client -> new Call(channels.get(client), row, client, token)).toList();
     }
 
-    /// Sends the requests of all other clients at once.
+    /// Sends the requests of all clients except client 0 at once.
     ///
-    /// @return the ends of the calls that their clients have waited for
+    /// @return the statuses of the calls that ended before their clients stopped waiting
     List<Status> together(Row row, String token) throws IOException {
         List<Call> calls = begin(row, token, Integer.MAX_VALUE);
         Await.pause(row.slow() ? DEAF_MS : 0);

@@ -43,7 +43,7 @@ final class Filling {
     private long number;
 
     /// @param wideBytes length of the longest random keys
-    /// @param maxBytes size of all keys at which the filling gives up
+    /// @param maxBytes total size of the requests after which the filler gives up
     Filling(Rpc rpc, long seed, int wideBytes, long maxBytes) {
         this.wideBytes = wideBytes;
         this.rpc = rpc;
@@ -51,7 +51,7 @@ final class Filling {
         this.maxBytes = maxBytes;
     }
 
-    /// Stores what the rows of [CostliestCalls] refer to.
+    /// Stores the leases and keys that the calls of [CostliestCalls] refer to.
     void prepare() {
         for (long lease : List.of(LARGE_LEASE, LASTING_LEASE)) {
             send(LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_S).build());
@@ -66,7 +66,7 @@ final class Filling {
         }
     }
 
-    /// Writes until the member has no room.
+    /// Writes until the member refuses more data.
     ///
     /// @param lease the lease that gets many keys
     /// @return the member's refusal

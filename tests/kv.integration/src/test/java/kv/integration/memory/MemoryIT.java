@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// - `wrapper`: a command that replaces itself with its arguments, for example after it has entered
 ///   a control group. In it, `{}` stands for the member's name.
 /// - `seed`, `clients`, and `members`, which is 1 or 3.
-/// - `methods`: a pattern that selects rows; `wide`: up to 16000, the length of the longest random
-///   keys.
+/// - `methods`: a pattern that selects gRPC methods; `wide`: up to 16000, the length of the longest
+///   random keys.
 ///
-/// The defaults make a short round. The profile `long` selects all rows and 300 clients. Above
+/// The defaults make a short round. The profile `long` selects all methods and 300 clients. Above
 /// 512 MB, single steps take minutes and need `-Dkvd.patience=20`.
 @Tag("long")
 class MemoryIT {
@@ -107,7 +107,8 @@ class MemoryIT {
         send(calls.compaction());
         audience.forEach(Call::leave);
         awaitRoom();
-        // A hash depends on the compaction, which a member has applied if it has a later revision.
+        // Hashes depend on the compaction. A member that has the revision of this put has also
+        // applied the compaction.
         cluster.change("KV/Put", PutRequest.newBuilder().setKey(Filling.text("last")));
         requireSameData();
         report("agree", "");
@@ -140,7 +141,7 @@ class MemoryIT {
         lagging.process().signal("CONT");
     }
 
-    /// Waits until the members have noticed the room that the removals have made.
+    /// Waits until the members accept writes again after the removals have freed space.
     private void awaitRoom() throws IOException {
         Row write = calls.writes().getLast();
         Await.until("the cluster grows again", () -> {
@@ -152,7 +153,8 @@ class MemoryIT {
 
     private void installSnapshot(Member member) throws IOException {
         member.kill();
-        // The leader keeps its log for a member until that was silent for a whole round of checks.
+        // The leader keeps its log for a member until that member has been silent for a whole round
+        // of checks.
         Await.pause(3L * SmallCluster.ELECTION_MS);
         outgrowStoredData();
         for (int i = 0; i < MISSED_ENTRIES; i++) {
@@ -166,7 +168,8 @@ class MemoryIT {
         report("snapshot", "");
     }
 
-    /// The leader also keeps entries that are smaller than its data. These ones store nothing.
+    /// Logs more bytes than the stored data has, with deletions that store nothing. The leader
+    /// keeps a lagging member's entries while they are smaller than the data.
     private void outgrowStoredData() throws IOException {
         double storedBytes = cluster.first().metric("etcd_mvcc_db_total_size_in_bytes");
         var absent =
@@ -214,7 +217,7 @@ class MemoryIT {
         report(row.method(), judge(row, alone, false) + "; crowd " + ends);
     }
 
-    /// Notes a fault unless a call has ended as it may, and describes the end.
+    /// Records a fault unless a call's status is allowed, and returns a description of the status.
     private String judge(Row row, Status end, boolean excused) {
         String text = end.isOk() ? "answered" : Refusals.text(end);
         boolean foreseen = !row.refusal().isEmpty()

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.harness.Member;
 
-/// Samples the memory of running members that the kernel cannot reclaim. Any thread.
+/// Samples the memory of running members that the kernel cannot reclaim. Thread-safe.
 final class PeakMemory implements AutoCloseable {
 
     private static final Pattern ANONYMOUS_KB = Pattern.compile("RssAnon:\\s+(\\d+)");
@@ -44,12 +44,12 @@ final class PeakMemory implements AutoCloseable {
         }
     }
 
-    /// The most that one member has had since the last call.
+    /// The peak memory of any one member since the last call of this method.
     long takeRecentBytes() {
         return recent.getAndSet(0);
     }
 
-    /// The most that one member has ever had.
+    /// The peak memory of any one member since the sampling began.
     long overallBytes() {
         return overall.get();
     }

@@ -14,7 +14,7 @@ final class Refusals {
                 "etcdserver: (too many requests|request timed out.*|leader changed|no leader)");
     }
 
-    /// Whether the member says that it has no room for a request, its response or its data.
+    /// Whether the member says that it has no capacity for a request, its response or its data.
     static boolean isLimit(Status status) {
         return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && text(status).startsWith("kvd: ") || text(status).contains("space exceeded");

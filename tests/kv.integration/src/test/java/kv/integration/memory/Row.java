@@ -7,11 +7,11 @@ import java.util.function.IntFunction;
 /// One way to call a gRPC method.
 ///
 /// @param method the method's full name
-/// @param user who calls; empty while there is no authentication
-/// @param requests the requests of a client, by its number. Client 0 calls alone, and so can afford
-///     more than the others
-/// @param responses the number of responses after which a client leaves an endless stream
-/// @param slow whether the answers to a crowd take minutes, so that most clients leave earlier
+/// @param user the name of the calling user; empty while authentication is off
+/// @param requests the requests of a client, by its number. Client 0 calls alone, and so can send
+///     larger requests than the others
+/// @param responses the number of responses after which a client cancels an endless stream
+/// @param slow whether the responses to a crowd take minutes, so that most clients cancel earlier
 /// @param refusal a pattern for the errors of etcd that these requests may get; empty for none
 record Row(String method, String user, IntFunction<List<Message>> requests, int responses,
         boolean slow, String refusal) {
@@ -21,17 +21,17 @@ record Row(String method, String user, IntFunction<List<Message>> requests, int 
                 Integer.MAX_VALUE, false, "");
     }
 
-    /// Returns this row for a stream that a client leaves after some responses.
+    /// Returns a copy for a stream that the client cancels after `count` responses.
     Row leftAfter(int count) {
         return new Row(method, user, requests, count, slow, refusal);
     }
 
-    /// Returns this row with requests that read much of the store.
+    /// Returns a copy that is marked as slow, for requests that read much of the store.
     Row takingLong() {
         return new Row(method, user, requests, responses, true, refusal);
     }
 
-    /// Returns this row with the errors that it may get.
+    /// Returns a copy that allows the errors that match a pattern.
     Row orRefused(String pattern) {
         return new Row(method, user, requests, responses, slow, pattern);
     }

@@ -46,7 +46,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
     private final Cluster cluster;
     private final Ports ports = new Ports();
     private final URI learner = ports.reserveUrl();
-    /// The answers about the cluster since the last row began.
+    /// Cached responses about the cluster, by method; cleared before each [Row] is sent.
     private final Map<String, Object> known = new HashMap<>();
     private boolean authenticating;
 
@@ -115,7 +115,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
         authenticating = false;
     }
 
-    /// Returns the token for a row, and forgets what is known about the cluster.
+    /// Returns the token of a call's user, and clears the cached responses about the cluster.
     String prepare(Row row) throws IOException {
         known.clear();
         return token(row.user());
@@ -145,7 +145,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
         return send(method, request, like, token(CostliestCalls.ROOT));
     }
 
-    /// Repeats a call while the member is busy with those of the crowd.
+    /// Repeats a call while the member refuses it as overloaded by the crowd's calls.
     private <M extends Message> M send(
             String method, Message.Builder request, M like, String token) throws IOException {
         AtomicReference<M> response = new AtomicReference<>();
@@ -164,7 +164,7 @@ final class SmallCluster implements CostliestCalls.Facts, AutoCloseable {
         return response.get();
     }
 
-    /// Asks once for all clients of a row.
+    /// Calls as root and caches the response, so that all clients of a [Row] share one call.
     private <M extends Message> M fact(
             String method, Message.Builder request, M like, Class<M> type) {
         Supplier<M> asking = () -> {

@@ -29,11 +29,12 @@ public final class KubeApiServer implements AutoCloseable {
 
     /// Starts the server without waiting for it.
     ///
-    /// @param directory is created for its files
-    /// @param url on which it listens
-    /// @param issuer the claim `iss` of its tokens; its discovery document has the keys below it
+    /// @param directory the directory to create for the server's files
+    /// @param url the URL on which the server listens
+    /// @param issuer the `iss` claim of the server's tokens; the discovery document names a key URL
+    ///     below this issuer
     /// @param store the client URL of a kvd or etcd
-    /// @param flags further flags; `--etcd-servers` adds to the store
+    /// @param flags further flags; `--etcd-servers` adds endpoints to `store`
     public KubeApiServer(Path directory, URI url, String issuer, URI store, String... flags)
             throws IOException {
         this.directory = directory;

@@ -28,8 +28,8 @@ public final class OutsideMaven {
             Pattern.compile("</parent>.*?<artifactId>(.+?)</artifactId>", Pattern.DOTALL);
     private static final Pattern VERSION = Pattern.compile("<version>(.+?)</version>");
 
-    /// Maven 3.8 cannot chain local repositories, so the user's is a remote one. Without snapshots,
-    /// because it may have those of an older build.
+    /// Maven settings that use the user's local repository as a remote one, because Maven 3.8
+    /// cannot chain local repositories. Snapshots are off, because they may be from an older build.
     private static final String SETTINGS = """
             <settings>
               <profiles>
@@ -52,7 +52,7 @@ public final class OutsideMaven {
     private OutsideMaven() {
     }
 
-    /// Creates the command in `folder`.
+    /// Creates the `mvn` script in `folder`.
     ///
     /// @return the variables with which a shell finds this command, the programs of the image, and
     ///     the JDK of the tests

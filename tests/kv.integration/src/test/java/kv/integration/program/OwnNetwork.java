@@ -12,8 +12,9 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/// Runs a test in another JVM, as root of a network namespace without a way out. There it may use
-/// any address and port. The test's only parameter is its temporary directory.
+/// Runs a test in another JVM, as root of a network namespace that has no route to other hosts.
+/// There the test may use any address and port. The test's only parameter is its temporary
+/// directory.
 public final class OwnNetwork implements InvocationInterceptor {
 
     private static final Duration LIMIT = Duration.ofHours(3);
@@ -35,9 +36,10 @@ public final class OwnNetwork implements InvocationInterceptor {
                         test.getExecutable().getName(), test.getArguments().getFirst()));
     }
 
-    /// @param arguments the class, the method and the directory
+    /// @param arguments the test's class name, its method name and its temporary directory
     static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        // A test whose setup fails halfway has nothing that it could close.
+        // Kill all child processes at exit, because a test whose setup fails halfway cannot close
+        // them.
         Runtime.getRuntime().addShutdownHook(new Thread(() ->
                 ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         Command.of("ip", "link", "set", "lo", "up").succeed();

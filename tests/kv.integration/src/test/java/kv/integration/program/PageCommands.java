@@ -26,7 +26,7 @@ import kv.harness.Running;
 /// Runs the commands of a page of the manual with `sh`, one after the other.
 ///
 /// A command is a line that begins with `$ ` in a code block; `\` continues it. The lines after it
-/// must occur in its output, where any number fits a number and `…` stands for any text.
+/// must occur in its output, where a number matches any number and `…` stands for any text.
 public final class PageCommands implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -145,7 +145,8 @@ public final class PageCommands implements AutoCloseable {
         return launch("exec " + next(heading).line());
     }
 
-    /// Takes the next command under a heading, for a test that runs it elsewhere.
+    /// Returns the next command under a heading without running it, for a test that runs it
+    /// elsewhere.
     public String take(String heading) {
         return actual(next(heading).line());
     }

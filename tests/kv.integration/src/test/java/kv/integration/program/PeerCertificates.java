@@ -19,12 +19,13 @@ import kv.harness.Member;
 /// files of a member change at once. Used by one thread.
 public final class PeerCertificates {
 
-    /// Longer than any test.
+    /// A validity period that is longer than any test.
     public static final Duration LASTING = Duration.ofDays(1);
 
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
-    /// Of OpenSSL 3.0, only the command `ca` takes an exact time of expiry.
+    /// The configuration for `openssl ca`, the only command of OpenSSL 3.0 that takes an exact time
+    /// of expiry.
     private static final String CONFIGURATION = """
             [ca]
             default_ca = own
@@ -71,7 +72,8 @@ public final class PeerCertificates {
         issue(member, first, life);
     }
 
-    /// Gives a member a certificate of an authority. It then trusts that one and the first.
+    /// Gives a member a certificate of an authority. The member then trusts that authority and the
+    /// first authority.
     public void issue(Member member, Certificate authority, Duration life) throws IOException {
         Path files = Files.createTempDirectory(folder, member.name());
         Files.writeString(files.resolve("index"), "");

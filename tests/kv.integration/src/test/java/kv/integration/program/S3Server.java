@@ -32,7 +32,7 @@ public final class S3Server implements AutoCloseable {
 
     /// Starts the server on loopback, without waiting for it.
     ///
-    /// @param directory is created for its files
+    /// @param directory the directory to create for the server's files
     public S3Server(Path directory) throws IOException {
         this(directory, "127.0.0.1");
     }
@@ -56,7 +56,8 @@ public final class S3Server implements AutoCloseable {
                 "volume.port.grpc", "filer.port.grpc", "s3.port.grpc")) {
             command = command.with("-" + flag + "=" + ports.reserve());
         }
-        // It would read settings and credentials from variables and from the home directory.
+        // Clear the environment and `HOME`, from which SeaweedFS would read settings and
+        // credentials.
         process = command.in(directory).unset(".*").set("HOME", directory).set("TMPDIR", directory)
                 .set("AWS_EC2_METADATA_DISABLED", true).start();
     }
@@ -96,7 +97,7 @@ public final class S3Server implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.kill();
-        // It has a Unix socket for each gRPC port, in a place that no flag changes.
+        // SeaweedFS leaves a Unix socket for each gRPC port, in a place that no flag changes.
         for (int reserved : ports.all()) {
             for (String part : List.of("master", "volume", "filer", "s3")) {
                 Files.deleteIfExists(

@@ -25,7 +25,7 @@ public final class ThreadLimit {
                 : command.through(ExternalProgram.require("setpriv", "util-linux"), OTHER_USER);
     }
 
-    /// From now on the process can start no thread.
+    /// Sets the limit, so that the process can start no further thread.
     public static void forbid(Running process) throws IOException {
         prlimit(process).succeed("--nproc=1:");
     }

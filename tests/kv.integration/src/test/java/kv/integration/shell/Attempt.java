@@ -12,19 +12,20 @@ sealed interface Attempt extends AutoCloseable {
 
     Site site();
 
-    /// Its output and errors so far.
+    /// The command's output and errors so far.
     String printed();
 
     boolean ended();
 
-    /// Waits for the end.
+    /// Waits until the command has ended, and returns its exit code.
     int exitCode();
 
     /// Ends the command, if it still runs.
     @Override
     void close() throws IOException;
 
-    /// Starts a process that has no signal ignored, whatever has started the test.
+    /// Starts a command as a process with default signal handling, even if the test's own process
+    /// ignores signals.
     ///
     /// @param closedOutput whether the standard output is a pipe that nobody reads any more
     static Spawned spawn(Site site, Command command, boolean closedOutput) throws IOException {
@@ -43,7 +44,7 @@ sealed interface Attempt extends AutoCloseable {
                 Thread.ofPlatform().daemon()::start));
     }
 
-    /// A process.
+    /// A command that runs as a separate process.
     record Spawned(Site site, Running process) implements Attempt {
         @Override
         public String printed() {
@@ -67,7 +68,7 @@ sealed interface Attempt extends AutoCloseable {
         }
     }
 
-    /// A thread.
+    /// A command of kvsh that runs on a thread of the test's JVM.
     record Embedded(Site site, EmbeddedKvsh kvsh, CompletableFuture<Integer> end)
             implements Attempt {
         @Override

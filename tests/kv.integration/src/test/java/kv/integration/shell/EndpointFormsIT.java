@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Names a member on 127.0.0.1 in many forms. kvsh must reach it with those with which etcdctl
-/// 3.7.1 does, and with no others.
+/// Writes the endpoint of a member on 127.0.0.1 in many forms. kvsh must reach the member with
+/// exactly the forms that work in etcdctl 3.7.1.
 @Tag("long")
 class EndpointFormsIT {
 
@@ -30,7 +30,7 @@ class EndpointFormsIT {
     private static final List<String> SHAPES = List.of("HOST:PORT", "http://HOST:PORT",
             "HTTP://HOST:PORT/", "http://ann:secret@HOST:PORT", "http://HOST:PORT/v3?a=b#c",
             "HOST:0PORT", "tcp://HOST:PORT", "https://HOST:PORT");
-    /// One uses any endpoint, the other each.
+    /// Two commands: the first uses any one endpoint, and the second calls each endpoint.
     private static final List<String> COMMANDS = List.of("get k", "endpoint status");
 
     @TempDir
@@ -50,7 +50,7 @@ class EndpointFormsIT {
         }
     }
 
-    /// With `-Dkvd.rewrite=true`, it writes the record.
+    /// With `-Dkvd.rewrite=true`, this test rewrites the file of recorded results.
     @Test
     @Tag("newer-etcd")
     void etcdctlDoesWhatIsRecorded() throws IOException {

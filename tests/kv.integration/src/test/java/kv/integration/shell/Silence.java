@@ -20,7 +20,7 @@ final class Silence implements AutoCloseable {
                 .configureBlocking(false);
     }
 
-    /// Whether a member has opened its port, which it does before it responds.
+    /// Whether a member has opened its port, which happens before the member can respond.
     static boolean listens(URI url) throws IOException {
         try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), url.getPort())) {
             return true;
@@ -44,7 +44,7 @@ final class Silence implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (ServerSocketChannel _ = server; SocketChannel _ = client) {
-            // Only closes them.
+            // The statement only closes both channels.
         }
     }
 }

@@ -20,8 +20,9 @@ import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.harness.Member;
 
-/// The keys, files, lease, user and role of one [Use], so that all can share a member. The methods
-/// that change something return what a [Use.Probe] goes on with. Used by one thread.
+/// The keys, files, lease, user and role of one [Use], so that all uses can share a member. Methods
+/// that change something return a boolean, so that a [Use.Probe] can chain them: true to go on,
+/// false to keep waiting. Used by one thread.
 final class Site {
 
     private static final int TTL = 60;
@@ -58,7 +59,7 @@ final class Site {
         }
     }
 
-    /// The words of the command.
+    /// The command and its arguments, with the placeholders filled in.
     ///
     /// @param freeUrl a URL at which nobody listens
     List<String> words(String endpoint, Object freeUrl, long memberId) {
@@ -78,7 +79,8 @@ final class Site {
         return folder.resolve(".input");
     }
 
-    /// Grants the lease, if the command names one. It must not expire before the command begins.
+    /// Grants the lease, if the command names one. The lease must not expire before the command
+    /// begins.
     void grantLease() {
         if (use.line().contains("{lease}")) {
             call("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(lease())

@@ -17,9 +17,11 @@ import kv.harness.Await;
 import kv.harness.Cluster;
 import kv.harness.Member;
 
-/// What goes wrong: a column of the matrix of [TroubleIT]. Commands talk to the first member.
+/// A fault that a command of kvsh or etcdctl meets: a column of the matrix of [TroubleIT]. Commands
+/// talk to the first member.
 enum Trouble {
-    /// A command that lasts gets a signal at work, any other while it waits for a silent server.
+    /// A long-running command gets the signal while it works; any other command gets it while it
+    /// waits for a silent server.
     SIGTERM, SIGINT, SIGHUP,
     /// Nobody reads the standard output.
     CLOSED_OUTPUT,
@@ -35,9 +37,10 @@ enum Trouble {
     ALARM,
     /// The user has no role.
     NO_RIGHTS("--user=nobody:secret"),
-    /// Both, as for a monitoring job.
+    /// The alarm `NOSPACE` is raised and the user has no role, as for a monitoring job.
     ALARM_NO_RIGHTS("--user=nobody:secret"),
-    /// The member works, but no call can meet the time limit. That shows which calls have it.
+    /// The member works, but no call can meet the time limit. That shows which calls the limit
+    /// applies to.
     TIMEOUT("--command-timeout=1ns");
 
     private final List<String> flags;
@@ -50,12 +53,12 @@ enum Trouble {
         return name().startsWith("SIG");
     }
 
-    /// Whether the member serves nobody meanwhile.
+    /// Whether the member serves no client during this fault.
     boolean isOutage() {
         return List.of(RESTART, HANG, NO_QUORUM, NOT_READY).contains(this);
     }
 
-    /// Whether a command is at work before the trouble begins.
+    /// Whether this fault begins only after the command has started its work.
     boolean follows(Use use) {
         return isSignal() || use.lasts() && isOutage() && this != NOT_READY;
     }
@@ -64,15 +67,15 @@ enum Trouble {
         return this == NO_QUORUM || this == NOT_READY ? 2 : 1;
     }
 
-    /// The flags of a command. One that should get a response is patient, as the machine may be
-    /// busy; one that begins in an outage has the default limits.
+    /// The flags of a command under this fault. A command that should get a response has long
+    /// timeouts, as the machine may be busy; a command that begins in an outage has the defaults.
     List<String> flags(Use use) {
         List<String> patient = List.of("--command-timeout=80s", "--dial-timeout=80s");
         return this == TIMEOUT || isOutage() && !follows(use) ? flags
                 : Stream.concat(patient.stream(), flags.stream()).toList();
     }
 
-    /// Begins the trouble, unless it is one of a single process.
+    /// Injects the fault into the cluster. Does nothing for a fault that affects only the command.
     void begin(Cluster cluster) throws IOException {
         Member member = cluster.member(1);
         switch (this) {
@@ -97,7 +100,7 @@ enum Trouble {
         }
     }
 
-    /// Ends the trouble, and waits until the member serves everybody again.
+    /// Ends the fault, and waits until the member serves all clients again.
     void end(Cluster cluster) throws IOException {
         Member member = cluster.member(1);
         switch (this) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Lets each [Use] of a command meet each [Trouble], and expects what etcdctl 3.7.1 did with etcd
 /// 3.7.1: whether it ends, its exit code, and the keys and files that it leaves.
 ///
-/// `-Dkvd.troubles=PATTERN` runs all commands with the troubles that match, and `-Dkvd.uses` only
-/// some. Without them, a short round runs.
+/// `-Dkvd.troubles=PATTERN` runs all commands with the faults that match, and `-Dkvd.uses` selects
+/// commands. Without these properties, a short round runs.
 @Tag("long")
 class TroubleIT {
 
@@ -41,7 +41,7 @@ class TroubleIT {
     @TempDir
     private Path folder;
 
-    /// Makes the lines of a trouble.
+    /// Runs the commands under one fault, and returns lines of results.
     @FunctionalInterface
     interface Round {
         List<String> run(Trouble trouble) throws IOException;
@@ -107,7 +107,8 @@ class TroubleIT {
             round.run(uses(trouble), runs -> awaitEnds(runs, trouble, record))
                     .forEach((use, result) -> {
                         String expected = record.expected(trouble, use);
-                        // A rule without a semicolon expects the keys of the start.
+                        // An expected result without a semicolon means that the initial keys are
+                        // unchanged.
                         String actual = expected.contains(";") ? result.strip()
                                 : result.replaceFirst("; k( taken/0)?$", "");
                         if (!actual.equals(expected)) {
@@ -127,7 +128,7 @@ class TroubleIT {
         try {
             Await.until("the commands end", () -> ending.stream().allMatch(Attempt::ended));
         } catch (IOException _) {
-            // Their results say which have not.
+            // The results show which commands have not ended.
         }
     }
 }

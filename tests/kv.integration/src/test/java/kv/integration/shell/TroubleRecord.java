@@ -10,17 +10,19 @@ import java.util.stream.Stream;
 /// The results that [TroubleIT] expects. The README of `tests/golden/etcdctl/trouble` has the
 /// formats.
 ///
-/// @param recorded the cells of etcdctl
-/// @param rules what kvsh does instead, and with its own commands
+/// @param recorded the recorded results of etcdctl
+/// @param rules the results of kvsh where it differs from etcdctl, and for commands that only kvsh
+///     has
 record TroubleRecord(List<Row> recorded, List<Row> rules) {
 
     static final Path FOLDER =
             Path.of(System.getProperty("kvd.root"), "tests/golden/etcdctl/trouble");
     static final Path ETCDCTL = FOLDER.resolve("etcdctl.tsv");
 
-    /// A line of a file.
+    /// One line of `etcdctl.tsv` or `kvsh.tsv`.
     ///
-    /// @param reason words of `docs/differences.md`; empty for a command that etcdctl lacks
+    /// @param reason the quotation from `docs/differences.md` that explains a difference; empty for
+    ///     a command that etcdctl does not have
     record Row(String troubles, String uses, String result, String reason) {
         boolean covers(Trouble trouble, Use use) {
             return trouble.name().matches(troubles) && use.name().matches(uses);
@@ -37,13 +39,14 @@ record TroubleRecord(List<Row> recorded, List<Row> rules) {
                 .map(cells -> new Row(cells[0], cells[1], cells[2], cells[3])).toList();
     }
 
-    /// The rule for a cell. Only one with a reason can overrule etcdctl.
+    /// kvsh's rule for a fault and a command. Only a rule with a reason can overrule etcdctl's
+    /// result.
     Optional<Row> rule(Trouble trouble, Use use) {
         return rules.stream().filter(rule -> rule.reason().isEmpty() == Use.OWN.contains(use))
                 .filter(rule -> rule.covers(trouble, use)).findFirst();
     }
 
-    /// The result of a cell; empty if neither file has one.
+    /// The expected result for a fault and a command; empty if neither file has a result.
     String expected(Trouble trouble, Use use) {
         return Stream.concat(rule(trouble, use).stream(),
                         recorded.stream().filter(row -> row.covers(trouble, use)))

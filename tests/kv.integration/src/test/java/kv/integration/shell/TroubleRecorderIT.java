@@ -15,21 +15,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks the record of [TroubleIT] against the etcd in `-Dkvd.etcd=PATH` and the etcdctl beside
-/// it. With `-Dkvd.rewrite=true`, it writes the record; `-Dkvd.troubles=PATTERN` selects a part.
-/// It needs an idle machine: a trouble that lasts a minute lets leases expire.
+/// Checks the recorded results of [TroubleIT] against the etcd in `-Dkvd.etcd=PATH` and the etcdctl
+/// beside it. With `-Dkvd.rewrite=true`, it writes the record; `-Dkvd.troubles=PATTERN` selects a
+/// part. It needs an idle machine: a fault that lasts a minute lets leases expire.
 @Tag("long")
 @Tag("newer-etcd")
 class TroubleRecorderIT {
 
-    /// A command that runs for so many seconds during the trouble does not end by itself. etcdctl
-    /// gives up a silent connection after 16.
+    /// A command that still runs after this many seconds of a fault counts as not ending by itself.
+    /// etcdctl gives up a silent connection after 16 seconds.
     private static final int SECONDS = 20;
     /// `make-mirror` prints its first line after 30 seconds.
     private static final int SECONDS_TO_PRINT = 35;
     private static final int AT_A_TIME = 3;
-    /// etcd has races, so a recorded result must occur in only one of these rounds. For example,
-    /// `downgrade cancel` succeeds if the server's deadline passes before the client's.
+    /// etcd has races, so a recorded result needs to occur in only one of this many rounds. For
+    /// example, `downgrade cancel` succeeds if the server's deadline passes before the client's.
     private static final int ROUNDS = 3;
 
     @TempDir

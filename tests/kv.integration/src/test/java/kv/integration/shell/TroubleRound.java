@@ -19,13 +19,14 @@ import kv.harness.Program;
 
 /// Lets many commands meet one [Trouble] at the same time, at one member. Used by one thread.
 ///
-/// The result of a command is `ends 1` if it ends during the trouble, `then ends 0` if only after
-/// it, and otherwise `goes on`. The keys and files that it has left follow after a semicolon.
+/// The result of a command is `ends 1` if it exits with code 1 during the fault, `then ends 0` if
+/// it exits with code 0 only after the fault, and otherwise `goes on`. The keys and files that it
+/// has left follow after a semicolon.
 final class TroubleRound implements AutoCloseable {
 
-    /// Few processes of kvsh start at a time, because each needs much CPU time.
+    /// Number of kvsh processes that start at a time; small, because each needs much CPU time.
     private static final int PROCESSES = 8;
-    /// Time for a command that should go on to end nevertheless.
+    /// Extra wait during the fault, to catch a command that exits although it should keep running.
     private static final long MOMENT_MS = 300;
 
     private final Trouble trouble;
@@ -39,14 +40,14 @@ final class TroubleRound implements AutoCloseable {
     private final List<Silence> silences = new ArrayList<>();
     private long memberId;
 
-    /// Decides how long commands get during the trouble.
+    /// Decides how long a fault lasts, by waiting for the commands that exit during it.
     @FunctionalInterface
     interface Patience {
-        /// Returns when all that will end during the trouble have ended.
+        /// Returns when all commands that will exit during the fault have exited.
         void await(Map<Use, Attempt> runs) throws IOException;
     }
 
-    /// @param program with an etcd, its etcdctl runs the commands, and otherwise kvsh
+    /// @param program the server; with etcd, its etcdctl runs the commands, and with kvd, kvsh does
     TroubleRound(Trouble trouble, Program program, Path parent) throws IOException {
         this.trouble = trouble;
         this.program = program;
@@ -129,7 +130,8 @@ final class TroubleRound implements AutoCloseable {
     }
 
     private void observe(Map<Use, Attempt> runs, List<Use> ended) throws IOException {
-        // The one that needs most time to notice its work gets it first.
+        // Give all long-running commands their work first, so that the slowest has time to notice
+        // it.
         for (Use use : runs.keySet()) {
             if (use.lasts() && !runs.get(use).ended()) {
                 use.working().ask(runs.get(use));
@@ -144,7 +146,8 @@ final class TroubleRound implements AutoCloseable {
         }
     }
 
-    /// An interrupted `check perf` judges the machine's speed so far. Both verdicts count as 1.
+    /// An interrupted `check perf` passes or fails by the machine's speed so far, so both results
+    /// count as exit code 1.
     private int exitCode(Use use, Attempt run) {
         boolean verdict = trouble == Trouble.SIGINT && use.name().equals("check perf");
         return verdict && run.exitCode() == 0 ? 1 : run.exitCode();
@@ -159,7 +162,7 @@ final class TroubleRound implements AutoCloseable {
         List<String> words = Stream.of(List.of("--endpoints=" + endpoint), trouble.flags(use),
                 site.words(endpoint, use.line().contains("{url}") ? ports.reserveUrl() : "",
                         memberId)).flatMap(List::stream).toList();
-        // The editor is named by a variable of the process.
+        // `edit` needs a process, because an environment variable names the editor.
         if (program.isKvd() && !needsProcess() && !use.name().equals("edit")) {
             return Attempt.embed(site, words);
         }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the commands of kvsh for earlier states. Each test has a folder of its own.
+/// Tests the commands of kvsh that read or restore earlier revisions. Each test has a folder of its
+/// own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class UndoIT {

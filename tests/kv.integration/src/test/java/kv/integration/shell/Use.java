@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 
 /// One way to use a command: a row of the matrix of [TroubleIT].
 ///
-/// @param name the name of the command, and after a comma which use of it this is
-/// @param line its arguments, as [Site#words] takes them
-/// @param running whether a command that lasts has begun its work; null for the others
-/// @param working gives a command that has outlived the trouble something to do, and tells whether
-///     it has done that; never true for a command that has to end
+/// @param name the name of the command, optionally followed by a comma and the variant
+/// @param line the command's arguments, with the placeholders that [Site#words] fills in
+/// @param running checks whether a long-running command has begun its work; null for other commands
+/// @param working gives a command that has outlived the fault something to do, and checks whether
+///     the command has done it; never true for a command that has to end
 record Use(String name, String line, Probe running, Probe working) {
 
     private static final Probe ENDS = _ -> false;
@@ -36,7 +36,8 @@ record Use(String name, String line, Probe running, Probe working) {
             new Use("make-mirror", "--prefix={key}/k --dest-prefix={key}/copy {endpoint}",
                     copied("first"), changed("k", copied("second"))),
             new Use("check perf", "--prefix={key}/load/", loading(), loading()),
-            // It refuses a prefix that has keys, which saves its load. That is made as for perf.
+            // `check datascale` refuses a prefix that has keys, so it makes no load here. It would
+            // make its load in the same way as `check perf`.
             of("check datascale", "--prefix={key}/"),
             of("member list", ""), of("member add", "new --learner --peer-urls={url}"),
             of("member remove", "1234"), of("member promote", "1234"),
@@ -75,7 +76,7 @@ record Use(String name, String line, Probe running, Probe working) {
 
     static final List<Use> ALL = Stream.concat(SHARED.stream(), OWN.stream()).toList();
 
-    /// A question about a command that was started. It is asked until the answer is yes.
+    /// A check of a started command, which is polled until it returns true.
     @FunctionalInterface
     interface Probe {
         boolean ask(Attempt run) throws IOException;
@@ -119,7 +120,7 @@ record Use(String name, String line, Probe running, Probe working) {
         return running != null;
     }
 
-    /// Whether its success would change what happens to other commands.
+    /// Whether this command's success would change what happens to other commands.
     boolean disturbs() {
         return name.matches("member (add|remove|update)|alarm disarm|reclaim");
     }

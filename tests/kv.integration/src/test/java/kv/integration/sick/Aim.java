@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a condition may cost on kvd. None may cost a lease, or a member whose clients count.
+/// The most that a fault scenario may cost kvd's clients. No scenario may cost a lease, or the exit
+/// of a member whose clients are measured.
 enum Aim {
 
     /// The clients notice nothing.
@@ -28,7 +29,7 @@ enum Aim {
         this.pause = pause;
     }
 
-    /// The ways in which a cost is above this aim.
+    /// The names of the figures in which a cost exceeds this limit.
     List<String> missedBy(Cost cost) {
         List<String> missed = new ArrayList<>();
         note(missed, "failed writes", cost.writes().failed() > switch (this) {

@@ -15,11 +15,12 @@ import kv.harness.Image;
 import kv.harness.Member;
 import kv.integration.program.PeerCertificates;
 
-/// New connections between members fail for their certificates, while the old ones stay open. kvd
-/// must say so meanwhile, and still pass its probes.
+/// New connections between members fail because of bad certificates, while the old ones stay open.
+/// kvd must report the fault meanwhile, and still pass its probes.
 final class BadCertificates implements Sickness {
 
-    /// A member looks at its connections every 30 seconds, and a lease lasts ten.
+    /// How long the certificates stay bad. A member checks its connections every 30 seconds, and a
+    /// lease lasts ten seconds.
     private static final Duration FAULT = Duration.ofSeconds(50);
     private static final Duration SHORT_LIFE = Duration.ofSeconds(3);
     private static final long TURN_MS = 5_000;

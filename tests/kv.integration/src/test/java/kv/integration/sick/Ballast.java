@@ -20,7 +20,7 @@ final class Ballast {
     private Ballast() {
     }
 
-    /// Writes for the length of a sickness, and returns the number of acknowledged writes.
+    /// Writes for the duration of a fault, and returns the number of acknowledged writes.
     ///
     /// @param compacts whether to compact from time to time, which makes an engine write files
     static int write(Member member, boolean compacts) {
@@ -38,7 +38,7 @@ final class Ballast {
                     compact(member.rpc(), before + written / COMPACT_EVERY);
                 }
             } catch (StatusRuntimeException _) {
-                // The clients count the failures.
+                // Ignored: the trial's clients count failed writes.
             }
             Await.pause(EVERY_MS);
         }

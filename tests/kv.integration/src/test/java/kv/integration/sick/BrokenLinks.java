@@ -13,7 +13,7 @@ import kv.harness.Member;
 import kv.harness.Rpc;
 import kv.integration.program.PeerNetwork;
 
-/// Nothing arrives on some ways between members, so that the sick one cannot serve.
+/// Cuts some directions of the links between members, so that the faulty member cannot serve.
 final class BrokenLinks implements Sickness {
 
     private static final long READ_LIMIT_S = 3;
@@ -21,7 +21,7 @@ final class BrokenLinks implements Sickness {
     private final PeerNetwork network = new PeerNetwork(new SplittableRandom(1));
     private final BiPredicate<String, String> ways;
 
-    /// @param ways whether the way from the first member to the second is broken
+    /// @param ways whether the link from the first named member to the second is cut
     BrokenLinks(BiPredicate<String, String> ways) {
         this.ways = ways;
     }

@@ -27,8 +27,8 @@ import kv.harness.Member;
 import kv.harness.Rpc;
 
 /// A client of one member. It writes, holds a lease, and has a watch that requires a leader. It
-/// repeats no write and does not open its watch again. Its calls run on threads of their own; one
-/// thread uses its methods.
+/// repeats no write and does not open its watch again. Its calls run on threads of their own; only
+/// one thread may call its methods.
 final class Client implements AutoCloseable {
 
     static final String PREFIX = "client/";
@@ -36,7 +36,7 @@ final class Client implements AutoCloseable {
     private static final long WRITE_EVERY_MS = 250;
     private static final long RENEW_EVERY_MS = 2_000;
     private static final long LEASE_S = 10;
-    /// Above the 7 seconds after which a member gives a write up.
+    /// The deadline of a call, longer than the 7 seconds after which a member gives up a write.
     private static final long DEADLINE_S = 10;
 
     private final String name;
@@ -75,7 +75,7 @@ final class Client implements AutoCloseable {
         });
     }
 
-    /// How many writes a client begins in some time.
+    /// The number of writes that one client starts in the given time.
     static long writesIn(Duration time) {
         return time.toMillis() / WRITE_EVERY_MS;
     }
@@ -92,7 +92,7 @@ final class Client implements AutoCloseable {
                     LeaseKeepAliveResponse.getDefaultInstance(), "",
                     Duration.ofSeconds(DEADLINE_S)).forEachRemaining(_ -> { });
         } catch (StatusRuntimeException _) {
-            // Only the loss of the lease counts.
+            // A failed renewal is ignored; only the loss of the lease counts as a cost.
         }
     }
 

@@ -16,7 +16,7 @@ import kv.harness.Member;
 
 /// The wall clock of some members steps two hours ahead, and then two hours behind the true time.
 ///
-/// @param count how many members, beginning with the leader
+/// @param count the number of members whose clock steps, beginning with the leader
 record ClockSteps(int count) implements Sickness {
 
     private static final Path SCRIPT = Path.of(System.getProperty("kvd.root"),

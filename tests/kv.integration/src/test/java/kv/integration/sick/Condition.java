@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import kv.harness.Member;
 
-/// A sickness at some members, with what it may cost on kvd.
+/// A fault at some members, with the most that it may cost kvd's clients.
 record Condition(String name, Place place, Aim aim, Supplier<Sickness> sickness) {
 
-    /// Which of the three voters are sick.
+    /// Which of the three voters get the fault.
     enum Place {
         FOLLOWER, LEADER, ALL,
-        /// All get the sickness, and then the leader is lost.
+        /// All voters get the fault, and then the leader is lost.
         ALL_WITHOUT_LEADER;
 
         List<Member> sick(List<Member> voters) {
@@ -25,7 +25,7 @@ record Condition(String name, Place place, Aim aim, Supplier<Sickness> sickness)
             return this == ALL ? 3 : 2;
         }
 
-        /// The members whose clients and exits count.
+        /// The members whose clients and process exits are included in the cost.
         List<Member> counted(List<Member> voters) {
             return switch (this) {
                 case FOLLOWER -> voters.subList(0, 2);

@@ -3,12 +3,13 @@ package kv.integration.sick;
 import java.time.Duration;
 import java.util.Locale;
 
-/// What a condition has cost the clients that count, from its beginning until the cluster was well.
+/// What a fault scenario has cost the measured clients, from the start of the fault until the
+/// cluster had recovered.
 ///
-/// @param exits the members of these clients that ended
+/// @param exits the number of measured members whose process exited
 record Cost(Writes writes, Elections elections, int lostLeases, int endedWatches, int exits) {
 
-    /// @param longestPause the longest time of the condition in which one client had no write
+    /// @param longestPause the longest time during the fault in which one client had no write
     ///     acknowledged
     record Writes(int acknowledged, int failed, Duration longestPause) {
 
@@ -17,8 +18,8 @@ record Cost(Writes writes, Elections elections, int lostLeases, int endedWatches
         }
     }
 
-    /// @param terms by how much the term has grown
-    /// @param won how many of these terms were seen with a leader
+    /// @param terms by how much the Raft term has grown
+    /// @param won how many of the new terms were seen with a leader
     record Elections(long terms, long won) {
     }
 }

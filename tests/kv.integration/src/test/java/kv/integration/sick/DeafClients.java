@@ -17,9 +17,10 @@ import kv.integration.program.PeerNetwork;
 final class DeafClients implements Sickness {
 
     private static final int WATCHES = 20;
-    /// Their events are 50 MB for each client, which is far more than sockets hold.
+    /// Minimum number of large writes. Their watch events are 50 MB for each client, which is far
+    /// more than socket buffers hold.
     private static final int LEAST_WRITES = 20;
-    /// So large that the socket fills up before HTTP/2 stops the member.
+    /// The HTTP/2 flow-control window, so large that the socket fills up before the window does.
     private static final int WINDOW_BYTES = 1 << 30;
 
     private final PeerNetwork network = new PeerNetwork(new SplittableRandom(1));

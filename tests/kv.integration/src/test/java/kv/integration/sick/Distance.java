@@ -16,7 +16,7 @@ import kv.harness.Await;
 import kv.harness.Cluster;
 import kv.harness.Member;
 
-/// Each byte between members arrives 150 ms later. Unlike the delays of `PeerNetwork`, this one is
+/// Delays each byte between members by 150 ms. Unlike the delays of `PeerNetwork`, this delay is
 /// constant, and bytes do not wait for the delay of earlier ones.
 final class Distance implements Sickness {
 
@@ -56,7 +56,7 @@ final class Distance implements Sickness {
                 Thread.startVirtualThread(() -> connect(caller, port));
             }
         } catch (IOException _) {
-            // The door is closed.
+            // The listener is closed.
         }
     }
 

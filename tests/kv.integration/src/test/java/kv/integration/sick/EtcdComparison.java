@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Decides whether kvd has done worse than etcd in a condition. Elections, leases, watches and
+/// Decides whether kvd has done worse than etcd in a fault scenario. Elections, leases, watches and
 /// exits need no comparison, because the [Aim] allows none that could be avoided. Stateless.
 final class EtcdComparison {
 
-    /// Pauses that differ by no more are equal, because several clusters share the processors.
+    /// Write pauses that differ by at most this time count as equal, because several clusters share
+    /// the processors.
     static final Duration USUAL_ALLOWANCE = Duration.ofMillis(500);
 
-    /// The conditions in which kvd's pause may exceed etcd's by more. The manual has the reasons.
+    /// The scenarios in which kvd's pause may exceed etcd's by more than the usual allowance, by
+    /// name. The manual has the reasons.
     static final Map<String, Duration> LARGER_ALLOWANCES = Map.of(
             "Syncs of 1.3 s at all, and the leader is killed", Duration.ofSeconds(5),
             "One way: the leader hears nobody", Duration.ofMillis(2_500),
@@ -23,8 +25,8 @@ final class EtcdComparison {
     private EtcdComparison() {
     }
 
-    /// The ways in which kvd is worse. Where etcd fails writes, kvd may also fail those that the
-    /// clients begin during the allowance.
+    /// The names of the figures in which kvd is worse than etcd. Where etcd fails writes, kvd may
+    /// additionally fail as many writes as the clients start during the allowance.
     static List<String> worse(Condition condition, Cost.Writes kvd, Cost.Writes etcd) {
         Duration allowance = LARGER_ALLOWANCES.getOrDefault(condition.name(), USUAL_ALLOWANCE);
         long moreFailures = etcd.failed() == 0

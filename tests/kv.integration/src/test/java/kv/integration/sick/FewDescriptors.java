@@ -14,7 +14,7 @@ import kv.harness.Cluster;
 import kv.harness.ExternalProgram;
 import kv.harness.Member;
 
-/// The sick members may open few files, and a client leaks more connections than that to each.
+/// The faulty members may open few files, and a client leaks more connections than that to each.
 final class FewDescriptors implements Sickness {
 
     private static final int LIMIT = 512;
@@ -55,7 +55,8 @@ final class FewDescriptors implements Sickness {
         }
     }
 
-    /// Whether a connection has reached the member's port. Refusing it is the member's right.
+    /// Whether a connection has reached the member's port. A refused connection counts too, because
+    /// the member may refuse it.
     private static boolean isAnswered(SocketChannel connection) {
         try {
             return connection.finishConnect();

@@ -16,7 +16,8 @@ import kv.harness.Member;
 import kv.harness.Rpc;
 import kv.integration.program.ThreadLimit;
 
-/// For five seconds the sick member can start no thread, and gets a call that it has not had yet.
+/// For five seconds the faulty member can start no thread, and gets a kind of call that it has not
+/// served before.
 final class FewThreads implements Sickness {
 
     private static final long LACK_MS = 5_000;

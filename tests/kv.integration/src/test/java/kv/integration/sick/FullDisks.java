@@ -12,7 +12,7 @@ import kv.harness.Command;
 import kv.harness.Member;
 import kv.integration.program.SmallDisk;
 
-/// The disks of the sick members have little room left, while about 6 MB are written.
+/// The disks of the faulty members have little free space, while about 6 MB are written.
 final class FullDisks implements Sickness {
 
     private static final String SIZE = "1g";

@@ -7,9 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The results of one condition, as a row of a Markdown table.
+/// The results of one fault scenario on kvd and etcd, as a row of a Markdown table.
 ///
-/// @param kvd empty if the program was not run, or its trial has failed
+/// @param kvd the cost on kvd; empty if kvd was not run, or its trial has failed
 /// @param errors why trials have failed
 record Row(Condition condition, Optional<Cost> kvd, Optional<Cost> etcd, List<String> errors) {
 

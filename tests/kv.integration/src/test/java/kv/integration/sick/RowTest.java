@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The drill fails a row as the manual says.
+/// Tests that a scenario's result passes or fails by the rules in the manual.
 class RowTest {
 
     private static final Pattern ALLOWANCE =

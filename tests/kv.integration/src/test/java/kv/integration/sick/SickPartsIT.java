@@ -34,8 +34,9 @@ import kv.harness.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Sick parts cost kvd's clients no more than the aim of their condition, and no more than etcd's.
-/// The table is printed, and is in `target/sick-parts/table.md`, beside the logs of all members.
+/// Tests that slow or partly broken members cost kvd's clients no more than each scenario's limit,
+/// and no more than they cost etcd's clients. The table is printed, and is in
+/// `target/sick-parts/table.md`, beside the logs of all members.
 ///
 /// - `-Dkvd.etcd=PATH` names an etcd 3.7.
 /// - `-Dkvd.sick.conditions=PATTERN` selects the conditions in whose name the pattern is found.

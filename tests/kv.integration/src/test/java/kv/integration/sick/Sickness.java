@@ -6,25 +6,26 @@ import java.util.List;
 import kv.harness.Cluster;
 import kv.harness.Member;
 
-/// A way to make members sick. An object serves one cluster, and one thread calls its methods in
-/// the order in which they are declared.
+/// A fault that degrades members without killing them, such as a slow disk. An instance serves one
+/// cluster, and one thread calls its methods in the order in which they are declared.
 interface Sickness extends AutoCloseable {
 
-    /// Long enough for a lease to expire twice, and for a write to time out.
+    /// How long a fault lasts: long enough for a lease to expire twice, and for a write to time
+    /// out.
     Duration LENGTH = Duration.ofSeconds(20);
 
     /// Changes how the members will be started.
     default void prepare(Cluster cluster, List<Member> sick) throws IOException {
     }
 
-    /// Completes the running cluster, before anything is counted.
+    /// Finishes the setup after the cluster has started, before anything is measured.
     default void started(Cluster cluster) throws IOException {
     }
 
-    /// Begins the sickness, lets it last and ends it. Fails unless it took effect.
+    /// Injects the fault, lets it last and ends it. Fails unless the fault took effect.
     void afflict(Cluster cluster, List<Member> sick) throws IOException;
 
-    /// Checks more, after the cluster has got well.
+    /// Makes further checks after the cluster has recovered.
     default void recovered(Cluster cluster) throws IOException {
     }
 

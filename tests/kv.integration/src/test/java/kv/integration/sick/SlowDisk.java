@@ -19,7 +19,7 @@ final class SlowDisk {
     private final Path setting;
     private final Path held;
 
-    /// Takes over the disk of a member that is not yet started.
+    /// Makes a member that is not yet started run under the script that delays syncs.
     SlowDisk(Member member) throws IOException {
         setting = member.directory().resolveSibling(member.name() + ".delay");
         held = Path.of(setting + ".held");
@@ -35,12 +35,12 @@ final class SlowDisk {
         Files.move(next, setting, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// Forgets the syncs so far, which a busy machine may have delayed.
+    /// Clears the recorded waits of earlier syncs, which a busy machine may have delayed.
     void forget() throws IOException {
         Files.writeString(held, "");
     }
 
-    /// Fails unless a sync has waited so long.
+    /// Fails unless some sync has waited for at least the given time.
     void requireWaitOf(Duration least) throws IOException {
         long longest = Files.readAllLines(held).stream().mapToLong(Long::parseLong).max().orElse(0);
         assertTrue(longest >= least.toMillis(), "no effect: " + held + " has no wait of " + least);

@@ -8,7 +8,7 @@ import kv.harness.Await;
 import kv.harness.Cluster;
 import kv.harness.Member;
 
-/// Each sync of the sick members waits for some time.
+/// Delays each disk sync of the faulty members.
 final class SlowDisks implements Sickness {
 
     private static final Duration AFTERMATH = Duration.ofSeconds(3);
@@ -30,7 +30,7 @@ final class SlowDisks implements Sickness {
         return new SlowDisks(Duration.ofMillis(millis), LENGTH, false);
     }
 
-    /// No sync returns for this long.
+    /// Disks on which no sync returns for the given time.
     static SlowDisks hanging(Duration length) {
         return new SlowDisks(Duration.ofDays(1), length, false);
     }
@@ -61,7 +61,7 @@ final class SlowDisks implements Sickness {
         for (SlowDisk disk : disks) {
             disk.delay(Duration.ZERO);
         }
-        // Timers that have expired meanwhile act only now.
+        // Timers that have expired during the fault take effect only now.
         Await.pause(AFTERMATH.toMillis());
         for (SlowDisk disk : disks) {
             disk.requireWaitOf(delay.compareTo(length) < 0 ? delay : length.dividedBy(2));

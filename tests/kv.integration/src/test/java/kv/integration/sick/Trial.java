@@ -23,12 +23,13 @@ import kv.harness.Ports;
 import kv.harness.Program;
 import kv.harness.Rpc;
 
-/// One condition on one program, in a new cluster. Used by one thread.
+/// One run of a fault scenario on one program (kvd or etcd), in a new cluster. Used by one thread.
 final class Trial implements AutoCloseable {
 
     static final String EARLY_ELECTION = "m1 has lost the leadership before the condition";
 
-    /// Many members that start at once would take the processors from the clusters that count.
+    /// Limits how many clusters start at once, because starting members would take the processors
+    /// from the clusters that are being measured.
     private static final Semaphore STARTS = new Semaphore(2, true);
 
     private final Condition condition;
@@ -39,8 +40,8 @@ final class Trial implements AutoCloseable {
     private final Ports ports = new Ports();
     private final List<Client> clients = new ArrayList<>();
 
-    /// @param flags for all members
-    /// @param folder gets the members' logs, which stay
+    /// @param flags further flags for all members
+    /// @param folder the directory for the members' logs, which are kept
     Trial(Condition condition, Program program, List<String> flags, Path folder)
             throws IOException {
         this.condition = condition;
@@ -52,7 +53,8 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    /// Fails if the sickness has no effect, the cluster does not get well, or a write is lost.
+    /// Runs the scenario and returns its cost. Fails if the fault has no effect, the cluster does
+    /// not recover, or a write is lost.
     Cost run() throws IOException {
         start();
         for (Member member : voters) {
@@ -103,7 +105,7 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    /// Waits until the cluster is well, and returns its keys.
+    /// Waits until the cluster has recovered, and returns its keys.
     private Set<String> recover() throws IOException {
         cluster.start();
         awaitWriteAtEachMember();
@@ -127,7 +129,8 @@ final class Trial implements AutoCloseable {
         return keys;
     }
 
-    /// A member that takes writes and lists keys may still have lost the threads for other work.
+    /// Checks hashes and metrics too, because a member that takes writes and lists keys may still
+    /// have lost the threads for other work.
     private void requireWhollyAlive() throws IOException {
         for (int i = 0; i < voters.size(); i++) {
             voters.get(i).hashKv(0);

@@ -11,7 +11,7 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.harness.Await;
 import kv.harness.Rpc;
 
-/// A watch on a stream of its own, which ends with its client. Any thread.
+/// A watch of a key prefix on a separate gRPC stream, which ends with its client. Thread-safe.
 final class Watch {
 
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
@@ -20,7 +20,7 @@ final class Watch {
 
     /// Waits until the member has created the watch.
     ///
-    /// @param prefix ends with a slash
+    /// @param prefix the key prefix to watch, which must end with a slash
     Watch(Rpc rpc, String prefix) throws IOException {
         StreamObserver<WatchRequest> requests = rpc.stream(
                 "etcdserverpb.Watch/Watch", new Responses(), WatchResponse.getDefaultInstance());

@@ -15,7 +15,7 @@ import kv.harness.Rpc;
 /// The keys that a store must have at each revision, from the acknowledged writes.
 final class KeyModel {
 
-    /// More than any engine stores for a row beside its key and value.
+    /// Upper bound on the bytes that any engine stores for a row beside its key and value.
     private static final int ROW_BYTES = 100;
     private static final int PAGE_KEYS = 500;
 
@@ -27,7 +27,7 @@ final class KeyModel {
     record Value(ByteString bytes, long lease, long revision) {
     }
 
-    /// @param value null for a deletion
+    /// @param value the key's new value; null for a deletion
     /// @param historyBytes what the change has added to the key history, without compression
     private record Change(long revision, String key, Value value, long historyBytes) {
     }
@@ -67,13 +67,13 @@ final class KeyModel {
         return value == null ? 0 : ROW_BYTES + key.length() + value.bytes().size();
     }
 
-    /// The key history that the revisions from `first` on have made, without compression.
+    /// The uncompressed size of the key history that the revisions from `first` on have added.
     long historyBytesFrom(long first) {
         return changes.stream().filter(change -> change.revision() >= first)
                 .mapToLong(Change::historyBytes).sum();
     }
 
-    /// Compares all keys that a server has at a revision.
+    /// Asserts that a server has exactly the model's keys at a revision.
     void assertShownBy(Rpc server, long at) {
         NavigableMap<String, Value> expected = new TreeMap<>();
         changes.stream().filter(change -> change.revision() <= at)

@@ -33,7 +33,7 @@ final class MixedWrites {
     private static final int MEGABYTE = 1 << 20;
     private static final long ENDED_LEASE = 1;
 
-    /// Each kind has a folder of its own.
+    /// The kinds of data to write. Each kind has a separate key prefix.
     enum Kind { RANDOM, JSON, LONG_KEYS, LEASED, LASTING_JSON, ZEROS }
 
     private final Random random;
@@ -60,9 +60,10 @@ final class MixedWrites {
         json = ByteString.copyFromUtf8(text.toString());
     }
 
-    /// Writes about so many bytes of a kind. Values lie on both sides of RocksDB's 4 KB.
+    /// Writes about `bytes` bytes of one kind. Value sizes lie on both sides of RocksDB's 4 KB
+    /// threshold for large values.
     ///
-    /// @param keys the number of different keys among which each put draws
+    /// @param keys the number of different keys from which each put's key is drawn
     void write(Kind kind, long bytes, int keys) {
         int valueBytes = switch (kind) {
             case RANDOM, JSON, LASTING_JSON -> 500 << random.nextInt(7);
@@ -129,7 +130,8 @@ final class MixedWrites {
         }
     }
 
-    /// Deletes all keys of a kind with one request. Those of a lease go with the lease.
+    /// Deletes all keys of a kind with one request. Leased keys are deleted by revoking their
+    /// lease.
     void delete(Kind kind) {
         String from = "/" + kind + "/";
         String to = "/" + kind + "0";

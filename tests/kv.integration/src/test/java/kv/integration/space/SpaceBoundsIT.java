@@ -27,14 +27,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member with the mode `space` and a backup gets seeded kinds of data. Its files must stay
-/// within the bounds of docs/maintenance.md and docs/backup.md, and a restore must equal the
-/// model. `kvd.seed`, `kvd.engines` and `kvd.quota.mb` choose other large rounds.
+/// A member with the auto-compaction mode `space` and a backup gets seeded kinds of data. Its files
+/// must stay within the bounds of docs/maintenance.md and docs/backup.md, and a restore must equal
+/// the model. `kvd.seed`, `kvd.engines` and `kvd.quota.mb` choose other large rounds.
 class SpaceBoundsIT {
 
     private static final long MB = 1 << 20;
     private static final int CATCH_UP_ENTRIES = 20;
-    /// The manual's part for unsynced entries, and the catch-up entries.
+    /// The manual's bound on the log: its allowance for unsynced entries, plus the catch-up
+    /// entries.
     private static final long LOG_BYTES = (256 + CATCH_UP_ENTRIES) * MB;
     private static final long BACKUP_LOG_BYTES = 512 * MB;
     private static final List<Kind> CHANGING =
@@ -88,7 +89,7 @@ class SpaceBoundsIT {
         assertTrue(bytes <= boundBytes, what + ": " + bytes + " bytes exceed " + (long) boundBytes);
     }
 
-    /// The life of one member.
+    /// One seeded run of the test on one member and one engine.
     private final class Round {
 
         private final Random random;
@@ -103,7 +104,7 @@ class SpaceBoundsIT {
         private long highestInUseBytes;
 
         Round(long seed, String engine, long quotaBytes) throws IOException {
-            // The first numbers of neighbouring seeds are nearly equal.
+            // Scramble the seed, because neighbouring seeds give nearly equal first random numbers.
             random = new Random(new Random(seed).nextLong());
             this.engine = engine;
             rocksdb = engine.equals("rocksdb");
@@ -135,7 +136,8 @@ class SpaceBoundsIT {
             }
         }
 
-        /// A new member needs the sender's space in use, beside the files that do not count.
+        /// Asserts that a member that receives a snapshot needs only the sender's space in use,
+        /// plus a margin for the files that do not count as in use.
         private void assertSnapshotFits() throws IOException {
             try (Member receiver = newMember("receiver");
                     var files = new FolderSize(receiver.directory().resolve("member"), "wal")) {
@@ -156,7 +158,7 @@ class SpaceBoundsIT {
             return quotaBytes / 100 * percent;
         }
 
-        /// The disk that the manual gives RocksDB.
+        /// The disk space that the manual says RocksDB needs.
         private long diskBytes() {
             return 2 * highestInUseBytes + 256 * MB;
         }
@@ -167,7 +169,8 @@ class SpaceBoundsIT {
             return bytes;
         }
 
-        /// The live data stays below 55 % of the quota, so the mode must always make room.
+        /// Writes and deletes bursts of data. The live data stays below 55 % of the quota, so
+        /// automatic compaction must always free enough space.
         private void churn(int bursts) throws IOException {
             // RocksDB shrinks this oldest history a hundredfold, so the first steps free nothing.
             for (int i = 0; i < 8; i++) {
@@ -193,7 +196,8 @@ class SpaceBoundsIT {
             model.assertShownBy(member.rpc(), model.revision());
         }
 
-        /// Lets the member measure each burst, because the manual allows faster writes to fail.
+        /// Writes a burst of data, and waits until the member has measured it, because the manual
+        /// allows faster writes to fail.
         private void burst(Kind kind, int keys) throws IOException {
             long beforeBytes = inUseBytes();
             writes.write(kind, percent(8), keys);
@@ -222,7 +226,8 @@ class SpaceBoundsIT {
             }
         }
 
-        /// Follows No space in docs/recovery.md, with keys that outweigh their values.
+        /// Follows the section "No space" of docs/recovery.md, with keys that are larger than their
+        /// values.
         private void fillWithKeysAndReclaim() throws IOException {
             Stream.of(Kind.values()).forEach(writes::delete);
             compact();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A member on hosts that hide or limit what Java expects.
+/// Tests a member on hosts that hide or limit resources that Java expects.
 @Tag("slow")
 class HostLimitsIT {
 
@@ -65,7 +65,8 @@ class HostLimitsIT {
         }
     }
 
-    /// No thread of the member fails here, but one of the JDK's, whose error nobody sees.
+    /// The thread that cannot start belongs to the JDK, not to the member, so no code of the member
+    /// sees the error.
     @Test
     void endsIfTheJdkCannotStartAThread(@TempDir Path folder) throws IOException {
         try (Member member = Member.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
@@ -79,7 +80,8 @@ class HostLimitsIT {
         }
     }
 
-    /// The first is a system container, the second a container with the limit on a hidden group.
+    /// The first host is a system container; the second is a container whose memory limit is set on
+    /// a hidden control group.
     @ParameterizedTest
     @ValueSource(strings = {
         "echo 'MemTotal: 524288 kB' >/sys/fs/cgroup/m; mount --bind /sys/fs/cgroup/m /proc/meminfo",

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member that may open fewer files than its clients and its engine would like to.
+/// Tests a member whose limit of open files is lower than its clients and its engine would need.
 @Tag("long")
 class OpenFilesIT {
 
@@ -49,7 +49,8 @@ class OpenFilesIT {
                 command.through("sh", "-c", "ulimit -n " + LIMIT + " && exec \"$@\"", "sh"));
     }
 
-    /// Does not wait for the connections, because the kernel's queue may be full.
+    /// Opens idle connections without waiting for them, because the kernel's accept queue may be
+    /// full.
     private void leak(URI url) throws IOException {
         for (int i = 0; i < LIMIT; i++) {
             leaked.add(SocketChannel.open());
@@ -66,7 +67,8 @@ class OpenFilesIT {
         }
     }
 
-    /// A compaction makes the engine sync. That ends a table file, which is too large to be merged.
+    /// Writes until the engine has more files than the member may open. Each compaction makes the
+    /// engine sync, which ends a table file that is too large to be merged.
     private void grow(Member member) throws IOException {
         byte[] incompressible = new byte[3000];
         Await.until("the engine has more files than the member may open", () -> {
@@ -88,7 +90,7 @@ class OpenFilesIT {
         });
     }
 
-    /// The order makes the member read every value.
+    /// Sorting by value makes the member read every value.
     private void assertReadsAll(Member member) {
         assertEquals(values, member.rpc().unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"))

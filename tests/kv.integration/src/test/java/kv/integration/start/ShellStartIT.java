@@ -15,7 +15,8 @@ import kv.harness.Running;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The options of kvsh's JVM leave out work of libraries, which a new version may bring back.
+/// Tests that the options of kvsh's JVM still skip costly initialization in libraries, which a new
+/// version may bring back.
 class ShellStartIT {
 
     private static final int TLS_HANDSHAKE = 22;

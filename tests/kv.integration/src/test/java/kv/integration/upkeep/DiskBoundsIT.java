@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Bounds of docs/maintenance.md and docs/monitoring.md that need a whole member.
+/// Tests the disk bounds of docs/maintenance.md and docs/monitoring.md that need a whole member.
 @Tag("long")
 class DiskBoundsIT {
 
@@ -59,7 +59,8 @@ class DiskBoundsIT {
         }
     }
 
-    /// The condition of etcdDatabaseQuotaLowSpace, after a restart, which reopens the engine.
+    /// Checks the condition of the alert `etcdDatabaseQuotaLowSpace` after a restart, which reopens
+    /// the engine.
     @Test
     void theFilesStayBelowEtcdsAlertWhileTheDataFits() throws IOException {
         try (Member member = Member.kvd(directory).with("--quota-backend-bytes=" + QUOTA_BYTES)) {
