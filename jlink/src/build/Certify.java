@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// Creates the certificates of the training run: the authority `ca.pem`, and `own.pem` with
-/// `own.key` for members and shells. keytool alone cannot export a key. Argument: their folder.
+/// Creates the certificates for the training run of the AOT cache: the authority `ca.pem`, and
+/// `own.pem` with `own.key` for members and shells. This is a program because keytool cannot export
+/// a key. The argument is the output folder.
 final class Certify {
 
     private static final String PASSWORD = "training";

@@ -15,9 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Gives the classes of a jar that were compiled for Java 5 the format of Java 8, with the same
-/// instructions. The AOT cache leaves out classes without stack maps, and all that extend them, so
-/// each start would load and verify them again.
+/// Rewrites the Java 5 classes of a jar in the class file format of Java 8, with the same
+/// instructions. The AOT cache omits classes without stack maps, and their subclasses, so each
+/// start would otherwise load and verify them again.
 final class RaiseClassVersion {
 
     private static final ClassTransform RAISE = ClassTransform

@@ -2,8 +2,8 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.invoke.MethodType;
 
-/// Prints each method and field that kvd's jars use and the libraries on the class path lack. A run
-/// finds only those that it happens to call.
+/// Prints each method and field that kvd's jars refer to, but that is missing from the libraries on
+/// the class path. Running kvd would reveal only the references that it happens to execute.
 void main(String[] jars) throws Exception {
     Set<String> missing = new TreeSet<>();
     for (String path : jars) {

@@ -1,5 +1,6 @@
-// Bouncy Castle's own descriptor provides java.security.Provider. The JDK would then create these
-// providers, with hundreds of classes, whenever it searches all of its own for an algorithm.
+// Replaces Bouncy Castle's module descriptor, which provides java.security.Provider. With that
+// descriptor, the JDK would create Bouncy Castle's providers, with hundreds of classes, whenever it
+// searches all providers for an algorithm.
 module org.bouncycastle.provider {
     requires java.logging;
     requires java.naming;

@@ -21,7 +21,7 @@ open module software.amazon.awssdk.services.s3 {
     exports software.amazon.awssdk.utils;
     exports software.amazon.awssdk.utils.builder;
 
-    // The client of STS, which gets the credentials of a role, finds its HTTP client this way.
+    // The STS client, which gets a role's credentials, finds its HTTP client as a service.
     uses software.amazon.awssdk.http.SdkHttpService;
     provides software.amazon.awssdk.http.SdkHttpService
             with software.amazon.awssdk.http.urlconnection.UrlConnectionSdkHttpService;

@@ -8,9 +8,10 @@ import java.nio.file.StandardOpenOption;
 
 /// Keeps RocksDB's libraries for Linux from sharing variables with another copy in the process.
 ///
-/// GCC marks some static variables as unique. Linux then uses one for all libraries, whatever class
-/// loader has loaded them, and two versions of RocksDB crash. This marks them as weak, as the
-/// option `-fno-gnu-unique` would have done. Nothing else of the libraries changes.
+/// GCC marks some static variables as unique symbols. Linux then shares one instance among all
+/// libraries, whatever class loader has loaded them, so two versions of RocksDB crash. This program
+/// marks those symbols as weak, as the option `-fno-gnu-unique` would have done. Nothing else in
+/// the libraries changes.
 final class PrivateSymbols {
 
     // Offsets and values of 64-bit ELF.

@@ -1,7 +1,8 @@
 /// A server for any Java program. kvd and its libraries are jars inside this module, so they cannot
 /// conflict with those of the program. Start with [kv.bundle.KvdServer].
 module kv.bundle {
-    // For the jars inside. On a module path, Java leaves out what no module requires.
+    // JDK modules that the bundled jars need. On a module path, Java omits modules that no module
+    // requires.
     requires java.logging;
     requires java.management;
     requires java.naming;
@@ -12,7 +13,7 @@ module kv.bundle {
     requires jdk.unsupported;
 
     exports kv.bundle;
-    // Only for kv.junit. It is not qualified, because the tests of a modular program have kv.junit
-    // on the class path.
+    // This export is only for kv.junit. It is unqualified, because the tests of a modular program
+    // have kv.junit on the class path.
     exports kv.bundle.loader;
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// The command `bench backup`. It has no peer, because etcd has no continuous backup.
+/// The command `bench backup`. It measures only kvd, because etcd has no continuous backup.
 @Command(
         name = "backup",
         description = "Measures the CPU time of puts with and without a backup, and restores.",

@@ -22,9 +22,10 @@ import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 import kv.bench.process.ProcessCosts;
 
-/// Runs members with a backup in a directory. Used by one thread.
+/// Measures the CPU cost of a continuous backup to a local directory, and the time and memory of
+/// its restore. Used by one thread.
 ///
-/// @param directory is created and deleted for each run
+/// @param directory the working directory, which is created and deleted for each run
 record BackupTrial(String kvd, Path directory, PrintWriter out) {
 
     static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
@@ -37,7 +38,8 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
     private static final long QUESTION_MS = 2_000;
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /// Compares the CPU time of a put with and without a backup, after as many puts for warming up.
+    /// Compares the CPU time of a put with and without a backup. Each round sends `requests` puts
+    /// as a warm-up, and then measures the same number.
     ///
     /// @param single whether there is one member without TLS instead of three with TLS
     void puts(int rounds, int requests, boolean single) throws IOException, InterruptedException {
@@ -77,7 +79,7 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         }
     }
 
-    /// Writes a backup with this number of puts after its snapshot, and restores it.
+    /// Writes a backup that has `entries` puts after its snapshot, and measures its restore.
     void restore(int entries) throws IOException, InterruptedException {
         double memberMegabytes;
         try (ServerProcess server = start();
@@ -104,7 +106,7 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         Contest.wipe(directory);
     }
 
-    /// @return the peak of its resident memory in MB
+    /// @return the peak resident memory of the restore process, in MB
     private double runRestore() throws IOException, InterruptedException {
         Path log = directory.resolve("restore.log");
         Process restore = new ProcessBuilder(kvd, "backup", "restore", url(),
@@ -121,7 +123,8 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         if (restore.exitValue() != 0) {
             throw new IllegalStateException("the restore has failed: " + log);
         }
-        // A later snapshot would leave fewer entries to apply; this line names the one used.
+        // The first log line names the restored snapshot. A later snapshot than the initial one
+        // would leave fewer entries to apply.
         print("  %s", Files.readAllLines(log).getFirst());
         return megabytes;
     }
@@ -148,7 +151,7 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
             throws InterruptedException {
         long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < PATIENCE_NS) {
-            // Rarely, because each question costs the member CPU time.
+            // Poll rarely, because each request for metrics costs the member CPU time.
             members.getFirst().pause(QUESTION_MS);
             for (ServerProcess member : members) {
                 if (member.metric("kvd_backup_revision").orElse(0) >= revision) {

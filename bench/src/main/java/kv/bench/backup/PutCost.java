@@ -13,11 +13,10 @@ import kv.bench.load.Clients;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 
-/// A running cluster that is given puts from time to time, and the CPU time that it has used for
-/// them. Used by one thread.
+/// Runs a cluster, sends it batches of puts, and measures the CPU time per put. Used by one thread.
 ///
-/// Two of these take short turns, because the speed of a virtual machine changes by more within a
-/// minute than the few percent by which they differ.
+/// The two compared clusters get short batches alternately, because the speed of a virtual machine
+/// varies more within a minute than the few percent by which the clusters differ.
 final class PutCost implements AutoCloseable {
 
     private final List<ServerProcess> members;
@@ -30,7 +29,7 @@ final class PutCost implements AutoCloseable {
         this.clients = clients;
     }
 
-    /// Starts three members with TLS, or without certificates a single one without TLS.
+    /// Starts three members with TLS, or a single member without TLS if `tls` is empty.
     static PutCost start(String kvd, Path directory, Optional<Certificates> tls, String... flags)
             throws IOException, InterruptedException {
         Files.createDirectories(directory);
@@ -56,8 +55,8 @@ final class PutCost implements AutoCloseable {
         puts += count;
     }
 
-    /// Returns the CPU time for a put since the last call, in microseconds. That includes the work
-    /// that the members have done between their turns.
+    /// Returns the CPU time per put since the last call, in microseconds. It includes the members'
+    /// background work between the batches.
     double takeMicros() {
         double seconds = members.stream().mapToDouble(one -> one.costs().cpuSeconds()).sum();
         double micros = (seconds - startSeconds) * 1e6 / puts;

@@ -15,15 +15,16 @@ import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.TlsFile;
 
-/// An authority and its certificates for 127.0.0.1, all with RSA 2048, as kubeadm makes them.
+/// A certificate authority and the server, peer and client certificates that it has issued for
+/// 127.0.0.1. All use RSA 2048, as kubeadm's do.
 ///
-/// @param directory contains the files
+/// @param directory contains the certificate and key files
 public record Certificates(Path directory) {
 
     private static final String NEW_KEY = "req -newkey rsa:2048 -nodes -keyout %1$s.key"
             + " -subj /CN=%1$s ";
 
-    /// Creates the files with `openssl`.
+    /// Creates the keys and certificates with `openssl`.
     public static Certificates create(Path directory) throws IOException, InterruptedException {
         Certificates made = new Certificates(Files.createDirectories(directory).toAbsolutePath());
         Files.writeString(directory.resolve("extensions"),
@@ -51,7 +52,7 @@ public record Certificates(Path directory) {
         return directory.resolve(name).toString();
     }
 
-    /// A new context with the client's certificate. It knows no earlier session.
+    /// Creates a TLS context with the client's certificate and an empty session cache.
     public SSLContext newContext() {
         try {
             return TlsContext.forClient(new TlsSettings(tlsFile("client.crt"),
@@ -66,7 +67,7 @@ public record Certificates(Path directory) {
         return Optional.of(new TlsFile(name, directory.resolve(name)));
     }
 
-    /// The settings of a client that shows its certificate.
+    /// The TLS settings of a client that presents the client certificate.
     public ClientTls client() {
         return new ClientTls(Optional.of(directory.resolve("client.crt")),
                 Optional.of(directory.resolve("client.key")),

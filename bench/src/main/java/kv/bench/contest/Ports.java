@@ -6,8 +6,8 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Finds free ports of 127.0.0.1. They are below the range of outgoing connections, one of which
-/// could otherwise take the port while its server starts or restarts. Thread-safe.
+/// Finds free ports of 127.0.0.1 below the ephemeral range, so that no outgoing connection takes a
+/// port while its server starts or restarts. Thread-safe.
 public final class Ports {
 
     private static final int FIRST = 12_000;
@@ -18,14 +18,14 @@ public final class Ports {
     private Ports() {
     }
 
-    /// Returns a port that is free now, and another one with each call.
+    /// Returns a port that is free now. Each call returns a different port.
     public static int free() {
         for (int attempt = 0; attempt < COUNT; attempt++) {
             int port = FIRST + NEXT.getAndIncrement() % COUNT;
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException taken) {
-                // Try the next one.
+                // The port is in use: try the next port.
             }
         }
         throw new IllegalStateException("no port of 127.0.0.1 is free");

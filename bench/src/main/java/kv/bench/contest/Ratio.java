@@ -3,22 +3,22 @@ package kv.bench.contest;
 import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 
-/// The ratio kvd : peer of a measurement.
+/// The value of a measurement for kvd, divided by its value for the compared server.
 ///
 /// @param value the ratio of the medians
-/// @param pairs the ratios of consecutive runs
+/// @param pairs statistics of the ratios of single runs, each paired with the other server's run
 record Ratio(Measure measure, double value, DoubleSummaryStatistics pairs) {
 
     static String text(double ratio) {
         return String.format(Locale.ROOT, "%.2f", ratio);
     }
 
-    /// Formats the lowest and the highest ratio of a pair.
+    /// Formats the range from the lowest to the highest ratio of paired runs.
     String spread() {
         return pairs.getCount() < 2 ? "-" : text(pairs.getMin()) + "-" + text(pairs.getMax());
     }
 
-    /// Whether the target is met; empty if the target is no ratio.
+    /// Returns `met` or `missed` for the measure's target ratio; empty if the measure has none.
     String verdict() {
         if (measure.targetRatio().isEmpty()) {
             return "";

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Draws the main ratios, those that have a target, as bars on a logarithmic scale, in SVG. The
-/// picture is for users, so it says which server is better and leaves the targets out. It has its
-/// own background, because a page may be dark while the browser is not. Used by one thread.
+/// Draws an SVG bar chart of the kvd-to-etcd ratios that have a target, on a logarithmic scale. The
+/// chart is for users, so it says which server is better and omits the targets. It paints its
+/// background, because a page may be dark while the browser's theme is light. Used by one thread.
 final class RatioChart {
 
     private static final int WIDTH = 780;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The measurements of both servers. In a file, each value is a line such as `IDLE_CPU kvd 4.2`.
-/// Used by one thread.
+/// The measurements of kvd and of the compared server, the peer. In a results file, each value is a
+/// line such as `IDLE_CPU kvd 4.2`. Used by one thread.
 record Results(Readings peer, Readings kvd) {
 
     Results() {
@@ -46,13 +46,13 @@ record Results(Readings peer, Readings kvd) {
         Files.write(file, lines);
     }
 
-    /// Takes over the measurements that `newer` has, in place of the own ones.
+    /// Replaces the values of each measure that `newer` contains, and keeps all other measures.
     void update(Results newer) {
         peer.update(newer.peer);
         kvd.update(newer.kvd);
     }
 
-    /// The ratio of a measurement; empty if a server lacks it.
+    /// The ratio of kvd's median to the peer's; empty if either is missing, or the peer's is 0.
     Optional<Ratio> ratio(Measure measure) {
         List<Double> ours = kvd.of(measure);
         List<Double> theirs = peer.of(measure);
@@ -67,7 +67,7 @@ record Results(Readings peer, Readings kvd) {
                         .summaryStatistics()));
     }
 
-    /// Prints the table, and draws the chart unless its file is null.
+    /// Prints the table of ratios, and writes the SVG chart unless `chart` is null.
     void show(PrintWriter out, Path chart) throws IOException {
         out.println(RatioTable.of(this));
         out.flush();

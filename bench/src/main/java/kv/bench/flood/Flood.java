@@ -18,9 +18,9 @@ import kv.bench.frames.FrameSocket;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 
-/// A client that keeps large ranges and large puts in flight, on one connection each, and repeats
-/// those that fail. It does not decode the ranges: their garbage would stop the measured client,
-/// which runs in the same process.
+/// A client that floods a server with large ranges on one connection and large puts on another, and
+/// repeats failed requests. It does not decode the range responses, because collecting that garbage
+/// would pause the measured client, which runs in the same process.
 final class Flood implements AutoCloseable {
 
     private static final String RANGE = "/etcdserverpb.KV/Range";
@@ -32,31 +32,32 @@ final class Flood implements AutoCloseable {
     private final LongAdder readBytes = new LongAdder();
     private final LongAdder writtenBytes = new LongAdder();
     private final LongAdder refused = new LongAdder();
-    /// The streams that have received data. Only the reading thread uses this field and the next.
+    /// The ids of the range streams that have received data. Only the reading thread uses this set
+    /// and `nextStreamId`.
     private final Set<Integer> answered = new HashSet<>();
     private int nextStream = 1;
     private volatile IOException broken;
     private volatile boolean closed;
 
-    /// The requests of a flood.
+    /// The number and size of the requests that a flood keeps in flight.
     ///
     /// @param ranges number of concurrent ranges
     /// @param rangeKeys number of keys in a range
     /// @param puts number of concurrent puts
-    /// @param putBytes length of their values
+    /// @param putBytes size of the value of each put
     record Size(int ranges, int rangeKeys, int puts, int putBytes) {
 
-        /// The keys that must exist. The range leaves out the first, because the longer keys of
-        /// other loads come right after it.
+        /// The keys to write before the flood. The flood's range omits the first key, because the
+        /// longer keys of other loads sort right after that key.
         KeySpace keys() {
             return new KeySpace(rangeKeys + 1, 32, 1024);
         }
     }
 
-    /// What the server has done for a flood.
+    /// The throughput and the failures of a flood.
     ///
-    /// @param readMegabytesPerS size of the responses to ranges
-    /// @param writtenMegabytesPerS size of the values of acknowledged puts
+    /// @param readMegabytesPerS throughput of the range responses
+    /// @param writtenMegabytesPerS throughput of the values of acknowledged puts
     /// @param refused number of failed requests
     record Result(double readMegabytesPerS, double writtenMegabytesPerS, long refused) {
     }
@@ -131,7 +132,7 @@ final class Flood implements AutoCloseable {
         });
     }
 
-    /// The averages since the start.
+    /// Returns the average throughput and the number of failures since the flood started.
     Result result() {
         if (broken != null) {
             throw new UncheckedIOException("the flood broke off: " + broken.getMessage(), broken);

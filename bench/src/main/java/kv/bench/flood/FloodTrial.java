@@ -28,9 +28,9 @@ final class FloodTrial {
     private final Settings settings;
     private final Contest.Turn turn;
 
-    /// Parameters, which are the same for both servers.
+    /// The parameters of the trial, which are the same for kvd and the compared server.
     ///
-    /// @param flood the requests of the flood
+    /// @param flood the number and size of the flood's requests
     /// @param rate requests per second of the ordinary client
     /// @param counted duration of each measurement
     /// @param cluster whether there are three members instead of one
@@ -83,7 +83,8 @@ final class FloodTrial {
         }
     }
 
-    /// A compiler that is still busy would slow both the quiet and the flooded measurement.
+    /// Warms up the JIT compiler under a flood, because ongoing compilation would slow both the
+    /// quiet and the flooded measurement.
     private void warmUpBesideAFlood(ServerProcess server, Clients client)
             throws IOException, InterruptedException {
         try (Flood _ = Flood.start(server.endpoint(), settings.flood())) {
@@ -96,7 +97,7 @@ final class FloodTrial {
     private double p99(Clients client, Operation operation, Measure measure) {
         LoadResult result = LoadRun.of(client, new LoadPlan(operation, KEYS, MAX_IN_FLIGHT,
                 settings.rate(), SETTLE, settings.counted()), () -> { });
-        // Without any response, all requests have waited for longer than the measurement.
+        // If no request was answered, all have waited longer than the measurement lasted.
         double p99 = result.answered() == 0 ? settings.counted().toMillis() : result.millisAt(99);
         turn.read(measure, p99);
         turn.progress().accept(String.format(Locale.ROOT,

@@ -14,8 +14,8 @@ import kv.api.service.RequestSink;
 import kv.bench.load.Clients;
 import kv.bench.load.Responses;
 
-/// Leases of the shortest possible time, renewed after each third of it, as etcd's client does.
-/// Used by one thread.
+/// Keeps leases with the shortest possible TTL alive, and counts those that expire anyway. Like
+/// etcd's client, it renews each lease after a third of its TTL. Used by one thread.
 final class KeptLeases implements AutoCloseable {
 
     private static final int COUNT = 20;
@@ -23,7 +23,7 @@ final class KeptLeases implements AutoCloseable {
 
     private final Clients client;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    /// Only the timer's thread uses this field and the next.
+    /// The keep-alive stream. Only the timer's thread uses it and `streamEnd`.
     private RequestSink<LeaseKeepAliveRequest> stream;
     private CompletableFuture<Void> streamEnd = CompletableFuture.completedFuture(null);
 

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import kv.bench.contest.Certificates;
 import kv.bench.contest.Ports;
 
-/// A process of kube-apiserver on a free port of 127.0.0.1, and its only user. Thread-safe.
+/// Runs kube-apiserver on a free port of 127.0.0.1, and sends it HTTP requests as its only user.
+/// Thread-safe.
 public final class ApiServer implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -27,13 +28,14 @@ public final class ApiServer implements AutoCloseable {
     private final String token = HexFormat.of().formatHex(SecureRandom.getSeed(16));
     private final Path log;
     private final HttpClient http;
-    /// Watches have a connection of their own, as they have in a cluster.
+    /// The HTTP client for watches, which use a separate connection as in a real Kubernetes
+    /// cluster.
     private final HttpClient watching;
     private final Process process;
 
-    /// Starts the server without waiting.
+    /// Starts kube-apiserver, without waiting until it is ready.
     ///
-    /// @param directory an existing directory for its files
+    /// @param directory an existing directory for the server's log and token file
     /// @param endpoints the client addresses of the members
     public ApiServer(Path binary, Path directory, Certificates files, List<String> endpoints)
             throws IOException {
@@ -64,7 +66,8 @@ public final class ApiServer implements AutoCloseable {
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
-    /// Works on the thread of its selector, to leave more CPU time to the servers.
+    /// Creates an HTTP client that runs callbacks on its selector thread, to leave more CPU time to
+    /// the servers.
     private static HttpClient client(Certificates files) throws IOException {
         return HttpClient.newBuilder().sslContext(files.newContext()).executor(Runnable::run)
                 .build();
@@ -93,7 +96,7 @@ public final class ApiServer implements AutoCloseable {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    /// Starts a request whose response has no end.
+    /// Starts a request with an endless streaming response, such as a watch.
     <T> CompletableFuture<HttpResponse<T>> follow(String path, HttpResponse.BodyHandler<T> body) {
         return watching.sendAsync(request(path).build(), body);
     }

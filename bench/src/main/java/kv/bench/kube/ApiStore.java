@@ -14,20 +14,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Keeps the objects in a real kube-apiserver. It shares the CPU cores with the servers, so it only
-/// searches the responses for revisions, and does not parse them. Thread-safe.
+/// Stores the load's objects through a real kube-apiserver. The load shares the CPU cores with the
+/// servers, so this class only searches responses for revisions, and does not parse their JSON.
+/// Thread-safe.
 public final class ApiStore implements ObjectStore {
 
     private static final Pattern REVISION = Pattern.compile("\"resourceVersion\":\"(\\d+)\"");
     private static final Pattern CONTINUE = Pattern.compile("\"continue\":\"([^\"]+)\"");
     private static final int CONFLICT = 409;
-    /// About as many bytes of a stored object are metadata.
+    /// Approximate size of the metadata in a stored object.
     private static final int METADATA_BYTES = 400;
 
     private final ApiServer server;
     private final List<Watch> watches = new ArrayList<>();
 
-    /// @param server is ready, and has no objects of an earlier load
+    /// @param server a kube-apiserver that is ready, and has no objects of an earlier load
     public ApiStore(ApiServer server) {
         this.server = server;
     }
@@ -56,7 +57,8 @@ public final class ApiStore implements ObjectStore {
                         : CompletableFuture.completedFuture(revision(body(response))));
     }
 
-    /// The content differs each time, because the server does not write an unchanged object.
+    /// Returns random JSON fields for an object, because kube-apiserver does not write an unchanged
+    /// object.
     private static String content(Kind kind, long number) {
         byte[] noise = new byte[(kind.bytes(number) - METADATA_BYTES) * 3 / 4];
         ThreadLocalRandom.current().nextBytes(noise);
@@ -87,7 +89,8 @@ public final class ApiStore implements ObjectStore {
         });
     }
 
-    /// The server itself compacts and asks for progress. It ends a watch that is read too slowly.
+    /// Reopens the watches that have ended: kube-apiserver ends a watch that is read too slowly.
+    /// Compactions and progress requests are left to kube-apiserver.
     @Override
     public CompletableFuture<?> tick(long second) {
         List<CompletableFuture<?>> ends = new ArrayList<>();
@@ -124,7 +127,7 @@ public final class ApiStore implements ObjectStore {
         server.close();
     }
 
-    /// Reads the events of one kind, on a thread of its own.
+    /// Reads the watch events of one kind of object, on a dedicated thread.
     private final class Watch {
 
         private final Kind kind;

@@ -1,22 +1,22 @@
 package kv.bench.kube;
 
-/// The kinds of objects that the load writes.
+/// The kinds of Kubernetes objects that the load writes.
 public enum Kind {
     /// The lease objects of 1,000 nodes, each renewed every ten seconds.
     LEASES(1000),
-    /// Objects of 2 to 20 KB.
+    /// ConfigMaps of 2 to 20 KB.
     CONFIGMAPS(500),
-    /// Each is written once, and expires with a lease of the server.
+    /// Kubernetes events. Each is written once, and expires with an etcd lease.
     EVENTS(0);
 
-    /// Number of objects that are written in turn.
+    /// Number of objects that are updated round-robin; 0 if each write creates a new object.
     final int objects;
 
     Kind(int objects) {
         this.objects = objects;
     }
 
-    /// The size of an object's value. An object keeps its size.
+    /// The size of an object's value in bytes, which is the same for every write of that object.
     int bytes(long number) {
         return switch (this) {
             case LEASES -> 480;

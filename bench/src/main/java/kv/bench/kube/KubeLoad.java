@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kv.bench.load.LoadResult;
 
-/// Writes 100 leases, 40 larger objects and 20 events a second, on threads of its own. It watches
-/// all three kinds, and lists the first two every ten seconds. Used by one thread.
+/// A Kubernetes-like load that writes 100 node leases, 40 ConfigMaps and 20 events a second, on
+/// background threads. It watches all three kinds, and lists the leases and ConfigMaps every ten
+/// seconds. Used by one thread.
 public final class KubeLoad implements AutoCloseable {
 
     private static final int WRITES_PER_SECOND = 160;
@@ -20,7 +21,8 @@ public final class KubeLoad implements AutoCloseable {
             Kind.LEASES, Kind.EVENTS, Kind.CONFIGMAPS, Kind.LEASES, Kind.LEASES);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int LIST_EVERY_S = 10;
-    /// Limits an open loop. A write that has to wait still counts from its scheduled time.
+    /// Maximum number of unanswered writes. The latency of a write that waits for this limit still
+    /// counts from its scheduled time.
     private static final int MOST_IN_FLIGHT = 2000;
 
     private final ObjectStore store;
@@ -28,19 +30,20 @@ public final class KubeLoad implements AutoCloseable {
     private final Tally tally = new Tally();
     private final Semaphore free = new Semaphore(MOST_IN_FLIGHT);
     private final CompletableFuture<Void> driver;
-    /// Goes on after the last write, so that a watch that has just ended is continued.
+    /// Runs the periodic work. It continues after the last write, so that a watch that has just
+    /// ended is reopened.
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private long second;
     private volatile boolean ended;
 
-    /// What happened in a span of time.
+    /// The results of the writes in one measurement window.
     ///
     /// @param writes latencies of the writes, and the failures of all calls
     /// @param longestGap the longest time without an acknowledged write, in seconds
     public record Window(LoadResult writes, double longestGap) {
     }
 
-    /// Starts the load. It closes the store at its end.
+    /// Starts the load. Closing the load also closes `store`.
     public KubeLoad(ObjectStore store) {
         this.store = store;
         try {
@@ -95,7 +98,7 @@ public final class KubeLoad implements AutoCloseable {
         });
     }
 
-    /// Returns what has happened since the previous call, or since the start.
+    /// Returns the results since the previous call, or since the start, and begins a new window.
     public Window window() {
         return tally.next();
     }

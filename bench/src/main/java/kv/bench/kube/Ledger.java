@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// Matches the acknowledged writes of one kind with the events of its watch, by their revisions. It
-/// keeps only what has no match yet. Thread-safe.
+/// Matches the acknowledged writes of one kind of object with the events of its watch, by revision.
+/// It keeps only the revisions that have no match yet. Thread-safe.
 final class Ledger {
 
     private final Set<Long> onlyAcknowledged = new HashSet<>();
@@ -33,17 +33,19 @@ final class Ledger {
         notifyAll();
     }
 
-    /// Counts a write that may or may not have happened.
+    /// Counts a failed write, which may or may not have been applied.
     synchronized void failed() {
         failed++;
     }
 
-    /// Counts an object that had another revision than its last acknowledged one.
+    /// Counts a write that found its object at a revision other than the last acknowledged
+    /// revision.
     synchronized void conflict() {
         conflicts++;
     }
 
-    /// Waits for the remaining events, and fails unless everything matches.
+    /// Waits for the events of all acknowledged writes. Fails if an event is missing or out of
+    /// order, or if failed writes cannot explain the extra events and conflicts.
     ///
     /// @return whether the outcome of every write is known
     synchronized boolean settle(Kind kind, Duration patience) throws InterruptedException {

@@ -6,7 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// The objects of one kind, which are written in turn. Used by one thread at a time.
+/// Writes the Kubernetes objects of one kind round-robin, and verifies that no write is lost. Used
+/// by one thread at a time.
 final class Resource {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -14,7 +15,8 @@ final class Resource {
     private final ObjectStore store;
     private final Kind kind;
     private final Ledger ledger = new Ledger();
-    /// The revision of each object after its latest write. The next write waits for it.
+    /// The revision of each object after its latest write. The object's next write waits for this
+    /// future.
     private final List<CompletableFuture<Long>> revisions;
     private long written;
 
@@ -61,7 +63,8 @@ final class Resource {
                 });
     }
 
-    /// Fails unless the watch has reported every acknowledged write, and a list has the latest.
+    /// Fails unless the watch has reported every acknowledged write, and a list shows the latest
+    /// revision of each object.
     void verify() throws InterruptedException {
         boolean certain = ledger.settle(kind, PATIENCE);
         if (!revisions.isEmpty()) {

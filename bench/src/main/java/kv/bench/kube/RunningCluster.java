@@ -7,7 +7,7 @@ import kv.api.spi.client.ClientTls;
 import kv.bench.process.ProcessCosts;
 import picocli.CommandLine.Option;
 
-/// The options that name a cluster which somebody else has started.
+/// The command-line options for connecting to a cluster that the benchmark has not started.
 public final class RunningCluster {
 
     @Option(names = "--endpoints", description = "Client addresses of the members.", split = ",",
@@ -35,7 +35,7 @@ public final class RunningCluster {
         return new ClientTls(certificate, key, authority, false);
     }
 
-    /// The processes of the members; empty if they are not named.
+    /// The resource counters of the members' processes; empty without `--pids`.
     public List<ProcessCosts> costs() {
         return pids.stream().map(ProcessCosts::new).toList();
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletionException;
 import kv.bench.load.LoadResult;
 import org.HdrHistogram.Histogram;
 
-/// Counts the outcomes of writes in consecutive windows of time. Thread-safe.
+/// Records the latencies and failures of requests in consecutive time windows. Thread-safe.
 public final class Tally {
 
     private static final int DIGITS = 3;
@@ -16,7 +16,7 @@ public final class Tally {
     private long failures;
     private RuntimeException failure;
 
-    /// Counts an acknowledged write that was due at this time.
+    /// Records an acknowledged request, with its latency since the scheduled time `dueNs`.
     public synchronized void written(long dueNs) {
         long now = System.nanoTime();
         latencies.recordValue(now - dueNs);
@@ -24,13 +24,13 @@ public final class Tally {
         lastNs = now;
     }
 
-    /// Counts a failed write that was due at this time, and its latency too.
+    /// Records a failed request, with its latency since the scheduled time `dueNs`.
     public synchronized void failed(Throwable thrown, long dueNs) {
         latencies.recordValue(System.nanoTime() - dueNs);
         failed(thrown);
     }
 
-    /// Counts a failed call.
+    /// Counts a failed call, without recording a latency.
     public synchronized void failed(Throwable thrown) {
         if (failures++ == 0) {
             Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
@@ -38,7 +38,7 @@ public final class Tally {
         }
     }
 
-    /// Ends the current window, and starts the next.
+    /// Returns the results of the current time window, and starts the next window.
     public synchronized KubeLoad.Window next() {
         long now = System.nanoTime();
         var window = new KubeLoad.Window(

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.ReplyStream;
 
-/// Passes on the responses of a stream, on the event loop of its connection.
+/// Passes each response of a stream to a consumer, on the event loop of the stream's connection.
 ///
 /// @param <M> the response message
 /// @param receiver takes each response
@@ -14,7 +14,7 @@ import kv.api.service.ReplyStream;
 public record Responses<M extends MessageLite>(Consumer<M> receiver, CompletableFuture<Void> end)
         implements ReplyStream<M> {
 
-    /// Creates the receiver of a new stream.
+    /// Creates a forwarder for a new stream, with a new `end` future.
     public Responses(Consumer<M> receiver) {
         this(receiver, new CompletableFuture<>());
     }

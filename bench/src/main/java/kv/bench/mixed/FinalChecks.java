@@ -23,11 +23,12 @@ import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.client.call.Caller;
 
-/// Compares the members, and a member restored from their backup, with the writes that were
-/// acknowledged. Each check throws an [IllegalStateException] if it fails. Used by one thread.
+/// Verifies at the end of a soak that all members, and a member restored from their backup, contain
+/// exactly the acknowledged writes. A failed check throws an [IllegalStateException]. Used by one
+/// thread.
 ///
-/// @param members all members, which run and get no more writes
-/// @param expected see [MixedWrites#expected()]
+/// @param members all members, which must be running and receive no more writes
+/// @param expected the hash code of each key's value, from [MixedWrites#expected()]
 record FinalChecks(List<ServerProcess> members, Map<String, Integer> expected, PrintWriter out) {
 
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
@@ -38,7 +39,7 @@ record FinalChecks(List<ServerProcess> members, Map<String, Integer> expected, P
         boolean holds() throws InterruptedException;
     }
 
-    /// @return the revision of the members
+    /// @return the revision at which all members have the same `HashKV`
     long compareMembers() throws InterruptedException {
         List<String> endpoints = members.stream().map(ServerProcess::endpoint).toList();
         try (Clients clients = Clients.connect(endpoints, endpoints.size())) {
@@ -72,7 +73,8 @@ record FinalChecks(List<ServerProcess> members, Map<String, Integer> expected, P
         return hashes.size() == 1;
     }
 
-    /// Restores the backup into a new member, once the backup has this revision.
+    /// Waits until the backup has reached `revision`, restores it into a new member, and checks
+    /// that member's keys.
     void compareRestored(String kvd, String backupUrl, long revision, Path directory)
             throws IOException, InterruptedException {
         await("the backup does not reach revision " + revision, () -> backupHas(revision));

@@ -14,14 +14,15 @@ import kv.bench.process.ProcessCosts;
 final class GrowthTable {
 
     private static final double MB = 1 << 20;
-    // These quantities rise and fall in steps, so a peak may be one step higher by chance.
+    // Tolerated growth of each quantity. Disk, memory and open files rise and fall in steps, such
+    // as a log segment or a snapshot, so a peak may be one step higher by chance.
     private static final int SEGMENT_MB = 64;
     private static final int SNAPSHOT_MB = 64;
     private static final int STORE_MB = 16;
     private static final int HEAP_MB = 32;
     private static final int FILES = 32;
 
-    /// The log fills up to this size by design, which a slow machine may reach only late in a run:
+    /// The size that the write-ahead log reaches by design, on a slow machine only late in a run:
     /// 512 MB for the backup, and 256 MB of entries that are not released yet.
     private static final int FULL_LOG_MB = 768;
     private static final String LOG = " log, MB";
@@ -57,7 +58,8 @@ final class GrowthTable {
         rows.forEach((name, quarters) -> out.printf("  %-18s %s%n", name, quarters));
     }
 
-    /// A file that is deleted meanwhile counts as empty.
+    /// Returns the size of a file or directory tree, without `excluded`. A file that is deleted
+    /// meanwhile counts as empty.
     private static long bytes(File file, File excluded) {
         File[] children = file.listFiles(child -> !child.equals(excluded));
         return children == null ? file.length()

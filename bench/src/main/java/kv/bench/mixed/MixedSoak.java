@@ -21,14 +21,16 @@ import kv.bench.load.Clients;
 import kv.bench.pods.Quarters;
 import kv.client.call.Caller;
 
-/// One run of the soak. Used by one thread.
+/// One long run of mixed writes against three members, with kills and restarts. Used by one thread.
 ///
-/// The run has twelve periods. In the middle of each, one of the first two members is killed, every
-/// other time as the leader. The third member is never killed, so that its leaks can show.
+/// The run has twelve periods. In the middle of each, one of the first two members is killed; in
+/// every second period it is made the leader first. The third member is never killed, so that its
+/// leaks can show.
 final class MixedSoak {
 
-    /// The log has reached its full size only after a quarter of an hour, because each member keeps
-    /// 512 MB for the backup. Growth is judged against the second quarter of the run.
+    /// Minimum length of a run in which resource growth is judged. The baseline is the run's second
+    /// quarter, and the log takes 15 minutes to reach its full size, because each member keeps 512
+    /// MB for the backup.
     static final int JUDGED_MINUTES = 40;
 
     private static final int PERIODS = 12;
@@ -53,7 +55,7 @@ final class MixedSoak {
         this.out = out;
     }
 
-    /// @return what has failed
+    /// @return a message for each failed check; empty if the soak has passed
     List<String> run(int quotaMegabytes, long seed) throws IOException, InterruptedException {
         Files.createDirectories(backup());
         try (ServerCluster started = ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS,
@@ -81,7 +83,7 @@ final class MixedSoak {
         long intervalS = Math.max(20, length.toSeconds() / 30);
         member.addFlags("--quota-backend-bytes", Long.toString((long) quotaMegabytes << 20),
                 "--auto-compaction-mode", "space", "--memory-limit", "512m",
-                // So few that a member which was killed often needs a snapshot.
+                // Few catch-up entries, so that a killed member often needs a snapshot.
                 "--snapshot-catchup-entries", "100",
                 "--backup-url", backupUrl(), "--backup-snapshot-interval", intervalS + "s",
                 "--backup-retention", 2 * intervalS + "s");
@@ -95,7 +97,7 @@ final class MixedSoak {
             for (int number = 0; number < PERIODS; number++) {
                 Duration middle = period.multipliedBy(number).plus(period.dividedBy(2));
                 sampleUntil(middle, null);
-                // A short run would otherwise consist of restarts.
+                // A short run kills only in every fourth period, or it would consist of restarts.
                 if (period.compareTo(DOWN_TIME) > 0 || number % Quarters.COUNT == 1) {
                     killAndRestart(number);
                 }
@@ -135,9 +137,10 @@ final class MixedSoak {
         }
     }
 
-    /// Fails if a member or the writer ends.
+    /// Samples the members' resource use until the run has lasted `end`. Fails if a member exits or
+    /// the writer fails.
     ///
-    /// @param down the member that does not run; null if all do
+    /// @param down the killed member, which is not sampled; null if all members run
     private void sampleUntil(Duration end, ServerProcess down) throws InterruptedException {
         while (elapsed().compareTo(end) < 0) {
             int quarter = (int) Math.min(Quarters.COUNT - 1,

@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// The command `bench mixed-soak`. It has no peer, because etcd has neither the backup nor the mode
-/// `space`.
+/// The command `bench mixed-soak`. It runs only kvd, because etcd has neither the continuous backup
+/// nor the compaction mode `space`.
 @Command(
         name = "mixed-soak",
         description = "Writes data of mixed kinds to three members with the backup and the mode"

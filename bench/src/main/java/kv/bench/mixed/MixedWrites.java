@@ -13,20 +13,21 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
-/// Chooses writes of several kinds, and knows the keys that they leave. The live data levels off at
-/// about 30 MB in the storage engine. Used by one thread at a time.
+/// Generates the soak's writes of several kinds, and tracks the keys and values that must result.
+/// The live data levels off at about 30 MB in the storage engine. Used by one thread at a time.
 final class MixedWrites {
 
     /// The folder of all keys that [#expected()] lists.
     static final String KEPT = "/kept/";
-    /// The folder of the keys that end with their leases.
+    /// The folder of the keys that are deleted when their leases expire.
     static final String LEASED = "/leased/";
 
     private static final int JSON_KEYS = 2_000;
     private static final int RANDOM_KEYS = 800;
     private static final int LONG_KEYS = 20_000;
     private static final int LONG_KEY_PARTS = 12;
-    /// The values lie on both sides of the size from which RocksDB stores them in blob files.
+    /// Upper bound of the value sizes. It is chosen so that RocksDB stores some values inline and
+    /// others in blob files.
     private static final int MAX_VALUE_BYTES = 32_000;
     private static final int FAILED_VALUE_BYTES = 400_000;
     private static final int FOLDER_VALUE_BYTES = 500;
@@ -48,19 +49,19 @@ final class MixedWrites {
         return expected;
     }
 
-    /// Values that compress well.
+    /// Returns puts of JSON values, which compress well.
     List<RequestOp> jsonValues() {
         return random.ints(0, JSON_KEYS).distinct().limit(FEW_PUTS)
                 .mapToObj(number -> keptPut("json/" + number, json())).toList();
     }
 
-    /// Values that do not compress.
+    /// Returns puts of random values, which do not compress.
     List<RequestOp> randomValues() {
         return random.ints(0, RANDOM_KEYS).distinct().limit(FEW_PUTS).mapToObj(number ->
                 keptPut("random/" + number, noise(random.nextInt(MAX_VALUE_BYTES)))).toList();
     }
 
-    /// Keys that outweigh their values.
+    /// Returns puts of long keys with one-byte values.
     List<RequestOp> longKeys() {
         return random.ints(0, LONG_KEYS).distinct().limit(MANY_PUTS).mapToObj(number -> {
             StringBuilder key = new StringBuilder("long");
@@ -79,7 +80,7 @@ final class MixedWrites {
                 .addSuccess(put(key, noise(FAILED_VALUE_BYTES), 0))).build());
     }
 
-    /// New keys in a folder, or now and then the deletion of that folder.
+    /// Returns puts of new keys in one folder, or periodically the deletion of that whole folder.
     List<RequestOp> folder() {
         if (++folderWrites % WRITES_PER_FOLDER != 0) {
             return many(() -> keptPut("folder/" + newKeys++, noise(FOLDER_VALUE_BYTES)));
@@ -91,12 +92,12 @@ final class MixedWrites {
                 .setRangeEnd(ByteString.copyFromUtf8(endOf(folder)))).build());
     }
 
-    /// New keys that end with a lease.
+    /// Returns puts of new keys that are attached to a lease.
     List<RequestOp> leasedKeys(long leaseId) {
         return many(() -> put(LEASED + newKeys++, noise(1), leaseId));
     }
 
-    /// The first key after a folder, whose name ends with a slash.
+    /// The exclusive range end for all keys in `folder`, which must end with a slash.
     static String endOf(String folder) {
         return folder.substring(0, folder.length() - 1) + '0';
     }

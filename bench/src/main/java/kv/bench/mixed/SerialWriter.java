@@ -22,14 +22,16 @@ import kv.client.call.Caller;
 
 /// Sends the [MixedWrites] one after the other, ten a second, which is about 1 MB of log.
 ///
-/// Each write is a transaction that also counts up one key, and compares its version. So a write
-/// can be repeated at another member without being applied twice, and the next write notices if an
-/// acknowledged one was lost. One thread runs it; any thread may stop it and read its counts.
+/// Each write is a transaction that also compares and increments the version of a counter key. So a
+/// write can be retried at another member without being applied twice, and the next write notices
+/// if an acknowledged write was lost. One thread runs the writer; any thread may stop it and read
+/// its counts.
 final class SerialWriter implements Runnable {
 
     private static final String COUNTER = "/counter";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /// A delay of up to this length is made up for, because the backup's size follows the rate.
+    /// Longest delay that the writer makes up for by writing faster. The average rate must stay
+    /// constant, because the backup's size depends on it.
     private static final long MAX_ARREARS_NS = TimeUnit.SECONDS.toNanos(20);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int LEASE_SECONDS = 20;
@@ -46,7 +48,8 @@ final class SerialWriter implements Runnable {
     private long dueNs = System.nanoTime();
     private volatile boolean stopped;
 
-    /// @param members returns a caller for any number, and different members for successive ones
+    /// @param members maps any number to a member's caller; successive numbers give different
+    ///     members
     SerialWriter(MixedWrites writes, IntFunction<Caller> members) {
         this.writes = writes;
         this.members = members;
@@ -111,7 +114,7 @@ final class SerialWriter implements Runnable {
         acknowledged.incrementAndGet();
     }
 
-    /// @return the version of the counter afterwards
+    /// @return the version of the counter key after the transaction
     private long send(List<RequestOp> operations) {
         ByteString counter = ByteString.copyFromUtf8(COUNTER);
         TxnRequest request = TxnRequest.newBuilder()
@@ -128,9 +131,9 @@ final class SerialWriter implements Runnable {
                         .mapToLong(row -> row.getVersion()).sum();
     }
 
-    /// Repeats a call at one member after the other.
+    /// Retries a call at one member after another, until it succeeds.
     ///
-    /// @throws KvException if its lease does not exist
+    /// @throws KvException if the call refers to a lease that does not exist
     private <A> A untilAccepted(Function<Caller, A> call) {
         long startNs = System.nanoTime();
         while (true) {

@@ -1,4 +1,5 @@
-/// The soak with data of mixed kinds, the backup, the mode `space` and killed members.
+/// A soak test with data of mixed kinds, the continuous backup, the compaction mode `space` and
+/// killed members.
 ///
 /// [MixedSoakCommand] reads the options, [MixedSoak] runs the members and judges them,
 /// [MixedWrites] chooses the writes and knows their result, and [SerialWriter] sends them.

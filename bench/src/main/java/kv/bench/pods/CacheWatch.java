@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 
-/// An API server's watch of everything, with previous values. If its stream ends, it continues on a
-/// new one. It runs on the event loop of the connections.
+/// Watches all keys with their previous values, as a Kubernetes API server does for its cache. If
+/// the stream ends, the watch resumes on a new stream. Runs on the connections' event loop.
 final class CacheWatch extends ClientCall.Listener<Skim.Changes> {
 
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[1]);

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import kv.api.spi.client.ClientTls;
 
-/// The connections of three API servers to every member, on one event loop, with BoringSSL.
-/// Thread-safe.
+/// The gRPC connections of three simulated Kubernetes API servers to every member. All use one
+/// event loop and BoringSSL. Thread-safe.
 final class Connections implements AutoCloseable {
 
     static final int API_SERVERS = 3;
@@ -79,28 +79,28 @@ final class Connections implements AutoCloseable {
         return loop;
     }
 
-    /// Keeps [#pick(long)] away from a member, or from [#NOBODY].
+    /// Makes [#pick(long)] skip the connections to a member. [#NOBODY] allows all members again.
     void avoid(int member) {
         avoided = member;
     }
 
-    /// Lets broken connections try again at once.
+    /// Makes broken connections reconnect at once, without their backoff.
     void reconnect() {
         channels.forEach(ManagedChannel::resetConnectBackoff);
     }
 
-    /// A connection to a member, which tries again at once if it is broken.
+    /// Returns a connection to a member. If it is broken, it reconnects without its backoff.
     ManagedChannel to(int member) {
         channels.get(member).resetConnectBackoff();
         return channels.get(member);
     }
 
-    /// The connection for the watch of an API server. Each prefers another member.
+    /// The connection for the watch of an API server. Each API server prefers a different member.
     ManagedChannel forWatch(int apiServer) {
         return pick(apiServer * members + apiServer % members);
     }
 
-    /// Returns all connections in turn for consecutive numbers, except for broken ones.
+    /// Picks a connection round-robin by `number`. Skips broken connections and the avoided member.
     ManagedChannel pick(long number) {
         for (int i = 0; i < channels.size(); i++) {
             int index = (int) ((number + i) % channels.size());
@@ -112,7 +112,7 @@ final class Connections implements AutoCloseable {
         return channels.getFirst();
     }
 
-    /// Starts a call.
+    /// Starts a unary gRPC call, and returns the future of its response.
     static <R> CompletableFuture<R> call(
             ManagedChannel channel, MethodDescriptor<MessageLite, R> method, MessageLite request) {
         CompletableFuture<R> result = new CompletableFuture<>();
@@ -137,13 +137,13 @@ final class Connections implements AutoCloseable {
         return result;
     }
 
-    /// Makes a call at any member, and repeats it after a failure that may pass.
+    /// Makes a call at any member and waits for the response. Retries after a transient failure.
     <R> R ask(MethodDescriptor<MessageLite, R> method, MessageLite request)
             throws InterruptedException {
         return insist(() -> call(pick(0), method, request));
     }
 
-    /// Waits for a call, and repeats it after a failure that may pass.
+    /// Starts a call and waits for its response. Retries after a transient failure.
     static <R> R insist(Supplier<CompletableFuture<R>> call) throws InterruptedException {
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         for (int attempt = 1; ; attempt++) {

@@ -10,7 +10,7 @@ import java.util.stream.Gatherers;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 
-/// Creates objects as fast as a cluster allows. Used by one thread.
+/// Fills a cluster with an inventory's objects, as fast as the cluster allows. Used by one thread.
 ///
 /// @param progress receives a line for the user from time to time
 record Filling(Connections connections, Inventory kind, Consumer<String> progress) {

@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
 public final class GrowthCommand implements Callable<Integer> {
 
     private static final int COMPACTIONS = 3;
-    /// Only the compactions after these periods find the usual amount of garbage.
+    /// Number of compaction periods in the warm-up. Only later compactions find the steady-state
+    /// amount of garbage.
     private static final int WARM_UP_PERIODS = 2;
     private static final List<Quantity> QUANTITIES = List.of(
             new Quantity(Meter.Spent::cpuMillis,

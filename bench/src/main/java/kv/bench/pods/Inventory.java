@@ -14,8 +14,8 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
-/// The objects of one kind: their keys and values, and the revision that each must have in the
-/// cluster. Thread-safe.
+/// The pods or the node leases of the load: generates their keys and values, and tracks the
+/// revision that each must have in the cluster. Thread-safe.
 final class Inventory {
 
     static final int POD_BYTES = 15_000;
@@ -24,7 +24,7 @@ final class Inventory {
     private static final int LEASE_BYTES = 500;
     private static final int RANDOM_PART = 5;
     private static final int DIGITS = 8;
-    /// Scatters the keys, so that their order is not the order in which they were written.
+    /// Hashes an object's number into its key, so that key order differs from write order.
     private static final int SCATTER = 0x9e3779b1;
     private static final String TEXT = "{\"f:containers\":{\"f:env\":{},\"f:image\":{},"
             + "\"f:resources\":{\"f:limits\":{\"f:cpu\":{},\"f:memory\":{}}}}},";
@@ -34,7 +34,7 @@ final class Inventory {
     private final ByteString text;
     private final long[] revisions;
     private final BitSet busy = new BitSet();
-    /// Objects with a write that has failed, and may have happened nevertheless.
+    /// The objects that have had a failed write, which may have been applied nevertheless.
     private final BitSet doubtful = new BitSet();
     private final SplittableRandom random = new SplittableRandom();
     private String loss;
@@ -74,7 +74,7 @@ final class Inventory {
                 .setRangeEnd(ByteString.copyFromUtf8(folder + "0"));
     }
 
-    /// A put of a new value, of which a fifth is random.
+    /// Returns a put of a new value for an object. A fifth of the value's bytes are random.
     synchronized RequestOp put(int number) {
         int bytes = valueBytes.applyAsInt(number);
         byte[] noise = new byte[bytes / RANDOM_PART];
@@ -84,7 +84,8 @@ final class Inventory {
                         .concat(text.substring(0, bytes - noise.length)))).build();
     }
 
-    /// Whether a listed value has the size of its object, or belongs to none of these.
+    /// Whether a listed value has the size that its object should have. Also true for an object
+    /// that is not in this inventory.
     boolean hasItsSize(Skim.Row row) {
         int number = number(row);
         return number >= revisions.length || row.valueBytes() == valueBytes.applyAsInt(number);
@@ -102,7 +103,8 @@ final class Inventory {
                         .setRequestRange(RangeRequest.newBuilder().setKey(key))).build();
     }
 
-    /// Reserves a random object until its write has [#written(int, long)] or [#failed(int)].
+    /// Reserves a random object that has no write in flight, and returns its number.
+    /// [#written(int, long)] or [#failed(int)] releases the object.
     synchronized int take() {
         int number;
         do {
@@ -122,7 +124,8 @@ final class Inventory {
         busy.clear(number);
     }
 
-    /// Notes the revision that the cluster has reported for an object; 0 if it has none.
+    /// Checks and stores the revision that the cluster has reported for an object. Revision 0 means
+    /// that the object does not exist.
     synchronized void found(int number, long revision) {
         long expected = revisions[number];
         if (loss == null && (doubtful.get(number) ? revision < expected : revision != expected)) {
@@ -132,7 +135,8 @@ final class Inventory {
         revisions[number] = revision;
     }
 
-    /// Takes over what an earlier load has left, and returns the objects that are missing.
+    /// Adopts the revisions of the objects that an earlier load has left in the cluster, and
+    /// returns the numbers of the missing objects.
     synchronized List<Integer> adopt(List<Skim.Row> rows) {
         System.arraycopy(revisionsOf(rows), 0, revisions, 0, revisions.length);
         return IntStream.range(0, revisions.length).filter(number -> revisions[number] == 0)
@@ -159,7 +163,7 @@ final class Inventory {
         long[] listed = new long[revisions.length];
         for (Skim.Row row : rows) {
             int number = number(row);
-            if (number < listed.length) { // an earlier load may have had more
+            if (number < listed.length) { // an earlier load may have had more objects
                 listed[number] = row.revision();
             }
         }

@@ -10,7 +10,8 @@ import java.util.function.ToDoubleFunction;
 import kv.bench.load.LoadResult;
 import kv.bench.process.ProcessCosts;
 
-/// Measures what the members and this process spend from now on. Immutable.
+/// Measures the CPU time and I/O of the members, and the CPU time of the load generator, since the
+/// meter's creation. Immutable.
 final class Meter {
 
     private static final ProcessCosts SELF = new ProcessCosts(ProcessHandle.current().pid());
@@ -24,11 +25,11 @@ final class Meter {
     private final double dirtied;
     private final long written = bytesToDisks();
 
-    /// The costs of one write. CPU time is that of all members, and bytes are those of each.
+    /// The average costs of one write. CPU time is the sum over all members; bytes are per member.
     ///
-    /// @param readKb what system calls have read, also from the page cache
-    /// @param writtenKb what the whole machine has sent to its disks
-    /// @param dirtiedKb the pages that a member has changed in its files
+    /// @param readKb KB read by system calls, including reads from the page cache
+    /// @param writtenKb KB that the whole machine has written to its disks
+    /// @param dirtiedKb KB of file pages that a member has changed
     /// @param ownMillis CPU time of the load generator
     record Spent(LoadResult writes, double cpuMillis, double readKb, double diskReadKb,
             double writtenKb, double dirtiedKb, double ownMillis) {
@@ -87,7 +88,7 @@ final class Meter {
         return SELF.cpuSeconds() - ownCpu;
     }
 
-    /// Divides the costs until now among these writes.
+    /// Divides the costs since the meter's creation by the number of answered `writes`.
     Spent per(LoadResult writes) {
         double millis = 1e3 / writes.answered();
         double kilobytes = 1e-3 / writes.answered() / members.size();

@@ -2,7 +2,7 @@ package kv.bench.pods;
 
 import picocli.CommandLine.Option;
 
-/// The option for the time between compactions, which all commands of this load have.
+/// The option `--compact-every`, which all commands that send the pod load share.
 final class Period {
 
     @Option(names = "--compact-every", defaultValue = "30",

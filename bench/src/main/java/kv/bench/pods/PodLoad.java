@@ -14,15 +14,17 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.bench.kube.Tally;
 import kv.bench.load.LoadResult;
 
-/// What three API servers do to a cluster. The load can stop and start again, and the history that
-/// compactions keep counts only the time in which it runs. Used by one thread.
+/// The writes, watches, lists and compactions that three Kubernetes API servers send to a cluster.
+/// The load can stop and start again; the compaction period counts only the time in which it runs.
+/// Used by one thread.
 final class PodLoad {
 
-    /// The rate of a closed loop.
+    /// The rate that means "as fast as possible": each response triggers the next write.
     static final int HIGHEST = 0;
 
     private static final int PAGE = 10_000;
-    /// etcd keeps its last 5,000 entries in memory, so larger ones would take many gigabytes.
+    /// Pods in each transaction while filling. Larger transactions would cost etcd many gigabytes,
+    /// because it keeps its last 5,000 log entries in memory.
     private static final int PODS_PER_TXN = 8;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -44,8 +46,8 @@ final class PodLoad {
         this.periodS = periodS;
     }
 
-    /// Creates the objects that the cluster lacks. The leases come last and one by one, which
-    /// pushes the large entries out of the members' memory.
+    /// Creates the objects that are missing in the cluster. The leases come last and one by one,
+    /// which pushes the pods' large log entries out of the members' memory.
     void fill(Consumer<String> progress) throws InterruptedException {
         new Filling(connections, pods, progress)
                 .create(pods.adopt(list(pods, 0, true)), PODS_PER_TXN);
@@ -62,8 +64,8 @@ final class PodLoad {
                 () -> Connections.call(connections.to(member), Rpc.RANGE, request));
     }
 
-    /// Leaves the history that this rate would have left, so that the next compactions do not pay
-    /// for a faster load before it.
+    /// Compacts the key history to the length that it would have at `rate` writes a second, so that
+    /// the next compactions do not pay for an earlier, faster load.
     void trimHistory(int rate) throws InterruptedException {
         long kept = (long) rate * periodS;
         compactAt = read(0).getRevision() - kept;
@@ -84,7 +86,8 @@ final class PodLoad {
         writers = new Writers(connections, leases, pods, tally, rate);
     }
 
-    /// Lets the load run. Each period begins with a compaction, so it contains the work for it.
+    /// Lets the load run for `seconds`. Each compaction period begins with its compaction, so that
+    /// a measurement of the period includes that work.
     void run(int seconds) throws InterruptedException {
         for (int i = 0; i < seconds; i++) {
             if (second++ % periodS == 0) {
@@ -108,13 +111,13 @@ final class PodLoad {
                 });
     }
 
-    /// The writes since the previous call, or since the start.
+    /// Returns the results of the writes since the previous call, or since the start.
     LoadResult window() {
         return tally.next().writes();
     }
 
-    /// Ends the writes and waits for their events. Fails if something is lost, or a watcher was
-    /// cancelled.
+    /// Stops the writes and waits for their watch events. Fails if a write or an event is lost, or
+    /// a watcher was cancelled.
     void finish() throws InterruptedException {
         writers.stop();
         try {
@@ -137,7 +140,8 @@ final class PodLoad {
         watches = List.of();
     }
 
-    /// Lists all pods with their values, and fails unless they are the latest.
+    /// Lists all pods with their values, and fails unless each has its latest revision and its
+    /// size.
     void listPods() throws InterruptedException {
         List<Skim.Row> rows = list(pods, 0, false);
         if (!rows.stream().allMatch(pods::hasItsSize)) {

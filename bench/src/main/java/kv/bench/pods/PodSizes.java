@@ -2,17 +2,18 @@ package kv.bench.pods;
 
 import java.util.SplittableRandom;
 
-/// The sizes of the pods. Each pod keeps its size, so that a list can be checked.
+/// The distribution of the pods' value sizes. Each pod keeps its size, so that a list can be
+/// checked.
 enum PodSizes {
-    /// All have 15 KB.
+    /// Every pod has 15 KB.
     EQUAL,
-    /// From 100 bytes to 1 MB, and 15 KB on average.
+    /// Pods have from 100 bytes to 1 MB, and 15 KB on average.
     MIXED;
 
-    /// The help of the option that selects them.
+    /// The help text of the option `--sizes`.
     static final String HELP = "Sizes of the pods: equal (15 KB), or mixed (100 bytes to 1 MB).";
 
-    /// Of each 100 pods, so many are small and so many are medium. The last one is large.
+    /// The percentages of small and of medium pods. The remaining 1 % are large.
     private static final int SMALL = 60;
     private static final int MEDIUM = 39;
 

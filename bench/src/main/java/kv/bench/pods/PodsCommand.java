@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true)
 public final class PodsCommand implements Callable<Integer> {
 
-    /// The part of its highest rate that the peer just holds.
+    /// The fraction of its highest write rate that the compared server can just sustain.
     private static final double HELD = 0.8;
 
     @Option(names = "--only", split = ",", paramLabel = "GROUP",
@@ -115,7 +115,8 @@ public final class PodsCommand implements Callable<Integer> {
         return trials;
     }
 
-    /// Also counts the elections, but none that the suspension between two turns has caused.
+    /// Wraps a measurement in a trial that also counts the elections during it. Elections caused by
+    /// suspending the cluster between two runs are not counted.
     private static Contest.Trial trial(
             Stage stage, Rig.Size size, Measure elections, Measurement measurement) {
         return turn -> {
@@ -160,7 +161,8 @@ public final class PodsCommand implements Callable<Integer> {
         turn.read(Measure.PODS_DISK, rig.cluster().largestDiskMegabytes());
     }
 
-    /// At the whole rate, the peer would have no CPU time left to catch up.
+    /// Recovery is measured at half the fixed rate. At the full rate, the compared server would
+    /// have no CPU time left to catch up.
     private Recovery recovery(Rig rig) throws IOException {
         return new Recovery(rig, Math.ceilDiv(fixedRate(), 2));
     }

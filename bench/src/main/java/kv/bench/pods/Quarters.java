@@ -17,7 +17,7 @@ public final class Quarters {
         this(0);
     }
 
-    /// @param slack the growth that is tolerated in addition to a tenth
+    /// @param slack the absolute growth that is tolerated in addition to 10 %
     public Quarters(double slack) {
         this.slack = slack;
     }
@@ -32,8 +32,9 @@ public final class Quarters {
         return peaks[COUNT - 1];
     }
 
-    /// Whether the last quarter is at most a tenth above the second. The first is the warm-up, and
-    /// the third would hide a slow growth.
+    /// Whether the last quarter's peak exceeds the second's by at most 10 % plus the absolute
+    /// tolerance. The first quarter is the warm-up, and comparing with the third would hide slow
+    /// growth.
     public boolean levelsOff() {
         return last() <= TOLERANCE * peaks[1] + slack;
     }

@@ -9,15 +9,15 @@ import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.bench.contest.ServerProcess;
 
 /// Kills a follower under load, and measures the time from its next start until it serves a
-/// linearizable read. Meanwhile the load goes to the others, or all writers would soon wait for
-/// this member. Used by one thread.
+/// linearizable read. Meanwhile the load goes only to the other members, because all writers would
+/// otherwise soon wait for that follower. Used by one thread.
 ///
 /// @param rate writes a second
 record Recovery(Rig rig, int rate) {
 
     private static final int PROGRESS_S = 30;
 
-    /// Returns the time in seconds.
+    /// Kills and restarts a follower, and returns its recovery time in seconds.
     ///
     /// @param replace whether a new member without data takes the place of the follower
     double seconds(boolean replace) throws IOException, InterruptedException {
@@ -48,7 +48,8 @@ record Recovery(Rig rig, int rate) {
         rig.connections().ask(Rpc.REMOVE, MemberRemoveRequest.newBuilder().setID(id).build());
         rig.connections().ask(
                 Rpc.ADD, MemberAddRequest.newBuilder().addPeerURLs(follower.peerUrl()).build());
-        // The new member may ask any other for the list of members, so all must have applied it.
+        // The new member may ask any other member for the member list, so all must have applied the
+        // membership change.
         List<ServerProcess> members = rig.cluster().members();
         for (ServerProcess member : members) {
             if (member != follower) {

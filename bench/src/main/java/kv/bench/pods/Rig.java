@@ -13,14 +13,14 @@ import kv.bench.contest.ServerProcess;
 import kv.bench.load.LoadResult;
 import kv.bench.process.ProcessCosts;
 
-/// A cluster with TLS, and its load. Used by one thread.
+/// A running cluster with TLS, together with its connections and its pod load. Used by one thread.
 record Rig(ServerCluster cluster, Connections connections, PodLoad load, Consumer<String> progress)
         implements AutoCloseable {
 
-    /// Lets the watches catch up and the queues fill before a measurement.
+    /// How long the load runs before a measurement, so that watches catch up and queues fill.
     private static final Duration LEAD_IN = Duration.ofSeconds(3);
 
-    /// The size of a cluster.
+    /// The number of members, the pods and the compaction period of a testbed.
     ///
     /// @param periodS seconds between compactions
     record Size(int members, int pods, PodSizes sizes, int periodS) {
@@ -78,14 +78,15 @@ record Rig(ServerCluster cluster, Connections connections, PodLoad load, Consume
         }
     }
 
-    /// Starts the load, and returns when it runs evenly.
+    /// Starts the load, and returns after the lead-in time, when the load is steady.
     void begin(int rate) throws InterruptedException {
         load.start(rate);
         cluster.pause(LEAD_IN);
         load.window();
     }
 
-    /// Runs the load. The costs include the events that the watchers still lack at its end.
+    /// Runs the load for `seconds`, and returns the cost per write. The cost includes delivering
+    /// the watch events that are still outstanding when the writes end.
     Meter.Spent measure(int rate, int seconds) throws InterruptedException {
         progress.accept("  " + seconds + " s at "
                 + (rate == PodLoad.HIGHEST ? "the highest rate" : rate + " writes/s"));

@@ -14,7 +14,7 @@ import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
 
-/// The gRPC methods of the load.
+/// The descriptors of the gRPC methods that the pod load calls.
 final class Rpc {
 
     static final MethodDescriptor<MessageLite, TxnResponse> TXN =
@@ -30,7 +30,8 @@ final class Rpc {
             unary("Watch/Watch", Skim::changes).toBuilder()
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
 
-    /// Small, because only what is beyond the buffer is skipped without a copy.
+    /// Size of the parser's buffer. It is small, because only bytes beyond the buffer can be
+    /// skipped without a copy.
     private static final int BUFFER_BYTES = 256;
 
     private Rpc() {
@@ -72,7 +73,7 @@ final class Rpc {
         }
     }
 
-    /// Saves gRPC a buffer and a copy for each request.
+    /// An encoded request that gRPC can drain directly, which saves a buffer and a copy.
     private static final class Encoded extends ByteArrayInputStream implements Drainable {
 
         Encoded(byte[] bytes) {

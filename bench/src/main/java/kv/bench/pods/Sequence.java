@@ -3,14 +3,14 @@ package kv.bench.pods;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Checks the events of a watch of everything. Each revision is one update, so each must come once,
-/// in order, and with the previous value. Thread-safe.
+/// Checks the events of a watch of all keys. Each revision is one update, so each revision must
+/// arrive once, in order, and with the previous value. Thread-safe.
 final class Sequence {
 
     private long revision;
     private String fault;
 
-    /// @param revision the watch reports the changes after it
+    /// @param revision the last revision before the watch's first event
     Sequence(long revision) {
         this.revision = revision;
     }
@@ -40,7 +40,7 @@ final class Sequence {
         return revision;
     }
 
-    /// Waits for the events up to a revision, and fails unless all were right.
+    /// Waits for the events up to revision `last`, and fails if any event was missing or wrong.
     synchronized void await(long last, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         while (fault == null && revision < last && System.nanoTime() < end) {

@@ -12,13 +12,13 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 
-/// Reads the responses of ranges and watches, and skips their values.
+/// Parses range and watch responses, and skips the values in them to save CPU time.
 final class Skim {
 
     private Skim() {
     }
 
-    /// Reads a message up to the end of its input.
+    /// Parses one protobuf message, up to the end of the input.
     interface Reader<R> {
 
         R read(CodedInputStream in) throws IOException;
@@ -32,7 +32,7 @@ final class Skim {
     record Page(ResponseHeader header, List<Row> rows, boolean more) {
     }
 
-    /// An event, and whether it has the previous value.
+    /// The revision of a watch event, and whether the event has the previous value.
     record Change(long revision, boolean hasPrevious) {
     }
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// The command `bench soak`, which shows whether the members level off under a long load.
+/// The command `bench soak`, which shows whether the members' memory, disk and open files level off
+/// under a long load.
 @Command(
         name = "soak",
         description = "Sends the load of pods to three members with TLS for a long time,"
@@ -56,7 +57,7 @@ public final class SoakCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    /// What one member uses.
+    /// One member's peaks of memory, disk space and open files in each quarter of the run.
     private record Usage(ServerProcess member, Quarters memory, Quarters disk, Quarters files,
             Quarters inUse, Quarters engine) {
 
@@ -77,7 +78,8 @@ public final class SoakCommand implements Callable<Integer> {
             return member.metric(metric).orElse(Double.NaN) / (1 << 20);
         }
 
-        /// The disk has the log too, so the engine's files are shown apart.
+        /// Formats the member's disk use. The storage engine's size is shown separately, because
+        /// the total also includes the write-ahead log.
         String space() throws IOException, InterruptedException {
             double used = megabytes(IN_USE);
             double all = megabytes(ENGINE);

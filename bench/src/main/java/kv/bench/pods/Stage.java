@@ -9,8 +9,9 @@ import kv.bench.contest.Contest;
 import kv.bench.contest.Measure;
 import kv.bench.contest.Readings;
 
-/// Lets clusters take turns, so that each is filled only once. Those that wait are suspended: they
-/// take no CPU time, and cannot do their upkeep unmeasured. Used by one thread.
+/// Keeps several filled clusters and runs one at a time, so that each is filled only once. The
+/// others are suspended: they take no CPU time, and cannot do background work unmeasured. Used by
+/// one thread.
 final class Stage implements AutoCloseable {
 
     private final Path directory;
@@ -19,7 +20,8 @@ final class Stage implements AutoCloseable {
     private final Map<Key, Rig> rigs = new HashMap<>();
     private Rig running;
 
-    /// The readings tell the servers apart, because both may be the same program.
+    /// Identifies a cluster. The server is identified by its `Readings` object, because both
+    /// compared servers may be the same program.
     private record Key(Readings server, Rig.Size size) {
     }
 
@@ -29,7 +31,8 @@ final class Stage implements AutoCloseable {
         this.warmUpS = warmUpS;
     }
 
-    /// Returns the filled and warm cluster of this server and size, as the only one that runs.
+    /// Suspends the running cluster, and returns the cluster for this server and size. That cluster
+    /// is resumed, or on first use started, filled and warmed up.
     Rig enter(Contest.Turn turn, Rig.Size size) throws IOException, InterruptedException {
         Key key = new Key(turn.readings(), size);
         Rig rig = rigs.get(key);

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.bench.kube.Tally;
 
-/// Sends conditional updates, two of leases for one of a pod. It runs on the event loop of the
-/// connections, so that no write wakes another thread.
+/// Sends conditional updates: two of node leases for each update of a pod. Runs on the connections'
+/// event loop, so that no write wakes another thread.
 final class Writers {
 
     static final int COUNT = 96;
@@ -42,7 +42,8 @@ final class Writers {
                 .scheduleAtFixedRate(this::sendDue, 0, everyNs, TimeUnit.NANOSECONDS);
     }
 
-    /// At a fixed rate, a write that waits for a free writer counts from its scheduled time.
+    /// Sends the writes that are due. At a fixed rate, the latency of a write that waits for the
+    /// in-flight limit counts from its scheduled time.
     private void sendDue() {
         long now = System.nanoTime();
         while (!stopped && inFlight < COUNT && startNs + sent * everyNs <= now) {
@@ -57,7 +58,7 @@ final class Writers {
     }
 
     private void write(Inventory kind, int number, long dueNs) {
-        // The turn shifts, or one of three members would get all pods.
+        // Shift the round-robin, or one of three members would get all pod updates.
         ManagedChannel channel = connections.pick(sent + sent / POD_EVERY);
         Connections.call(channel, Rpc.TXN, kind.update(number)).whenCompleteAsync((txn, error) -> {
             if (error != null) {
@@ -82,7 +83,7 @@ final class Writers {
         sendDue();
     }
 
-    /// The highest acknowledged revision; 0 before the first.
+    /// The highest acknowledged revision; 0 until a write has been acknowledged.
     long revision() {
         return revision;
     }

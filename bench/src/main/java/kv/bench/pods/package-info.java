@@ -2,6 +2,6 @@
 ///
 /// [PodLoad] fills a cluster, compacts and lists it, and runs the [Writers] and each [CacheWatch].
 /// The [Inventory] knows what the cluster must contain. The load shares the CPU cores with the
-/// servers, so all its [Connections] have one thread, and a [Skim] leaves out the values of a
-/// response. A [Stage] lets filled clusters take turns.
+/// servers, so all its [Connections] use one thread, and [Skim] skips the values in responses. A
+/// [Stage] runs one filled cluster at a time.
 package kv.bench.pods;

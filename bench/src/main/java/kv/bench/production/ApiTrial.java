@@ -13,8 +13,8 @@ import kv.bench.kube.ApiStore;
 import kv.bench.kube.KubeLoad;
 import picocli.CommandLine.Option;
 
-/// Sends the load through a real kube-apiserver for some minutes, and then restarts the members in
-/// turn and kills leaders under it.
+/// Sends a Kubernetes load through a real kube-apiserver for some minutes. Then measures rolling
+/// restarts and leader kills under that load.
 final class ApiTrial {
 
     private static final Duration AFTER_KILL = Duration.ofSeconds(9);
@@ -78,7 +78,8 @@ final class ApiTrial {
         }
     }
 
-    /// The leader goes first, so that each roll has a change of the leader at the same place.
+    /// Restarts all members one after another. The leader goes first, so that the leader changes at
+    /// the same point of each rolling restart.
     private void roll(Site site, ServerCluster cluster, KubeLoad load)
             throws IOException, InterruptedException {
         for (int roll = 0; roll < rolls; roll++) {
@@ -100,7 +101,8 @@ final class ApiTrial {
         }
     }
 
-    /// A window lasts until a write that was lost with the leader would have timed out.
+    /// Kills the leader repeatedly. The measurement after each kill lasts until a write that was
+    /// lost with the leader would have timed out.
     private void kill(Site site, ServerCluster cluster, KubeLoad load)
             throws IOException, InterruptedException {
         List<KubeLoad.Window> windows = new ArrayList<>();

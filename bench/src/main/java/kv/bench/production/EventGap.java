@@ -35,7 +35,7 @@ final class EventGap {
     private long gapNs;
     private volatile boolean ended;
 
-    /// @param reader one connection
+    /// @param reader the single connection that the watch and the ranges share
     /// @param space the stored keys, which each range reads
     EventGap(Clients reader, KeySpace space) {
         this.reader = reader;
@@ -74,7 +74,7 @@ final class EventGap {
         }
     }
 
-    /// Ends a gap, and returns the longest so far.
+    /// Ends the current gap between events, and returns the longest gap so far, in nanoseconds.
     private synchronized long mark() {
         long now = System.nanoTime();
         gapNs = Math.max(gapNs, now - lastNs);

@@ -19,15 +19,16 @@ import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
 import kv.bench.load.Responses;
 
-/// Sends 67 puts a second to each of two members, and optionally 4 lease renewals. No request
-/// waits for an earlier one. Used by one thread.
+/// The load during a leader's failure. Each of the two other members gets 67 puts a second, and
+/// optionally 4 lease renewals. No request waits for an earlier one. Used by one thread.
 final class FailoverLoad {
 
     private static final long EVERY_NS = TimeUnit.MICROSECONDS.toNanos(7_500);
-    /// Odd, so that the renewals alternate between the members as the puts do. They are rare,
-    /// because etcd opens many TLS connections to forward them, which would delay its election.
+    /// Number of puts for each lease renewal. It is odd, so that renewals alternate between the
+    /// members as puts do. Renewals are rare, because etcd opens many TLS connections to forward
+    /// them, which would delay its election.
     private static final int PUTS_PER_RENEWAL = 15;
-    /// A request that has been open for so long is still held up by the failure.
+    /// Age from which an unanswered request counts as still delayed by the leader's failure.
     private static final long DELAYED_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final long TTL_S = 3_600;
@@ -37,9 +38,9 @@ final class FailoverLoad {
     private final SplittableRandom random = new SplittableRandom();
     private final Tally writes = new Tally();
     private final Tally renewals = new Tally();
-    /// In the order in which they were sent.
+    /// The requests that may still be unanswered, the oldest first.
     private final ArrayDeque<Request> open = new ArrayDeque<>();
-    /// 0 if the load has no renewals.
+    /// The id of the renewed lease; 0 if the load has no renewals.
     private long leaseId;
     private long sent;
 
@@ -63,7 +64,7 @@ final class FailoverLoad {
         return renewals;
     }
 
-    /// Runs for this time, and then until all requests that were delayed have ended.
+    /// Sends the load for `atLeast`, and then continues until no delayed request is left.
     ///
     /// @throws IllegalStateException if the servers do not catch up
     void run(Duration atLeast) {
@@ -106,7 +107,8 @@ final class FailoverLoad {
         return reply.future();
     }
 
-    /// Each renewal has its own stream, because a server answers those of one stream in order.
+    /// Renews the lease on a new stream, because a server answers the renewals of one stream in
+    /// order.
     private CompletableFuture<?> renew(int member) {
         ClientCall call = ClientCall.unlimited();
         var response = new CompletableFuture<LeaseKeepAliveResponse>();

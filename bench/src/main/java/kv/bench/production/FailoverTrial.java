@@ -41,7 +41,8 @@ final class FailoverTrial {
                 Measure.FAILOVER_SLOWEST, Measure.FAILOVER_FAILED));
     }
 
-    /// A suspended process keeps its connections open, as a machine without power does.
+    /// Measures the failover after the leader is suspended with SIGSTOP. Its connections stay open,
+    /// as do those of a machine that has lost power.
     void silentLeader(Site site) throws IOException, InterruptedException {
         List<KubeLoad.Window> writes = new ArrayList<>();
         List<KubeLoad.Window> renewals = new ArrayList<>();
@@ -64,8 +65,9 @@ final class FailoverTrial {
         site.read(Measure.SILENT_FAILED_RENEWALS, meanFailures(renewals));
     }
 
-    /// Notes four rows for the windows around some failures: the median and the longest time
-    /// without a write, the median of the slowest write, and the failed writes for each failure.
+    /// Records four measures from one window per leader failure: the median and the maximum of the
+    /// longest time without a write, the median latency of the slowest write, and the mean number
+    /// of failed writes.
     static void read(Site site, List<KubeLoad.Window> windows, List<Measure> rows) {
         List<Double> gapsMs = windows.stream().map(window -> window.longestGap() * 1e3).toList();
         site.read(rows.get(0), Site.median(gapsMs));
@@ -83,13 +85,14 @@ final class FailoverTrial {
                 .average().orElseThrow();
     }
 
-    /// Afterwards, the open windows of the load cover the failure and all that it has delayed.
+    /// Runs the load while `failure` makes the leader fail. Afterwards, the load's current
+    /// measurement windows cover the failure and all requests that it has delayed.
     private static void runThrough(FailoverLoad load, Site.Step failure)
             throws IOException, InterruptedException {
         load.run(BEFORE);
         load.writes().next();
         load.renewals().next();
-        // On another thread, because the requests go on meanwhile.
+        // Cause the failure on another thread, so that the requests continue meanwhile.
         var failed = new FutureTask<Void>(() -> {
             failure.run();
             return null;

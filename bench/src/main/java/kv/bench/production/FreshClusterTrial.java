@@ -43,7 +43,8 @@ final class FreshClusterTrial {
         }
     }
 
-    /// The generator is a Java program too. Its own compiler must not delay the first server.
+    /// Warms up the load generator, which is a Java program too, so that its JIT compilation does
+    /// not slow the first measured server.
     private static void warmUpGenerator(Site site) throws IOException, InterruptedException {
         try (ServerProcess member = site.member()) {
             member.start();

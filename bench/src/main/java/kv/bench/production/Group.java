@@ -2,7 +2,7 @@ package kv.bench.production;
 
 import java.util.Locale;
 
-/// The groups of rows that `--only` selects.
+/// The groups of measurements that `bench production --only` selects.
 enum Group {
     APISERVER, START, FRESH, IDLE, PUTS, LIGHT, RENEWALS, WARM, GETS, OTHERS, FAILOVER, SILENT,
     GAP, VALUES, CONNECTIONS, LIST, WATCHERS, SHELL, RESTART;

@@ -26,7 +26,7 @@ final class MemberTrial {
     private static final int VALUE_BYTES = 8 << 10;
     private static final int LARGE_BYTES = 1 << 20;
     private static final int WRITERS = 4;
-    /// Values in each range beside the watch.
+    /// Number of keys in each large range that competes with the watch.
     private static final int GAP_VALUES = 1000;
     private static final int LIST_VALUES = 20_000;
     private static final int LISTS = 10;
@@ -76,8 +76,8 @@ final class MemberTrial {
         }
     }
 
-    /// Waits before and after the puts, so that the work of the storage engine in the background
-    /// counts for the writes that have caused it.
+    /// Measures the CPU time of 1 MB puts. Pauses before and after the puts, so that the storage
+    /// engine's background work is charged to the writes that have caused it.
     private void largePuts(Site site, ServerProcess member) throws InterruptedException {
         try (Clients clients = site.connect(List.of(member.endpoint()), WRITERS)) {
             member.pause(1000);
@@ -96,7 +96,7 @@ final class MemberTrial {
         site.read(Measure.CONNECTION_CPU, (member.costs().cpuSeconds() - cpu) * 1e3 / count);
     }
 
-    /// Lists all values in one response, at a member of its own that has no TLS.
+    /// Measures the CPU time of listing all values in one response, on a fresh member without TLS.
     void list(Site site) throws IOException, InterruptedException {
         try (ServerProcess member = new ServerProcess(site.turn().binary(), site.newDirectory())) {
             member.start();
@@ -116,8 +116,8 @@ final class MemberTrial {
         }
     }
 
-    /// Measures the memory of idle connections, on a member of its own: memory that other loads
-    /// have left behind would hide it.
+    /// Measures the memory of idle connections with one watcher each. Uses a fresh member, because
+    /// memory left over from other loads would hide the growth.
     void watchers(Site site) throws IOException, InterruptedException {
         try (ServerProcess member = site.member()) {
             member.start();
@@ -130,8 +130,8 @@ final class MemberTrial {
         }
     }
 
-    /// Sends many gets first, because both servers release memory only when their garbage
-    /// collectors run.
+    /// Returns the member's resident memory after many gets, because kvd and etcd release memory
+    /// only when their garbage collectors run.
     private static double settledMegabytes(Site site, ServerProcess member)
             throws InterruptedException {
         try (Clients clients = site.connect(List.of(member.endpoint()), WRITERS)) {

@@ -34,7 +34,7 @@ final class Renewals {
                 .map(LeaseKeepAliveRequest.Builder::build).toList();
     }
 
-    /// Renews for some time, and returns the number of renewals.
+    /// Renews the leases for `time`, and returns the number of renewals.
     long run(Duration time) {
         long endNs = System.nanoTime() + time.toNanos();
         List<CompletableFuture<Long>> counts =

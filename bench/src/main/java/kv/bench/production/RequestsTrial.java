@@ -26,7 +26,7 @@ final class RequestsTrial {
     private static final int CLIENTS = 100;
     private static final int CONNECTIONS = 12;
     private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
-    /// The keys that are read. They are fewer, because all are written first.
+    /// The keys for reads. There are fewer than for puts, because all must be written first.
     private static final KeySpace READ = new KeySpace(10_000, 64, 256);
 
     @Option(names = "--idle", description = "Measured seconds of the idle cluster, after as many"
@@ -95,7 +95,7 @@ final class RequestsTrial {
         Site.Spent fixed = load(site, cluster, Operation.PUT, rate, warmup);
         site.read(Measure.LIGHT_PUT_CPU, fixed.cpuMillis() * 1e3);
         site.read(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
-        // A put at a follower takes longer than one at the leader, so each member has its turn.
+        // A put takes longer at a follower than at the leader, so average over all members.
         LoadPlan lone = new LoadPlan(Operation.PUT, KEYS, 1, 0, warmup.dividedBy(4), warmup);
         double sumNs = 0;
         for (String endpoint : cluster.endpoints()) {

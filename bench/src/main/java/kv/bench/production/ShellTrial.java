@@ -10,7 +10,8 @@ import kv.bench.contest.Measure;
 import kv.bench.contest.ServerProcess;
 import picocli.CommandLine.Option;
 
-/// Measures a single `get` of the client that is next to the server: `kvsh` or `etcdctl`.
+/// Measures the time of one `get` command with `kvsh` or `etcdctl`, which is taken from the
+/// directory of the server's binary.
 final class ShellTrial {
 
     private static final String VALUE = "the-stored-value";

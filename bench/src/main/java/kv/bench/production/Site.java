@@ -18,13 +18,14 @@ import kv.bench.kube.KubeLoad;
 import kv.bench.load.Clients;
 import kv.bench.load.LoadResult;
 
-/// Starts the servers of a turn with TLS, and connects to them.
+/// The environment of one trial run: starts servers with TLS, connects to them, and records
+/// measurements.
 record Site(Contest.Turn turn, Certificates certificates) {
 
-    /// A load is accepted if at most one in this many requests fails.
+    /// A load's figures are valid only with at least this many successful requests per failure.
     private static final int BEARABLE = 100;
 
-    /// A part of a load, and what the members have spent on it.
+    /// The result of a measured period of load, and the members' CPU time in that period.
     record Spent(LoadResult load, double cpuSeconds) {
 
         double cpuMillis() {
@@ -32,19 +33,21 @@ record Site(Contest.Turn turn, Certificates certificates) {
         }
     }
 
-    /// A part of a trial.
+    /// One step of a trial, which may fail without stopping the later steps.
     interface Step {
 
         void run() throws IOException, InterruptedException;
     }
 
-    /// Measures rows.
+    /// A benchmark that starts its servers in the given environment, and records measurements
+    /// there.
     interface Trial {
 
         void run(Site site) throws IOException, InterruptedException;
     }
 
-    /// Gives each turn of a trial its site, and deletes its files afterwards.
+    /// Adapts a trial to `Contest`: creates a new environment for each run, and deletes the run's
+    /// files afterwards.
     static Contest.Trial of(Trial trial) {
         return turn -> {
             trial.run(new Site(turn, Certificates.create(turn.directory().resolve("tls"))));
@@ -52,7 +55,8 @@ record Site(Contest.Turn turn, Certificates certificates) {
         };
     }
 
-    /// Starts three members, without waiting for them. The interval is that of kubeadm.
+    /// Starts three members, without waiting for them. The interval of watch progress notifications
+    /// is the one that kubeadm sets.
     ServerCluster launch() throws IOException {
         return ServerCluster.launch(turn.binary(), newDirectory(), MEMBERS, member -> {
             member.secure(certificates);
@@ -75,7 +79,7 @@ record Site(Contest.Turn turn, Certificates certificates) {
         return Clients.connect(endpoints, connections, certificates.client());
     }
 
-    /// Measures a running load from now on.
+    /// Measures the latencies and the members' CPU time of a running load, from now on for `time`.
     Spent observe(ServerCluster cluster, KubeLoad load, Duration time) throws InterruptedException {
         report(load.window().writes());
         double cpu = cluster.cpuSeconds();
@@ -83,7 +87,7 @@ record Site(Contest.Turn turn, Certificates certificates) {
         return new Spent(accept(load.window().writes()), cluster.cpuSeconds() - cpu);
     }
 
-    /// Prints the failed requests of a load, and fails if they spoil its figures.
+    /// Prints the failed requests of a load, and throws if too many have failed for valid figures.
     LoadResult accept(LoadResult result) {
         report(result);
         if (result.answered() == 0 || result.failures() > result.answered() / BEARABLE) {
@@ -101,7 +105,7 @@ record Site(Contest.Turn turn, Certificates certificates) {
         }
     }
 
-    /// Runs steps that share servers. One that fails does not keep the later ones from running.
+    /// Runs all steps, which share servers, even if some fail. Then throws if any has failed.
     void attempt(List<Step> steps) throws InterruptedException {
         List<String> failures = new ArrayList<>();
         for (Step step : steps) {

@@ -16,7 +16,7 @@ import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
 import picocli.CommandLine.Option;
 
-/// Measures the start of a new cluster, and that of a killed member with many keys.
+/// Measures the start of a new cluster, and the restart of a killed member with many keys.
 final class StartTrial {
 
     private static final int KEY_BYTES = 64;
@@ -71,7 +71,8 @@ final class StartTrial {
         }
     }
 
-    /// The member has never stopped in order, so it has only what it saves while it runs.
+    /// Measures the restart of a killed member. The member has never shut down cleanly, so it can
+    /// use only what it has saved while running.
     void restart(Site site) throws IOException, InterruptedException {
         KeySpace space = new KeySpace(keys, KEY_BYTES, valueBytes);
         try (ServerProcess member = site.member()) {

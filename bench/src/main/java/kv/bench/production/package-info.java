@@ -1,8 +1,8 @@
 /// Compares kvd with etcd as they run in production: three members with client and peer TLS, and
 /// data on a disk.
 ///
-/// [ProductionCommand] runs groups of rows. Each group is a trial, which starts its servers through
-/// a [Site].
+/// [ProductionCommand] runs groups of measurements. Each group is a trial, which starts its servers
+/// through a [Site].
 ///
 /// Profiles on two cores show where kvd's time goes:
 ///

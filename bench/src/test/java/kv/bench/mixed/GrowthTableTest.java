@@ -47,7 +47,7 @@ class GrowthTableTest {
         table.sampleMember(quarter, "m", data, new ProcessCosts(ProcessHandle.current().pid()));
     }
 
-    /// The file is sparse, and so takes no space.
+    /// Sets the length of a sparse file, which takes no disk space.
     private static void resize(Path file, long megabytes) throws IOException {
         Files.createDirectories(file.getParent());
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import kv.bundle.loader.BundleLoader;
 
-/// An object of the package `kv.server`. Its class is known only to the bundle's class loader, so
-/// its public methods are called by name. Any thread.
+/// A reflective wrapper for an object of the package `kv.server`. Only the bundle's class loader
+/// knows the object's class, so its public methods are called by name. Any thread.
 ///
-/// @param target null for the static methods of the type
+/// @param target the wrapped object; null to call the static methods of `type`
 record BundledObject(Class<?> type, Object target) {
 
     private static final String SERVER = "kv.server.Kvd";
     private static final String REFUSAL = "kv.server.StartException";
 
-    /// The class `kv.server.Kvd`.
+    /// Returns a wrapper for the static methods of `kv.server.Kvd`.
     static BundledObject serverClass() {
         try {
             return new BundledObject(BundleLoader.shared().loadClass(SERVER), null);
@@ -34,8 +34,8 @@ record BundledObject(Class<?> type, Object target) {
         return new BundledObject(target.getClass(), target);
     }
 
-    /// Calls the method with this name and number of parameters. The threads that it starts inherit
-    /// the bundle's class loader, in which kvd looks for its plugins.
+    /// Calls the public method with this name and number of parameters. Threads that the method
+    /// starts inherit the bundle's class loader, in which kvd looks for its plugins.
     @SuppressWarnings("unchecked")
     <T> T call(String name, Object... arguments) {
         Method method = Arrays.stream(type.getMethods())
@@ -59,7 +59,8 @@ record BundledObject(Class<?> type, Object target) {
         }
     }
 
-    /// Replaces the server's refusal of a start by one that the program can catch.
+    /// Converts a `kv.server.StartException`, whose class the program cannot see, into this
+    /// package's [StartException]. Returns other failures unchanged.
     static Throwable translated(Throwable failure) {
         if (!failure.getClass().getName().equals(REFUSAL)) {
             return failure;

@@ -33,8 +33,8 @@ public final class KvdServer implements AutoCloseable {
 
     /// Completes when the server serves clients. In a cluster this needs a majority of the members.
     ///
-    /// If that never happens, the future fails: with a [StartException] if the last steps of the
-    /// start are refused, with the error that has stopped the member, or with a
+    /// If the server never becomes ready, the future fails: with a [StartException] if the last
+    /// steps of the start are refused, with the error that has stopped the member, or with a
     /// [java.util.concurrent.CancellationException] if the server is closed first.
     public CompletableFuture<Void> ready() {
         return forProgram(server.call("ready"));
@@ -53,20 +53,22 @@ public final class KvdServer implements AutoCloseable {
         return server.call("clientUrls");
     }
 
-    /// Whether this member takes itself for the leader. A leader that is cut off from the others
-    /// does so for up to two election timeouts.
+    /// Whether this member considers itself the leader. A leader that is cut off from the other
+    /// members still returns true for up to two election timeouts.
     public boolean isLeader() {
         return server.call("isLeader");
     }
 
-    /// Stops the server in order, and waits for that. A leader hands its role over first.
+    /// Stops the server gracefully, and waits until it has stopped. A leader first transfers its
+    /// leadership.
     @Override
     public void close() {
         server.call("close");
     }
 
-    /// The program's callbacks run on a thread of the server. They get the caller's context class
-    /// loader, because libraries such as gRPC look for their providers in it.
+    /// Wraps a future of the server so that the program's callbacks, which run on a server thread,
+    /// get the caller's context class loader. Libraries such as gRPC look for their providers in
+    /// that loader.
     private static CompletableFuture<Void> forProgram(CompletableFuture<Void> bundled) {
         ClassLoader ofProgram = Thread.currentThread().getContextClassLoader();
         var result = new CompletableFuture<Void>();
@@ -96,7 +98,7 @@ public final class KvdServer implements AutoCloseable {
             return this;
         }
 
-        /// Adds the words of a command line.
+        /// Adds command-line arguments, as the program `kvd` takes them.
         public Builder arguments(List<String> words) {
             arguments.addAll(words);
             return this;

@@ -10,7 +10,7 @@ public final class StartException extends RuntimeException {
 
     private final String summary;
     private final String reason;
-    /// Empty if it is not known.
+    /// The advice for the operator; empty if there is none.
     private final String nextStep;
 
     StartException(String summary, String reason, String nextStep, Throwable cause) {
@@ -25,12 +25,12 @@ public final class StartException extends RuntimeException {
         return summary;
     }
 
-    /// Why it has failed.
+    /// Why the start has failed.
     public String reason() {
         return reason;
     }
 
-    /// What the operator can do about it, if that is known.
+    /// What the operator can do to fix the failure, if known.
     public Optional<String> nextStep() {
         return Optional.of(nextStep).filter(step -> !step.isEmpty());
     }

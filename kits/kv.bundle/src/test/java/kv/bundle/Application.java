@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.logging.Logger;
 import kv.server.Kvd;
 
-/// A program that starts servers, one after the other. It prints the time and memory of each start,
-/// and what they have left behind in the JVM. Its arguments are a folder, and `bundle` or
-/// `embedded`.
+/// A test program that starts and stops several servers in sequence. It prints the time and memory
+/// of each start, and the threads, file descriptors and global state left behind in the JVM. Its
+/// arguments are a folder, and `bundle` or `embedded`.
 final class Application {
 
     private static final int STARTS = 4;
@@ -85,7 +85,8 @@ final class Application {
                 .replaceFirst("(?s).*VmRSS:\\s*(.*?)\n.*", "$1 resident");
     }
 
-    /// The JDK starts these daemon threads on first use, for the whole JVM.
+    /// Whether a thread is one of the daemon threads that the JDK starts on first use, for the
+    /// whole JVM.
     private static boolean isShared(Thread thread) {
         return thread.isDaemon() && thread.getName().matches(
                 "ForkJoinPool.*|VirtualThread-.*|.*-Poller|Cleaner-.*|process reaper.*");

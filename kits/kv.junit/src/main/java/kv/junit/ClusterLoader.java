@@ -13,13 +13,13 @@ import java.util.Map;
 import kv.bundle.loader.BundleLoader;
 import kv.junit.bridge.Servers;
 
-/// Adds `kv.junit.inside` and the plugins of a test to the classes of `kv.bundle`. It sees
-/// `kv.junit.bridge`, but nothing else of the test's class path. Any thread.
+/// A class loader that adds `kv.junit.inside` and a test's plugins to the classes of `kv.bundle`.
+/// It sees `kv.junit.bridge`, but nothing else of the test's class path. Any thread.
 final class ClusterLoader extends URLClassLoader {
 
     private static final ClassLoader OF_TEST = ClusterLoader.class.getClassLoader();
-    /// One loader for each list of added classes. They stay, so that only the first cluster of a
-    /// JVM waits for classes to be loaded and compiled.
+    /// The cached loaders, one for each list of plugin classes. They are never removed, so that
+    /// only the first cluster of a JVM waits for classes to be loaded and compiled.
     private static final Map<List<String>, ClusterLoader> LOADERS = new HashMap<>();
 
     static {
@@ -32,7 +32,8 @@ final class ClusterLoader extends URLClassLoader {
         Servers.class.getModule().addExports(Servers.class.getPackageName(), getUnnamedModule());
     }
 
-    /// @param added classes on the test's class path, whose jars or folders kvd gets too
+    /// @param added names of classes on the test's class path, whose jars or folders the loader
+    ///     adds
     static synchronized ClusterLoader with(List<String> added) {
         try {
             BundleLoader bundle = BundleLoader.shared();
@@ -64,7 +65,7 @@ final class ClusterLoader extends URLClassLoader {
         return className.replace('.', '/') + ".class";
     }
 
-    /// Creates the servers of a new cluster.
+    /// Creates the launcher for the servers of a new cluster.
     Servers newServers() {
         try {
             return (Servers) loadClass("kv.junit.inside.MemoryServers")

@@ -29,16 +29,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// static final KvdCluster CLUSTER = KvdCluster.of(3);
 /// ```
 ///
-/// In a static field it runs for all tests of the class; in an instance field each test gets an
-/// empty one. A test that fails shows the members' logs. Without JUnit's help, call [#start()] and
-/// [#close()]. Any thread.
+/// In a static field, one cluster runs for all tests of the class; in an instance field, each test
+/// gets an empty cluster. A test that fails shows the members' logs. To manage the cluster without
+/// JUnit, call [#start()] and [#close()]. Any thread.
 public final class KvdCluster implements AutoCloseable,
         BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
     private final Settings settings;
     private volatile Optional<RunningCluster> running = Optional.empty();
-    /// The ids of the classes and tests that use the cluster now; they may run in parallel. Empty
-    /// if the test has started the cluster itself.
+    /// The JUnit ids of the classes and tests that use the cluster now; they may run in parallel.
+    /// Empty if the test has started the cluster itself.
     private final Set<String> inUseBy = new HashSet<>();
 
     private KvdCluster(Settings settings) {
@@ -58,7 +58,7 @@ public final class KvdCluster implements AutoCloseable,
     /// Starts an empty cluster, and waits until all members serve clients.
     ///
     /// @return this cluster
-    /// @throws IllegalStateException if it runs already
+    /// @throws IllegalStateException if the cluster is already running
     public synchronized KvdCluster start() {
         if (running.isPresent()) {
             throw new IllegalStateException("the cluster runs already");
@@ -77,9 +77,11 @@ public final class KvdCluster implements AutoCloseable,
         return running().members();
     }
 
-    /// The leader of the members that run and are not isolated. Waits for an election.
+    /// Returns the leader among the members that are running and not isolated. Waits for an
+    /// election if necessary.
     ///
-    /// @throws IllegalStateException if these are no majority, or elect nobody in 30 seconds
+    /// @throws IllegalStateException if the connected members are not a majority, or elect no
+    ///     leader in 30 seconds
     public KvdMember leader() {
         return running().leader();
     }
@@ -92,7 +94,7 @@ public final class KvdCluster implements AutoCloseable,
         return running().certificate();
     }
 
-    /// A context for clients that trusts [#certificate()].
+    /// A TLS context for clients that trusts [#certificate()].
     public SSLContext sslContext() {
         try (InputStream in = Files.newInputStream(certificate())) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -216,7 +218,8 @@ public final class KvdCluster implements AutoCloseable,
             return flag("storage-engine", "rocksdb");
         }
 
-        /// Gives the members a plugin from the test's class path. They load their own copy of it.
+        /// Adds a plugin from the test's class path. The members load a separate copy of its
+        /// classes.
         ///
         /// @param classNames one class from each jar or folder of the plugin and its libraries
         public Builder plugin(String... classNames) {

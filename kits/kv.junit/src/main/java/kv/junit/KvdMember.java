@@ -16,7 +16,7 @@ public final class KvdMember {
     private volatile URI clientUrl;
     private volatile boolean isolated;
 
-    /// @param clientUrl has port 0, which the first start replaces
+    /// @param clientUrl a URL with port 0, which the first start replaces with the bound port
     KvdMember(RunningCluster cluster, String name, URI clientUrl) {
         this.cluster = cluster;
         this.name = name;
@@ -43,8 +43,9 @@ public final class KvdMember {
         return log.records();
     }
 
-    /// Stops the member in order, as SIGTERM does: a leader hands its role over first. To lose a
-    /// leader without warning, call [#isolate()] before. Does nothing if the member is stopped.
+    /// Stops the member gracefully, as SIGTERM does: a leader first transfers its leadership. To
+    /// lose a leader without warning, call [#isolate()] first. Does nothing if the member is
+    /// stopped.
     public synchronized void stop() {
         Optional<Server> running = server;
         server = Optional.empty();
@@ -91,7 +92,8 @@ public final class KvdMember {
         return server.filter(_ -> !isolated);
     }
 
-    /// kvd's threads inherit the class loader, in which it looks for plugins, and the log.
+    /// Runs an action with kvd's context class loader and this member's log. The threads that kvd
+    /// starts inherit both, and kvd looks for plugins in that loader.
     private <T> T inside(Supplier<T> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

@@ -2,8 +2,8 @@ package kv.junit;
 
 import java.util.List;
 
-/// The end of a member's log. It is added to a failure as a suppressed exception, because every
-/// build tool and IDE shows those.
+/// The last records of a member's log, as an exception. It is attached to a test failure as a
+/// suppressed exception, because every build tool and IDE shows suppressed exceptions.
 final class LogReport extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ final class LogReport extends Exception {
                 log.subList(Math.max(0, log.size() - RECORDS), log.size())), null, false, false);
     }
 
-    /// Adds the log of each member to a failure, unless it has them.
+    /// Attaches the log of each member to a failure, unless logs are already attached.
     static void attach(Throwable failure, List<KvdMember> members) {
         if (List.of(failure.getSuppressed()).stream().noneMatch(LogReport.class::isInstance)) {
             members.forEach(member -> failure.addSuppressed(new LogReport(member, member.log())));

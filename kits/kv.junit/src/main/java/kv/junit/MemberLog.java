@@ -33,7 +33,8 @@ final class MemberLog {
 
     private final Deque<String> records = new ArrayDeque<>();
 
-    /// Gives records to their member, and all others to the handlers that would get them anyway.
+    /// Routes each log record to its member's log. Records that no member has logged go to the
+    /// parent logger's handlers.
     private static final class Router extends Handler {
 
         @Override
@@ -50,8 +51,9 @@ final class MemberLog {
             }
         }
 
-        /// Timers run on the JDK's common pool, whose threads belong to no member. The threads of
-        /// the program's own servers have the bundle as their context loader.
+        /// Whether a member's code is logging on a thread that belongs to no member, as timers do
+        /// on the JDK's common pool. Servers that the program has started itself are excluded:
+        /// their threads have the bundle's loader as their context class loader.
         private static boolean calledByMember() {
             return !(Thread.currentThread().getContextClassLoader() instanceof BundleLoader)
                     && StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(
@@ -70,7 +72,8 @@ final class MemberLog {
         }
     }
 
-    /// Runs an action whose records, and those of the threads that it creates, go to this log.
+    /// Runs an action, and captures its log records, and those of the threads that it creates, in
+    /// this log.
     <T> T record(Supplier<T> action) {
         route();
         ALL.add(this);
@@ -82,7 +85,8 @@ final class MemberLog {
         }
     }
 
-    /// Checked each time, because frameworks reset java.util.logging between tests.
+    /// Installs the routing handler if it is missing. Called for each capture, because frameworks
+    /// reset java.util.logging between tests.
     private static synchronized void route() {
         if (!Arrays.asList(KVD.getHandlers()).contains(ROUTER)) {
             KVD.addHandler(ROUTER);

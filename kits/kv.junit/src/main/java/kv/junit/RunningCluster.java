@@ -25,7 +25,8 @@ final class RunningCluster {
     private static final long LIMIT_MS = 30_000;
     private static final long POLL_MS = 10;
 
-    /// Faster than a server's defaults. A member cannot lose power here, so it need not sync.
+    /// Flags that make members faster than kvd's defaults do. A member in a test cannot lose power,
+    /// so it need not sync.
     private static final List<String> DEFAULTS = List.of("--storage-engine=heap",
             "--heartbeat-interval=50", "--election-timeout=500", "--unsafe-no-fsync=true",
             "--bcrypt-cost=4");
@@ -141,7 +142,8 @@ final class RunningCluster {
         }
     }
 
-    /// Waits for one leader. A former one may not have heard of its successor yet.
+    /// Waits until exactly one connected member considers itself the leader. A former leader may
+    /// not have heard of its successor yet.
     KvdMember leader() {
         for (long waitedMs = 0; waitedMs < LIMIT_MS && hasMajority(); waitedMs += POLL_MS) {
             List<KvdMember> leaders = members.stream().filter(RunningCluster::leads).toList();
@@ -161,7 +163,7 @@ final class RunningCluster {
         return member.connected().filter(Server::isLeader).isPresent();
     }
 
-    /// Runs an action, and adds the members' logs to its failure.
+    /// Runs an action. If it throws, attaches the members' logs to the exception.
     void reporting(Runnable action) {
         try {
             action.run();
@@ -171,8 +173,8 @@ final class RunningCluster {
         }
     }
 
-    /// Stops the members and deletes their files. The leader is last, so that it has nobody to hand
-    /// its role to.
+    /// Stops the members and deletes their files. The leader stops last, so that it does not
+    /// transfer its leadership.
     void close() {
         members.stream().filter(member -> !leads(member)).toList().forEach(KvdMember::stop);
         members.forEach(KvdMember::stop);

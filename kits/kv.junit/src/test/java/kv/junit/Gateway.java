@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
 
-/// A client of one member's JSON gateway. Its calls return the response, also that of an error.
+/// A client of one member's JSON gateway. Its calls return the response body, also for an error.
 ///
-/// @param token empty for none
+/// @param token the authentication token; empty for an anonymous client
 record Gateway(KvdCluster cluster, KvdMember member, String token) {
 
     Gateway(KvdCluster cluster, KvdMember member) {
@@ -40,7 +40,8 @@ record Gateway(KvdCluster cluster, KvdMember member, String token) {
         return Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Request and response have single quotes.
+    /// Posts a JSON request. Both the request and the returned response use single quotes in place
+    /// of double quotes.
     String post(String method, String json) {
         try {
             var call = (HttpURLConnection)

@@ -86,7 +86,8 @@ class KvdClusterIT {
         assertFalse(Files.exists(certificate.getParent().getParent()));
     }
 
-    /// A server in a library must do so without Java's property for the whole process.
+    /// Checks that TLS renegotiation is refused. An embedded server must refuse it without setting
+    /// Java's process-wide system property.
     private static void refusesASecondHandshake(KvdCluster cluster) throws IOException {
         URI url = cluster.clientUrls().getFirst();
         try (var socket = (SSLSocket) cluster.sslContext().getSocketFactory()

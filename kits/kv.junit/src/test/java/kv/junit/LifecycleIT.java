@@ -21,7 +21,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/// Runs small test classes with the extension, and looks at their results.
+/// Runs small test classes with the extension, and checks their results.
 @Timeout(90)
 class LifecycleIT {
 
@@ -77,7 +77,7 @@ class LifecycleIT {
         assertThrows(IllegalStateException.class, Shared.CLUSTER::members);
     }
 
-    /// As for two classes that inherit one static field, and run in parallel.
+    /// Simulates two test classes that inherit one static cluster field, and run in parallel.
     @Test
     void aClusterRunsUntilItsLastUserHasEnded() {
         try (KvdCluster cluster = KvdCluster.of(1)) {

@@ -15,8 +15,7 @@ final class DirectoryState {
     private DirectoryState() {
     }
 
-    /// The time of the last change and a hash of the content, for everything in the directory and
-    /// for itself.
+    /// Returns the modification time and a content hash of the directory and of everything in it.
     static Map<Path, String> of(Path directory) {
         Map<Path, String> state = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {

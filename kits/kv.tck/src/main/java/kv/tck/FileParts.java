@@ -15,30 +15,30 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import kv.api.spi.storage.Table;
 
-/// Guesses what the bytes of an engine's files are for, from where it finds the [MarkedRows]. Each
-/// part then gets as many flips as the values, which fill most of the files. A wrong guess only
-/// spends a flip. Confined to one thread.
+/// Divides an engine's files into regions, such as keys, values and headers, by searching them for
+/// the [MarkedRows]. The damage test then flips as many bits in each region as in the values, which
+/// fill most of the files. A wrong guess only wastes a flip. Confined to one thread.
 final class FileParts {
 
-    /// How far the fields of a row, or those of a header, are taken to reach.
+    /// Assumed size of the metadata next to a key or value, and of a file's header or footer.
     private static final int FIELD_BYTES = 16;
     private static final int HEADER_BYTES = 48;
-    /// So many random bytes identify a key or value.
+    /// Number of consecutive random bytes that identify a key or value in a file.
     private static final int MARK_BYTES = 6;
 
-    /// A byte may be in several parts.
+    /// The presumed purpose of a byte in an engine's file. A byte may be in several regions.
     enum Part {
-        /// Changed by an empty commit, to one of its two numbers.
+        /// A byte that an empty commit has set to its sequence or its consistent index.
         COMMIT_POINT,
-        /// All else that an empty commit changes, such as a commit point in another form.
+        /// Any other byte that an empty commit changes, such as a commit point in another encoding.
         COMMIT_RECORD,
         KEY,
         /// A copy of a key that no value follows.
         INDEX_KEY,
-        /// Next to a key or value: lengths, tables, pointers.
+        /// Metadata next to a key or value: lengths, table ids, pointers.
         ROW_FIELD,
         HEADER_OR_FOOTER,
-        /// Away from the rows: offsets, filters, lists of files.
+        /// Metadata far from any key or value: offsets, filters, lists of files.
         STRUCTURE,
         VALUE,
         LARGE_VALUE
@@ -72,7 +72,8 @@ final class FileParts {
         return (long) buffer.getInt(at) << Character.SIZE | buffer.getChar(at + Integer.BYTES);
     }
 
-    /// @param before the content before the last commit, which was empty; no bytes for a new file
+    /// @param before the file's content before the last commit, which had no rows; empty for a new
+    ///     file
     void add(Path file, byte[] bytes, byte[] before) {
         Map<Part, BitSet> parts = new EnumMap<>(Part.class);
         for (Part part : Part.values()) {
@@ -81,7 +82,7 @@ final class FileParts {
         BitSet rows = findRows(bytes, parts);
         for (int at = rows.nextClearBit(0); at < bytes.length; at = rows.nextClearBit(at + 1)) {
             if (bytes[at] == 0) {
-                continue; // may be unused
+                continue; // a zero byte may be unused space
             }
             boolean apart = rows.get(Math.max(0, at - FIELD_BYTES), at + FIELD_BYTES).isEmpty();
             parts.get(apart ? Part.STRUCTURE : Part.ROW_FIELD).set(at);
@@ -98,7 +99,7 @@ final class FileParts {
         contents.put(file, bytes);
     }
 
-    /// Adds keys and values to their parts, and returns all their positions.
+    /// Assigns the bytes of keys and values to their regions, and returns all their positions.
     private BitSet findRows(byte[] bytes, Map<Part, BitSet> parts) {
         BitSet rows = new BitSet();
         long nextValue = Long.MAX_VALUE;
@@ -118,7 +119,8 @@ final class FileParts {
         return rows;
     }
 
-    /// Chooses up to `count` different flips. The files take turns, however small they are.
+    /// Chooses up to `count` different bit flips in a region, round-robin over the files, however
+    /// small a file is.
     List<Flip> flips(Part part, int count, Random random) {
         List<List<Flip>> ofFiles = new ArrayList<>();
         files.keySet().forEach(file -> ofFiles.add(flips(file, part, count, random)));
@@ -126,7 +128,8 @@ final class FileParts {
         return inTurns(ofFiles, count);
     }
 
-    /// No byte gets a second flip before each has had one.
+    /// Chooses bit flips in one file. No byte gets a second flip before every byte of the region
+    /// has had one.
     private List<Flip> flips(Path file, Part part, int count, Random random) {
         var positions = new ArrayList<>(files.get(file).get(part).stream().boxed().toList());
         Collections.shuffle(positions, random);
@@ -135,7 +138,8 @@ final class FileParts {
             List<Integer> bits = new ArrayList<>(IntStream.range(0, Byte.SIZE).boxed().toList());
             Collections.shuffle(bits, random);
             if (part == Part.HEADER_OR_FOOTER) {
-                // Ones first: a smaller count or length hides rows, while a larger one fails.
+                // Flip set bits first: a smaller count or length silently hides rows, while a
+                // larger one causes an error.
                 bits.sort(Comparator.comparing(bit -> (contents.get(file)[at] >> bit & 1) == 0));
             }
             ofBytes.add(bits.stream().map(bit -> new Flip(file, at, bit)).toList());

@@ -9,18 +9,19 @@ import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 
-/// A small store whose keys and values can be found in files of any format, because they are
-/// random. Immutable.
+/// A small set of rows whose keys and values can be recognized in files of any format, because they
+/// are random. Immutable.
 final class MarkedRows {
 
-    /// The last commit. Each number is one byte in all usual binary forms, which is no text and no
-    /// length of a key or value.
+    /// The commit point after the last batch. Its sequence and its index each take one byte in all
+    /// usual binary encodings, and that byte is neither text nor the length of a key or value.
     static final CommitPoint LAST = new CommitPoint(29, 30);
-    /// The end of each key. An engine may leave out the beginning, which keys share.
+    /// Length of the random suffix of each key. An engine may omit the prefix, which all keys
+    /// share.
     static final int RANDOM_KEY_BYTES = Long.BYTES;
     static final int LARGE_VALUE_BYTES = 70_000;
 
-    /// Enough for several pages, and so for an index above them.
+    /// Enough rows to fill several pages, so that the engine also writes an index of the pages.
     private static final int ROWS = 400;
     private static final int SMALL_VALUE_BYTES = 64;
 
@@ -57,7 +58,7 @@ final class MarkedRows {
             engine.commit(batch);
         }
         engine.sync();
-        // Deletes the engine's own logs, with which it could repair the damage.
+        // Defragmenting deletes the engine's internal logs, from which it could repair the damage.
         engine.defragment();
     }
 }

@@ -15,14 +15,14 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 
 /// A seeded load for tests of disk space. As a server does, it appends rows to the table `key`, and
-/// deletes older ones in compactions. Three kinds of rows are written between each other, each with
-/// its own sizes from 100 bytes to 1 MB and its own lifetimes. Now and then a kind is nearly wiped
-/// out and comes back with other sizes. No value can be compressed. Used by one thread.
+/// deletes older rows in compactions. It interleaves three kinds of rows, which differ in their
+/// sizes (100 bytes to 1 MB) and lifetimes. Now and then a kind is nearly wiped out and comes back
+/// with other sizes. No value can be compressed. Used by one thread.
 public final class MixedRows {
 
     private static final int SMALLEST = 100;
     private static final int LARGEST = 1_000_000;
-    /// The first kind stays below this size, so that every mix has many rows.
+    /// Maximum value size of the first kind of rows, so that every mix has many rows.
     private static final int SMALL = 4_000;
     private static final int KINDS = 3;
     private static final int ROUNDS_TO_FILL = 5;
@@ -51,7 +51,7 @@ public final class MixedRows {
         }
     }
 
-    /// @param liveBytes about the most bytes of values that are alive after a compaction
+    /// @param liveBytes the approximate maximum size of all live values after a compaction
     public MixedRows(long seed, long liveBytes) {
         random = new Random(new SplittableRandom(seed).nextLong());
         kindBytes = liveBytes / KINDS;
@@ -59,7 +59,7 @@ public final class MixedRows {
                 .toList();
     }
 
-    /// Appends about a fifth of the live bytes, and syncs.
+    /// Appends new rows of about a fifth of `liveBytes`, and syncs the engine.
     public void write(StorageEngine engine) {
         List<Integer> order = new ArrayList<>();
         for (int kind = 0; kind < KINDS; kind++) {
@@ -165,7 +165,7 @@ public final class MixedRows {
 
         List<Row> die() {
             Collections.shuffle(rows, random);
-            // Those that die come last.
+            // Sort the rows to delete to the end.
             rows.sort(Comparator.comparingLong(row -> switch (death) {
                 case AT_RANDOM -> 0;
                 case OLDEST_FIRST -> -row.number();

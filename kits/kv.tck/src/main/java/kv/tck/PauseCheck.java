@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 
-/// Checks that reads and commits go on during a defragmentation: none may wait for half of its
-/// duration. A busy machine causes pauses too, so one round without such a pause is enough.
+/// Checks that reads and commits continue during a defragmentation: none may block for half of the
+/// defragmentation's duration. A busy machine causes pauses too, so one round without such a pause
+/// is enough to pass.
 ///
 /// @param engine an empty engine
 record PauseCheck(StorageEngine engine) {
@@ -19,7 +20,8 @@ record PauseCheck(StorageEngine engine) {
     private static final int ROUNDS = 10;
     private static final int ROWS = 8_000;
 
-    /// Shorter pauses cannot be told from those of the scheduler.
+    /// Pauses below this length are ignored, because the operating system's scheduler causes them
+    /// too.
     private static final long SHORT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     void run() throws InterruptedException, ExecutionException {

@@ -14,16 +14,18 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.tck.MarkedRows.Row;
 
-/// The ways to read an engine. Each may have code of its own, which checks less than the others.
+/// The ways to read rows from a storage engine. The damage test tries all, because an engine may
+/// implement each separately, and skip an integrity check in one of them.
 enum ReadCheck {
     GET, SCAN, SEEK, SCAN_BRIEFLY, SCAN_SIZES;
 
     private static final byte[] START = {};
 
-    /// Fails if any read returns something else than the rows and their commit point.
+    /// Fails unless every way to read returns exactly the expected rows and their commit point.
     ///
-    /// @param turn selects the first way to read. An engine is unusable once it has noticed damage,
-    ///     so each way must be the first in some turn, with and without a snapshot
+    /// @param turn selects which way to read comes first, and whether a snapshot is used. An engine
+    ///     is unusable once it has noticed damage, so each way must come first for some value, with
+    ///     and without a snapshot
     static void assertShows(StorageEngine engine, MarkedRows rows, int turn) {
         assertEquals(MarkedRows.LAST, engine.lastCommit(), "the commit point");
         if (turn / values().length % 2 == 1) {
@@ -79,7 +81,7 @@ enum ReadCheck {
         return row;
     }
 
-    /// @return true, with which a scan continues
+    /// @return always true, so that a scan visitor can return the result to continue
     private boolean assertValue(Row row, byte[] value) {
         assertTrue(Arrays.equals(row.value(), value), () -> this
                 + (value == null ? " misses a row" : " returns a wrong value") + " of "

@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import kv.tck.Recording.Content;
 
-/// The names, lengths and open files below a directory that was empty. Turns the system calls of a
-/// process into the steps of a [Recording], and ignores those for other files.
+/// Tracks the file names, lengths and open descriptors below an initially empty directory. Turns
+/// the system calls of a process into the steps of a [Recording], and ignores calls for other
+/// files.
 final class RecordedFiles {
 
     private final Path directory;
@@ -35,7 +36,7 @@ final class RecordedFiles {
         return open.containsKey(handle);
     }
 
-    /// The path, relative to an open folder if `folder` is one.
+    /// Resolves `path` against the folder with the descriptor `folder`, if that descriptor is open.
     Path resolve(int folder, String path) {
         return (isOpen(folder) ? open.get(folder).path().resolve(path) : Path.of(path)).normalize();
     }
@@ -69,7 +70,7 @@ final class RecordedFiles {
         positions.computeIfPresent(handle, (_, position) -> position + bytes);
     }
 
-    /// Writes at the file's position.
+    /// Records a write at the descriptor's current position, and advances the position.
     void write(int handle, byte[] bytes) {
         if (isOpen(handle)) {
             write(handle, positions.get(handle), bytes);

@@ -9,7 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 
-/// Checks that the size in use follows the rows, because the server's quota depends on it.
+/// Checks that an engine's reported size in use grows and shrinks with its rows, because the
+/// server's quota depends on that size.
 ///
 /// @param engine an empty engine
 record SizeCheck(StorageEngine engine) {
@@ -18,8 +19,8 @@ record SizeCheck(StorageEngine engine) {
     private static final int VALUE_BYTES = 2_000;
     private static final long BYTES = (long) ROWS * VALUE_BYTES;
 
-    /// @param exact whether the size must be right after each commit; an estimate only has to be
-    ///     after a sync and a defragmentation
+    /// @param exact whether the size must be right after each commit; if false, it must be right
+    ///     only after a sync and a defragmentation
     void run(boolean exact) {
         long empty = inUse(exact);
         addRows(engine, ROWS);
@@ -36,7 +37,8 @@ record SizeCheck(StorageEngine engine) {
                 "the size in use still counts " + left + " bytes of deleted rows");
     }
 
-    /// An engine that reports its releases must report that of the last commit, and not too early.
+    /// If the engine implements `releasedSequence()`, checks that the sequence reaches the last
+    /// commit, and that the size in use has dropped by then.
     private void checkRelease(long emptyBytes) {
         if (engine.releasedSequence().isEmpty()) {
             return;

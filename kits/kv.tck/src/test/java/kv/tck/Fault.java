@@ -1,6 +1,6 @@
 package kv.tck;
 
-/// A mistake that [SegmentEngine] makes on request.
+/// A bug that a test can plant in [SegmentEngine], to check that the conformance tests find it.
 enum Fault {
     NONE,
     ACCEPTS_A_BATCH_TWICE,

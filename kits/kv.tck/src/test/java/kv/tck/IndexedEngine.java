@@ -16,8 +16,8 @@ import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import kv.tck.IndexedFile.Gap;
 
-/// As much of an engine on an [IndexedFile] as the test of damage needs: it only adds rows, and
-/// shows them after a sync.
+/// A minimal storage engine on an [IndexedFile], for the damage test. It can only add rows, which
+/// become visible after a sync.
 final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
 
     private final Path path;

@@ -13,21 +13,22 @@ import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 
-/// Sorted rows in one file, which are checked when they are read. All has a checksum, except for
-/// one [Gap]. The file has a header, the rows, a filter of the keys, and an index of some keys.
+/// Sorted rows in one file, which are verified when they are read. Everything is protected by a
+/// checksum, except for one deliberate [Gap]. The file has a header, the rows, a filter of the
+/// keys, and an index of some keys.
 final class IndexedFile implements StorageSnapshot {
 
     private static final int HEADER_BYTES = 28;
-    /// A table's number and a revision.
+    /// Size of a stored key: one byte for the table, followed by a revision.
     private static final int KEY_BYTES = 18;
     private static final int FILTER_BYTES = 64;
     private static final int BLOCK_ROWS = 16;
 
-    /// What is not checked.
+    /// The part of the file, or the way to read it, whose integrity check is deliberately left out.
     enum Gap {
         NONE, SEQUENCE, CONSISTENT_INDEX, INDEX_LENGTH, KEYS, TABLES, INDEX_KEYS, FILTER,
         SMALL_TABLES, END_OF_LARGE_VALUES, GET, SCAN, SNAPSHOTS, READ_ONLY,
-        /// Damage is noticed, but handled wrongly.
+        /// With the following gaps, the engine notices damage but handles it wrongly.
         SKIPS_DAMAGED_ROWS, STARTS_EMPTY, THROWS_ANOTHER_EXCEPTION
     }
 
@@ -125,7 +126,7 @@ final class IndexedFile implements StorageSnapshot {
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    /// Only to the end of the table.
+    /// Scans to the end of the table, and ignores `to`.
     @Override
     public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
         byte[] first = key(table, from);
@@ -153,7 +154,7 @@ final class IndexedFile implements StorageSnapshot {
         }
     }
 
-    /// Reads a field, which a number follows.
+    /// Reads `length` bytes, and requires that the buffer has an `int` after them.
     private byte[] take(ByteBuffer in, int length) {
         require(length >= 0 && length <= in.remaining() - Integer.BYTES);
         byte[] field = new byte[length];

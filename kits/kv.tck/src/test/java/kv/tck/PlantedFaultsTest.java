@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The conformance tests find each fault of an engine that passes them without it.
+/// Checks that the conformance tests find each fault planted in an otherwise correct engine.
 class PlantedFaultsTest {
 
     private final SegmentEngineTest kit = new SegmentEngineTest();

@@ -19,8 +19,8 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 
-/// An engine that is correct except for one [Fault]. It has its rows in a map, which each commit
-/// copies, and each sync writes the changes since the last one to a new file.
+/// A storage engine that is correct except for one planted [Fault]. It keeps its rows in a map,
+/// which each commit copies. Each sync writes the changes since the previous sync to a new file.
 final class SegmentEngine implements StorageEngine {
 
     private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
@@ -110,7 +110,8 @@ final class SegmentEngine implements StorageEngine {
     @Override
     public void defragment() {
         if (fault == Fault.BLOCKS_WHILE_IT_DEFRAGMENTS) {
-            // Not the monitor: commits in a loop would keep it from this thread for a long time.
+            // Block commits with a future, not with the monitor: a loop of commits would keep this
+            // thread from getting the monitor for a long time.
             defragmented = new CompletableFuture<>();
             defragmented.completeOnTimeout(0, 150, TimeUnit.MILLISECONDS).join();
         }
@@ -162,7 +163,7 @@ final class SegmentEngine implements StorageEngine {
             return new State(next, new TreeMap<>(rows));
         }
 
-        /// Sets a row, or deletes those from `key` up to `other`.
+        /// Puts the value `other` at `key`, or deletes the rows from `key` up to `other`.
         void change(boolean put, byte[] key, byte[] other) {
             if (put) {
                 rows.put(key, other);

@@ -4,7 +4,8 @@ import java.util.Map;
 import kv.api.spi.storage.StorageProvider;
 import org.junit.jupiter.api.Tag;
 
-/// An engine passes that needs a setting, has small files in a folder, and gathers its writes.
+/// Checks that the conformance tests accept an engine that needs a setting, keeps small files in a
+/// subfolder, and uses gathering writes.
 @Tag("slow")
 class SegmentEngineTest extends StorageEngineContract {
 

@@ -13,7 +13,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import kv.api.spi.storage.StorageException;
 
-/// Numbered files in a folder, each with a checksum, which are written by gathering writes.
+/// The numbered segment files of a [SegmentEngine]. Each has a checksum, and is written with a
+/// gathering write.
 final class SegmentFiles {
 
     private final Path folder;

@@ -9,8 +9,8 @@ import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 
-/// Opens a [SegmentEngine]. It requires the setting `fault`, so it only opens where the tests pass
-/// the settings on.
+/// Opens a [SegmentEngine]. It requires the setting `fault`, so any conformance test that does not
+/// pass the engine's settings fails.
 public final class SegmentProvider implements StorageProvider {
 
     private final Set<Capability> capabilities = EnumSet.of(Capability.DURABLE,
@@ -21,7 +21,7 @@ public final class SegmentProvider implements StorageProvider {
         return "segments";
     }
 
-    /// Tests change this set.
+    /// Returns the mutable set of capabilities, which tests change.
     @Override
     public Set<Capability> capabilities() {
         return capabilities;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// With its default number of flips, the kit fails each engine that leaves one thing unchecked.
+/// Checks that the damage test, with its default number of bit flips, fails every engine that omits
+/// one integrity check.
 @Tag("slow")
 class UncheckedDamageTest {
 

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import kv.bundle.KvdServer;
 import kv.bundle.StartException;
 
-/// What all programs do with kvd: three members with RocksDB form a cluster, take writes, are
-/// stopped and return with their data. It prints what it sees.
+/// The scenario that the example programs share: three members with RocksDB form a cluster, take
+/// writes, stop, and restart with their data. It prints its observations.
 final class ThreeMembers {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";

@@ -7,7 +7,8 @@ import io.etcd.jetcd.Client;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 
-/// A program with jetcd, grpc-netty, protobuf 3, and an older RocksDB that is open meanwhile.
+/// A program that runs kvd beside jetcd, grpc-netty, protobuf 3, and an open database of an older
+/// RocksDB.
 public final class Main {
 
     private Main() {

@@ -3,7 +3,7 @@ package example;
 import java.io.IOException;
 import java.text.NumberFormat;
 
-/// A program without further libraries.
+/// A program that uses only `kv.bundle` and the JDK.
 public final class Main {
 
     private Main() {

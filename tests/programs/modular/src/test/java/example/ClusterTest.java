@@ -6,7 +6,8 @@ import kv.junit.KvdCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Maven runs it in the module, with `kv.bundle` on the module path and `kv.junit` outside of it.
+/// Tests `KvdCluster` in a modular program. Maven runs this test inside the module, with
+/// `kv.bundle` on the module path and `kv.junit` on the class path.
 class ClusterTest {
 
     @RegisterExtension

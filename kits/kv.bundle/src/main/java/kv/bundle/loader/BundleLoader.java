@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Loads kvd and its libraries from the jars inside this module. It sees the JDK, but not the
-/// program, and the program does not see it. So both can have their own Netty, protobuf and
-/// RocksDB. Any thread.
+/// Loads kvd and its libraries from the jars inside this module. The loaded classes see the JDK,
+/// but are isolated from the host program in both directions. So kvd and the program can use
+/// different versions of Netty, protobuf and RocksDB. Any thread.
 public final class BundleLoader extends ClassLoader {
 
-    /// RocksDB's native libraries are not in its jar, so that a start copies only the one it needs.
+    /// The resource folder of RocksDB's native libraries. They are kept outside RocksDB's jar, so
+    /// that a start copies only the library for its platform.
     private static final String NATIVE_LIBRARIES = NestedJar.FOLDER + "native/";
 
     private static BundleLoader shared;
@@ -33,8 +34,8 @@ public final class BundleLoader extends ClassLoader {
         jars = NestedJar.openAll();
     }
 
-    /// The one loader of all servers, so that a further start adds no classes and no native
-    /// library. The first call opens the jars, which then stay open.
+    /// Returns the loader that all servers share, so that a further start loads no classes and no
+    /// native library again. The first call opens the jars, which then stay open.
     ///
     /// @throws IOException if the jars cannot be copied to `java.io.tmpdir`
     public static synchronized BundleLoader shared() throws IOException {
@@ -44,8 +45,8 @@ public final class BundleLoader extends ClassLoader {
         return shared;
     }
 
-    /// Own jars come first, because the platform's loader also finds the modules of a program that
-    /// runs on the module path.
+    /// Searches the bundled jars before the parent, because the platform class loader also finds
+    /// the modules of a program that runs on the module path.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (name.startsWith("java.")) {
@@ -78,7 +79,7 @@ public final class BundleLoader extends ClassLoader {
         return type;
     }
 
-    /// kvd reads its own version from its package.
+    /// Defines a class's package with the version of its jar, because kvd reads its version there.
     private synchronized void definePackageOf(String className, NestedJar jar) throws IOException {
         String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
         if (getDefinedPackage(name) == null) {
@@ -86,8 +87,9 @@ public final class BundleLoader extends ClassLoader {
         }
     }
 
-    /// Left to itself, RocksDB would prefer a library of the program on `java.library.path`, or
-    /// share a file with it in `ROCKSDB_SHAREDLIB_DIR`.
+    /// Unpacks a private copy of RocksDB's native library. Otherwise RocksDB would prefer the
+    /// program's library on `java.library.path`, or share a file with the program in
+    /// `ROCKSDB_SHAREDLIB_DIR`.
     @Override
     protected String findLibrary(String name) {
         if (!name.equals("rocksdbjni")) {

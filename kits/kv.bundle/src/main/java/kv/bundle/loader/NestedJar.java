@@ -23,16 +23,16 @@ import java.util.zip.ZipFile;
 
 /// A jar inside the jar of this module. Any thread.
 ///
-/// Java cannot read a jar in a jar, so it reads a temporary copy. That is deleted as soon as it is
-/// open, so that even a killed process leaves no file behind.
+/// Java cannot read a jar inside a jar, so this class reads a temporary copy. The copy is deleted
+/// as soon as it is open, so that even a killed process leaves no file behind.
 ///
-/// @param name the file name, which has the version
+/// @param name the jar's file name, including its version
 record NestedJar(String name, JarFile file) {
 
     /// The folder of this module that has the jars.
     static final String FOLDER = "/META-INF/kv.bundle/";
 
-    /// Opens all jars, in the order of a class path.
+    /// Opens all bundled jars, in class path order.
     static List<NestedJar> openAll() throws IOException {
         String index;
         try (InputStream in = resource("index.txt")) {

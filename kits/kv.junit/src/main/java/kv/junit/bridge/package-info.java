@@ -1,3 +1,3 @@
-/// What the extension and kvd's private class loader share: interfaces that use only types of the
-/// JDK. This is not public API. `kv.junit.inside` implements them.
+/// The interfaces between the JUnit extension and kvd's private class loader. They use only types
+/// of the JDK, and `kv.junit.inside` implements them. This is not public API.
 package kv.junit.bridge;

@@ -24,12 +24,12 @@ import kv.api.service.Reply;
 import kv.junit.bridge.Server;
 import kv.server.Kvd;
 
-/// A server behind the interface that the extension sees. Any thread.
+/// Adapts a running `Kvd` to the interface that the JUnit extension uses. Any thread.
 record KvdServer(Kvd kvd) implements Server {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
     private static final String ROOT = "root";
-    /// As the end of a range, it means that the range has none.
+    /// The key of a single zero byte. As a range end, it means that the range has no upper bound.
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private interface Method<Q, R extends MessageLite> {
@@ -63,7 +63,8 @@ record KvdServer(Kvd kvd) implements Server {
         call(auth::authEnable, AuthEnableRequest.getDefaultInstance());
     }
 
-    /// A linearizable read waits for all that is committed, and is then refused.
+    /// Sends a linearizable read without a user, which waits until all committed entries are
+    /// applied. Its refusal is then expected, and ignored.
     @Override
     public void awaitAuthentication() {
         try {

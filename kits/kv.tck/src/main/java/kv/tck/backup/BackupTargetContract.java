@@ -23,15 +23,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The rules of [BackupTarget] as tests. A plugin extends this class, and implements [#open()].
+/// The conformance tests for a [BackupTarget]. A plugin's test extends this class, and implements
+/// [#open()].
 public abstract class BackupTargetContract {
 
     private BackupTarget target;
 
-    /// Opens a target. Within one test it is always at the same place, which is empty at first.
+    /// Opens the target under test. All calls within one test must open the same location, which is
+    /// empty at first.
     protected abstract BackupTarget open() throws IOException;
 
-    /// A size of objects that is more than the target buffers.
+    /// An object size in bytes that exceeds the target's write buffer.
     protected int largeSize() {
         return 1 << 20;
     }

@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 
-/// A target on the heap. Any thread.
+/// A backup target that keeps its objects on the heap, for tests. Any thread.
 public final class MemoryTarget implements BackupTarget {
 
     private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
 
-    /// The stored bytes by name. A test may change them.
+    /// The content of each stored object, by name. A test may change the map and the contents.
     public NavigableMap<String, byte[]> objects() {
         return objects;
     }

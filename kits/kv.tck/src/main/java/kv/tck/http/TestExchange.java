@@ -84,7 +84,7 @@ public class TestExchange implements HttpExchange {
         return this;
     }
 
-    /// The status of the response; 0 before it has begun.
+    /// The HTTP status of the response; 0 until the headers have been sent.
     public int status() {
         return status;
     }
