@@ -9,7 +9,8 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.BackupConfig;
 import kv.member.loop.Clock;
 
-/// The state of the backup for other threads. Written on the writer's loop.
+/// The backup's metrics and status, readable by any thread. Only the backup writer's loop updates
+/// them.
 public final class BackupMetrics {
 
     private static final double MS_PER_SECOND = 1000;
@@ -28,7 +29,8 @@ public final class BackupMetrics {
     private volatile long failures;
     private volatile long gaps;
 
-    /// The times of the newest intact snapshot and of the last whole pass; 0 if there is none.
+    /// The times of the newest intact snapshot and of the last complete read-back; 0 if there is
+    /// none.
     private record Check(long snapshotMs, long passMs) {
     }
 
@@ -77,7 +79,8 @@ public final class BackupMetrics {
         return writing ? check : new Check(0, 0);
     }
 
-    /// The response to the call `/kvd/backup`. Its error is that of a step which still fails.
+    /// The response to the call `/kvd/backup`. It includes the error of a backup step that still
+    /// fails.
     public BackupReport report() {
         return new BackupReport(writing, ageMs(), ageUnknown(), writing && differs, maxLagMs,
                 revision(), check().snapshotMs(), check().passMs(),
@@ -90,7 +93,8 @@ public final class BackupMetrics {
         return writing ? Math.max(0, clock.unixMs() - restorableMs) : 0;
     }
 
-    /// The age as the metric has it: infinite while it is unknown, so that every alert sees it.
+    /// The age of the newest restorable moment, for the metric: infinite while it is unknown, so
+    /// that every alert fires.
     public double ageSeconds() {
         return ageUnknown() ? Double.POSITIVE_INFINITY : ageMs() / MS_PER_SECOND;
     }
@@ -104,8 +108,8 @@ public final class BackupMetrics {
         return writing ? revision : 0;
     }
 
-    /// Whether a step still fails; empty unless this member writes, and since its election has
-    /// either failed, or stored its log and looked after its snapshots.
+    /// Whether a backup step still fails. Empty unless this member writes the backup and, since its
+    /// election, has either had a failure, or both stored its log and maintained its snapshots.
     public Optional<Boolean> failing() {
         return Optional.of(error().isPresent()).filter(fails -> writing && (fails
                 || outcomes.keySet().containsAll(Set.of(LogShipping.ACTIVITY, Upkeep.ACTIVITY))));
@@ -115,7 +119,7 @@ public final class BackupMetrics {
         return outcomes.values().stream().flatMap(Optional::stream).findFirst();
     }
 
-    /// How many steps have failed.
+    /// The number of backup steps that have failed.
     public long failures() {
         return failures;
     }
@@ -125,7 +129,8 @@ public final class BackupMetrics {
         return gaps;
     }
 
-    /// Only the target can tell a new leader how far the others have come.
+    /// Sets whether this member leads. A new leader resets the values, because only the target
+    /// knows how far earlier leaders have written.
     void leads(boolean leads) {
         if (leads && !writing) {
             restorableMs = clock.unixMs();
@@ -144,9 +149,11 @@ public final class BackupMetrics {
         ageKnown = true;
     }
 
-    /// The age goes on from the last moment that could be restored.
+    /// Records that no usable snapshot exists. The age keeps counting from the last restorable
+    /// moment.
     ///
-    /// @param sinceMs that moment as the target tells it, unless this leader has seen it itself
+    /// @param sinceMs the time of that moment according to the target; ignored if this leader
+    ///     already knows the age
     void noSnapshot(long sinceMs) {
         restorable(ageKnown ? restorableMs : sinceMs, 0);
     }

@@ -17,25 +17,27 @@ public interface BackupSource {
     /// The newest applied state.
     ReadView view();
 
-    /// The newest entry in the member's own log. A quorum may have committed later ones.
+    /// The index of the newest durable entry in the local log. A quorum may have committed later
+    /// ones.
     long durableIndex();
 
-    /// The member and its settings.
+    /// This member's identity and settings, for the headers of pieces.
     Origin origin();
 
     /// Completes when the view has all entries that were committed before the call.
     CompletableFuture<Void> catchUp();
 
-    /// Reads consecutive entries, at least one; none if the log no longer has the first.
+    /// Reads one or more consecutive log entries; none if the log no longer has the entry at
+    /// `from`.
     ///
-    /// @param to the index after the last one
+    /// @param to the index after the last entry to read
     CompletableFuture<List<EncodedEntry>> read(long from, long to, long maxBytes);
 
-    /// Asks the other members whether this one's data differs from that of most of them. If there
-    /// is nothing to compare, an earlier contradiction still counts.
+    /// Asks the other members whether the local data differs from that of most of them. If there is
+    /// nothing to compare, an earlier contradiction still counts.
     CompletableFuture<Boolean> differs();
 
-    /// The verdicts on all members, as of the latest comparison.
+    /// Which members are contradicted or trusted, as of the latest comparison of their data.
     KnownVerdicts verdicts();
 
     /// Whether the cluster has a member with this id.

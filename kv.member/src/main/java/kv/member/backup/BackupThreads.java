@@ -18,16 +18,18 @@ public final class BackupThreads implements AutoCloseable {
 
     private static final Log LOG = Log.of(BackupThreads.class);
 
-    /// One each for the log, snapshots and the pass, and the same for an earlier term.
+    /// One thread each for storing the log, storing snapshots and reading back, and three more for
+    /// calls left over from an earlier term.
     private static final int TARGET_THREADS = 6;
-    /// How long a stop waits for the target.
+    /// How long a stopping member waits for the target to store the remaining entries.
     private static final long FLUSH_MS = 3_000;
 
     private final LoopThread thread;
     private final BackupWriter writer;
     private volatile boolean started;
 
-    /// @param create creates the writer, with the threads for the target and the wake-up of its own
+    /// @param create creates the writer, given the executor for calls to the target and the wake-up
+    ///     of the writer's thread
     public BackupThreads(BiFunction<Executor, Wakeup, BackupWriter> create, Clock clock,
             Consumer<Throwable> onFailure) {
         thread = new LoopThread("kvd-backup", clock, onFailure);
@@ -44,8 +46,8 @@ public final class BackupThreads implements AutoCloseable {
         started = true;
     }
 
-    /// Stores what is applied, before and after a task during which more may be applied. The first
-    /// time is needed because the next leader may be stopping too.
+    /// Flushes the applied entries to the backup before and after a task during which more may be
+    /// applied. The first flush is needed because the next leader may be stopping too.
     public void flushAround(Runnable task) {
         boolean works = started && flush();
         task.run();

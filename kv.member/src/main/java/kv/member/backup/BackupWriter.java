@@ -20,9 +20,9 @@ import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.Share;
 
-/// The loop of the continuous backup, `kvd-backup`. It looks at the published state ten times a
-/// second and reads entries back from the log, so requests do nothing for it and never wait for it.
-/// Its turns do not wait for the target.
+/// The loop of the continuous backup, `kvd-backup`. It polls the published state ten times a second
+/// and reads entries back from the log, so requests do no work for the backup and never wait for
+/// it. No turn of the loop waits for the target.
 public final class BackupWriter implements Loop {
 
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(Moments.STEP_MS);
@@ -62,7 +62,7 @@ public final class BackupWriter implements Loop {
         }
     }
 
-    /// What the writer runs on.
+    /// The clock, threads and other facilities that the backup writer uses.
     ///
     /// @param random used by this loop alone
     /// @param blocking runs the calls of the target, at least three at a time
@@ -84,12 +84,13 @@ public final class BackupWriter implements Loop {
         mayContinue = !settings.forced();
     }
 
-    /// The state of the backup. Any thread.
+    /// The backup's metrics and status. Any thread.
     public BackupMetrics metrics() {
         return parts.metrics();
     }
 
-    /// Stores at once what is applied, for a stop. Any thread; one call at a time.
+    /// Stores all applied entries without delay, before the member stops. Any thread; one call at a
+    /// time.
     ///
     /// @return true when nothing is left for this member to store, false after a failure
     public CompletableFuture<Boolean> flush() {
@@ -101,7 +102,7 @@ public final class BackupWriter implements Loop {
         return done;
     }
 
-    /// Makes a snapshot due, if this member writes a history. Any thread.
+    /// Requests a snapshot in the backup, if this member is writing a history. Any thread.
     public void orderSnapshot() {
         parts.jobs().onLoop(() -> Optional.ofNullable(term).ifPresent(Term::orderSnapshot));
     }

@@ -11,15 +11,17 @@ import kv.member.backup.archive.Header;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 
-/// A history that a leader may continue, as the target has it.
+/// A backup history at the target that a new leader may be able to continue.
 ///
 /// @param last its newest piece of the log, or its newest snapshot if the catalog has lost the log
-/// @param header that of this piece, if it can be read
-/// @param problem why this piece or the newest snapshot cannot be read, as with another key
+/// @param header the header of that piece, if it can be read
+/// @param problem why that piece or the newest snapshot cannot be read, such as a wrong encryption
+///     key
 record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header> header,
         Optional<DamagedPiece> problem) {
 
-    /// So many of the newest histories are tried, and so many of the nearest below the own index.
+    /// The number of candidates from each of two groups: the newest histories, and those that end
+    /// closest below the local applied index.
     private static final int MAX_COUNT = 3;
 
     /// Finds the candidates, the best first. Blocks.
@@ -40,7 +42,8 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
         return candidates;
     }
 
-    /// A history whose log is lost still shows whether the backup is encrypted.
+    /// The history's log pieces, or its snapshots if the log is lost: these still show whether the
+    /// backup is encrypted.
     private static List<Piece> listed(History history) {
         return history.logs().isEmpty() ? history.snapshots() : history.logs();
     }
@@ -70,7 +73,8 @@ record Candidate(Piece last, boolean hasSnapshot, long beginMs, Optional<Header>
         }
     }
 
-    /// Looks into two hours: a deposed leader may have begun the newest one with older entries.
+    /// Finds the newest piece of a history. Lists the last two hours, because a deposed leader may
+    /// have begun the newest hour with older entries.
     private static Piece lastPiece(Archive archive, History history) throws IOException {
         List<Piece> pieces = new ArrayList<>(listed(history));
         List<Long> hours = history.logs().stream().map(Piece::hour).distinct()

@@ -12,9 +12,9 @@ import kv.member.backup.archive.Notes;
 import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
-/// Establishes that the end of a history can be restored: its newest snapshot is not withdrawn and
-/// has been read, and lists have shown all pieces after it. A slow pass reads both again. Confined
-/// to the writer's loop.
+/// Verifies that the end of a backup history can be restored: its newest snapshot is not withdrawn
+/// and has been read back, and listings of the target have shown all pieces after it. A slow
+/// periodic pass reads the snapshot and these pieces again. Confined to the writer's loop.
 final class ChainCheck {
 
     private static final Log LOG = Log.of(ChainCheck.class);
@@ -25,14 +25,14 @@ final class ChainCheck {
     private final Runnable onDamage;
     private boolean restorable;
     private boolean known;
-    /// The index up to which lists have shown the pieces.
+    /// The log index up to which listings of the target have shown all pieces.
     private long listedIndex;
-    /// Null between two passes.
+    /// The read-back pass in progress; null between two passes.
     private Pass pass;
     private boolean reading;
     private long nextReadNs;
 
-    /// @param onDamage runs when the pass has found damage
+    /// @param onDamage runs when a read-back pass has found a damaged piece
     ChainCheck(Parts parts, HistoryNotes notes, long maxRetryMs, Runnable onDamage) {
         this.parts = parts;
         this.notes = notes;
@@ -41,7 +41,7 @@ final class ChainCheck {
         nextReadNs = parts.clock().nowNs();
     }
 
-    /// Whether a check has ended, so that [#restorable] says something.
+    /// Whether a check has finished, so that the result of [#restorable()] is meaningful.
     boolean known() {
         return known;
     }
@@ -50,17 +50,18 @@ final class ChainCheck {
         return restorable;
     }
 
-    /// The first entry after this index has not been seen in a list.
+    /// The index after which the history's log pieces still have to be confirmed by a listing.
     long unlistedAfter(History history) {
         return history.snapshots().isEmpty() ? listedIndex
                 : Math.max(listedIndex, history.snapshots().getLast().last());
     }
 
-    /// A target can lose what it has taken, as a mount point does while its volume is away.
+    /// Checks that the newest snapshot and all pieces after it are still at the target. A target
+    /// can lose stored objects, as a mount point does while its volume is unmounted.
     ///
-    /// @param history from the catalog
-    /// @param recent the same with all pieces after [#unlistedAfter]
-    /// @param endIndex what was stored before both were listed
+    /// @param history the history as the catalog lists it
+    /// @param recent the same history with all pieces after [#unlistedAfter]
+    /// @param endIndex the last entry that was stored before both were listed
     CompletableFuture<Void> check(History history, History recent, long endIndex) {
         if (history.snapshots().isEmpty() || notes.isBroken(history.snapshots().getLast())) {
             notes.checked().filter(lost -> !notes.isBroken(lost))
@@ -94,8 +95,8 @@ final class ChainCheck {
         return parts.archive().damageOf(snapshot).map(DamagedPiece::getMessage);
     }
 
-    /// Reads a snapshot back that this member has just stored. A damaged one is deleted, because
-    /// each further attempt would leave another.
+    /// Reads back a snapshot that this member has just stored. A damaged one is deleted, because
+    /// each retry would otherwise leave another.
     CompletableFuture<Void> stored(Piece snapshot) {
         return parts.jobs().run(() -> {
             Optional<String> problem = problem(snapshot);
@@ -113,7 +114,7 @@ final class ChainCheck {
         restorable = true;
     }
 
-    /// Notes that the end cannot be restored from a snapshot.
+    /// Records that the end of the history cannot be restored from the given snapshot.
     void fail(Piece snapshot, String problem) {
         parts.metrics().gap();
         LOG.warn("the backup has a gap, so a snapshot is stored", "history", snapshot.history(),
@@ -122,7 +123,7 @@ final class ChainCheck {
         restorable = false;
     }
 
-    /// Goes on with the pass, by one piece at a time.
+    /// Starts a read-back pass if one is due, and reads its next piece.
     ///
     /// @param endIndex the last stored entry
     void turn(long nowNs, long endIndex) {
@@ -147,7 +148,7 @@ final class ChainCheck {
         reading = false;
         Piece snapshot = pass.snapshot();
         if (!restorable || notes.checked().filter(snapshot::equals).isEmpty()) {
-            pass = null; // the retention may have deleted what it reads
+            pass = null; // the retention may have deleted what the pass reads
             retries.succeeded();
         } else if (failure == null) {
             retries.succeeded();

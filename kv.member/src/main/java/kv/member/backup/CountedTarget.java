@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 
-/// Counts the bytes that are stored at a target. Once it is closed, jobs that still run can change
-/// nothing there; the target itself is closed by its owner.
+/// Wraps a backup target and counts the bytes written to it. After this wrapper is closed, jobs
+/// that still run can no longer change the target; the target itself is closed by its owner.
 final class CountedTarget implements BackupTarget {
 
     private final BackupTarget target;

@@ -9,8 +9,8 @@ import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 
-/// When a member first ran with a backup on its present data. A history that ended before then may
-/// be of a cluster that was lost, although it has the same cluster id.
+/// The time at which a member first ran with a backup on its present data. A history that ended
+/// earlier may belong to a lost cluster, even if it has the same cluster id.
 final class FirstStart {
 
     private static final int MAX_BYTES = 32;
@@ -18,8 +18,9 @@ final class FirstStart {
     private FirstStart() {
     }
 
-    /// Reads the time from the data directory, or notes it there. If the file is lost or cut, the
-    /// time is now, which only keeps more histories.
+    /// Reads the time of the first start from the data directory, or records it there. If the file
+    /// is lost or truncated, the result is the current time, which only makes the retention keep
+    /// more histories.
     static long timeMs(FileAccess files, Path dataDirectory, long nowMs) {
         Path path = DataDirectory.firstBackupStart(dataDirectory);
         try (StoreFile file = files.open(path, OpenMode.CREATE)) {

@@ -9,14 +9,15 @@ import kv.member.backup.archive.Fingerprint;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 
-/// Looks for pieces that a copy of this cluster has added to its history. Confined to the writer's
-/// loop.
+/// Detects pieces that another copy of this cluster has added to the backup history. Confined to
+/// the writer's loop.
 record ForeignPieces(Parts parts) {
 
     private static final int MAX_COMPARED = 16;
 
-    /// Compares the newest pieces, and those that overlap, with the log of this member. It catches
-    /// up first, so a deposed leader does not mistake the pieces of its successor.
+    /// Compares the newest pieces, and those that overlap, with the local log. The member catches
+    /// up first, so that a deposed leader does not take the pieces of its successor for foreign
+    /// ones.
     CompletableFuture<Boolean> areAmong(History recent) {
         List<Piece> suspects = new ArrayList<>();
         List<Piece> logs = recent.logs();

@@ -19,9 +19,10 @@ import kv.member.backup.archive.Origin;
 import kv.member.backup.archive.Piece;
 import kv.store.mvcc.ReadView;
 
-/// Finds the history that a leader continues: one whose end is in the leader's own log. Without
-/// that proof it begins another, because the history may be of a cluster with the same id and a
-/// different past. Confined to the writer's loop, apart from the listing.
+/// Selects the backup history that a leader continues: one whose last entry is in the leader's log.
+/// Without that proof the leader begins a new history, because an existing one may belong to a
+/// cluster with the same id and a different past. Confined to the writer's loop, apart from listing
+/// the target.
 final class HistoryChoice {
 
     /// The term of the first leader of a cluster, unless the vote was split.
@@ -36,7 +37,7 @@ final class HistoryChoice {
     private List<Candidate> candidates;
     private Moment now;
 
-    /// The result.
+    /// The history that the leader will write, continued or new.
     ///
     /// @param earlier the writer of the history's last piece, or this member for a new history
     /// @param reasons why earlier histories are not continued
@@ -51,8 +52,8 @@ final class HistoryChoice {
         this.mayContinue = mayContinue;
     }
 
-    /// After the listing the member catches up, so a deposed leader does not mistake the pieces of
-    /// its successor for those of another cluster.
+    /// Lists the target and selects a history. The member catches up after the listing, so that a
+    /// deposed leader does not mistake the pieces of its successor for those of another cluster.
     CompletableFuture<Chosen> choose(long term) {
         long index = parts.source().view().appliedIndex();
         return parts.jobs().run(() -> Candidate.find(parts.archive(), index)).thenCompose(found ->
@@ -92,7 +93,8 @@ final class HistoryChoice {
                 });
     }
 
-    /// Says why a history cannot be continued, and notes it as a parent if it is of this cluster.
+    /// Returns why a history cannot be continued, and records it as a possible parent if it belongs
+    /// to this cluster.
     ///
     /// @param own the fingerprint of this member's log at the history's end
     private Optional<String> obstacle(Candidate candidate, long own) {
@@ -123,8 +125,9 @@ final class HistoryChoice {
                 .map(_ -> "its time is ahead of this member's clock"));
     }
 
-    /// Decides without the log. A cluster that is founded again or restored may have the same id,
-    /// but none of its members was there when the old one wrote.
+    /// Guesses whether a history belongs to this cluster when the log cannot prove it. A refounded
+    /// or restored cluster may have the same id, but none of its members existed when the old
+    /// cluster wrote.
     private boolean seemsOwn(Candidate candidate) {
         return candidate.header().filter(one -> one.origin().clusterId() == clusterId()).isPresent()
                 && candidate.last().revision() <= now.revision()
@@ -135,7 +138,8 @@ final class HistoryChoice {
         return parts.source().origin().clusterId();
     }
 
-    /// Without a key, only an encrypted piece fails to be decrypted.
+    /// Refuses to go on if the candidate is encrypted and this member has no key file. Without a
+    /// key, a decryption failure can only mean an encrypted piece.
     private void requireKey(Candidate candidate) {
         if (parts.settings().config().keyFile().isEmpty()
                 && candidate.problem().filter(DamagedPiece::failedToDecrypt).isPresent()) {
@@ -173,7 +177,8 @@ final class HistoryChoice {
                         now.timeMs()));
     }
 
-    /// Without a snapshot, the age counts from the end of the newest history that has one.
+    /// The time from which the backup's age counts while the history has no snapshot: the end of
+    /// the newest history that has one, but at most `beginMs`.
     private long exposedSinceMs(long beginMs) {
         return Math.min(beginMs, candidates.stream().filter(Candidate::hasSnapshot)
                 .mapToLong(candidate -> candidate.last().timeMs()).max().orElse(beginMs));

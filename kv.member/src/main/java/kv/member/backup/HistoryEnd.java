@@ -5,16 +5,17 @@ import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 
-/// Where the next piece of a history begins.
+/// The stored end of a backup history, where its next piece begins.
 ///
 /// @param index the last stored entry
-/// @param moment the newest moment up to it
+/// @param moment the newest moment up to that entry
 /// @param hour the hour of the last piece; [#NO_HOUR] if nothing is stored yet
 record HistoryEnd(String history, long index, long fingerprint, Moment moment, long hour) {
 
     static final long NO_HOUR = -1;
 
-    /// A smaller difference between two clocks is hidden by repeating the later time.
+    /// How far the local clock may be behind the history's last time. Such a lag is hidden by
+    /// repeating that time.
     private static final long MAX_CLOCK_LAG_MS = TimeUnit.MINUTES.toMillis(1);
 
     static HistoryEnd after(Piece piece, Moment moment) {
@@ -30,7 +31,8 @@ record HistoryEnd(String history, long index, long fingerprint, Moment moment, l
         return hour == NO_HOUR;
     }
 
-    /// Whether a clock is so far behind that the history cannot go on with it.
+    /// Whether the history's last time is so far ahead of `nowMs` that this member cannot continue
+    /// it.
     boolean isAheadOf(long nowMs) {
         return moment.timeMs() - nowMs > MAX_CLOCK_LAG_MS;
     }

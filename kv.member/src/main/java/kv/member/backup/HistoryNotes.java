@@ -14,7 +14,7 @@ import kv.member.log.Log;
 final class HistoryNotes {
 
     private static final Log LOG = Log.of(HistoryNotes.class);
-    /// The time in which an operator can take a shorter retention back.
+    /// The delay before a shortened retention applies, so that an operator can undo a mistake.
     private static final long SHORTER_DELAY_MS = TimeUnit.DAYS.toMillis(1);
 
     private final Parts parts;
@@ -62,12 +62,13 @@ final class HistoryNotes {
         return checked;
     }
 
-    /// When that snapshot and the log after it were last read; 0 if that is due at once.
+    /// When the checked snapshot and the log after it were last read back; 0 if a read-back is due
+    /// at once.
     long checkedMs() {
         return checkedMs;
     }
 
-    /// Whether it is known that the end cannot be restored from a snapshot.
+    /// Whether the end of the history is known not to be restorable from this snapshot.
     boolean isBroken(Piece snapshot) {
         return checkedMs == Notes.BROKEN && checked.filter(snapshot::equals).isPresent();
     }

@@ -7,8 +7,8 @@ import java.util.concurrent.Executor;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
 
-/// Brings results of other threads to the writer's loop. The futures of this class complete in a
-/// turn of that loop, so the steps after them may use its state.
+/// Runs blocking calls of the backup target on other threads, and delivers results to the writer's
+/// loop. The returned futures complete on that loop, so their dependent steps may use its state.
 final class Jobs {
 
     private static final int MAX_RESULTS = 64;
@@ -16,7 +16,7 @@ final class Jobs {
     private final Executor blocking;
     private final Mailbox<Runnable> results;
 
-    /// Work that waits for the target.
+    /// A task that blocks on the backup target.
     ///
     /// @param <T> its result
     @FunctionalInterface
@@ -43,7 +43,7 @@ final class Jobs {
         return elsewhere.whenCompleteAsync((_, _) -> { }, this::onLoop);
     }
 
-    /// Runs a task in the next turn. Any thread.
+    /// Runs a task in the next turn of the writer's loop. Any thread.
     void onLoop(Runnable task) {
         results.put(task);
     }

@@ -9,12 +9,12 @@ import kv.member.backup.archive.Moment;
 import kv.member.backup.archive.Piece;
 import kv.store.wal.EncodedEntry;
 
-/// Adds entries to one history, one piece after the other, so that a crash leaves no hole. It keeps
-/// no entries while the target fails; they are read from the log again. Confined to the writer's
-/// loop.
+/// Appends log entries to one backup history, one piece at a time, so that a crash leaves no gap.
+/// While the target fails, no entries are buffered; they are read from the log again. Confined to
+/// the writer's loop.
 final class LogShipping {
 
-    /// The name of this work in the log and in [BackupMetrics].
+    /// The name of this activity in log messages and in [BackupMetrics].
     static final String ACTIVITY = "log";
 
     private final Parts parts;
@@ -41,12 +41,12 @@ final class LogShipping {
         return end;
     }
 
-    /// Whether all noted moments are stored.
+    /// Whether the entries of all moments recorded so far are stored at the target.
     boolean complete() {
         return !end.isNew() && end.index() >= moments.newestIndex();
     }
 
-    /// Whether this history cannot be continued from here, so that it must be chosen again.
+    /// Whether shipping to this history has stopped, so that a history must be selected again.
     boolean over() {
         return over;
     }
@@ -56,7 +56,7 @@ final class LogShipping {
         awaited.completeExceptionally(new IllegalStateException("the history is not continued"));
     }
 
-    /// Makes the next piece due.
+    /// Has the next piece stored without waiting for the usual interval.
     void hurry() {
         urgent = true;
     }
@@ -71,7 +71,7 @@ final class LogShipping {
         return awaited;
     }
 
-    /// @param leads whether this member can tell that nothing has happened
+    /// @param leads whether this member still leads, and so can know that the cluster is idle
     void turn(long nowNs, boolean leads) {
         if (end.index() >= awaitedIndex) {
             awaited.complete(null);
@@ -86,7 +86,7 @@ final class LogShipping {
             ship(CompletableFuture.completedFuture(idlePiece()));
         } else if (last > end.index() && (urgent || nowNs - nextNs >= 0 || !awaited.isDone())) {
             urgent = false;
-            // The rest of the lag is for storing the piece, or for an election.
+            // The rest of the allowed lag is left for storing the piece, or for an election.
             nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
                     parts.settings().config().maxLagMs() * 2 / 5);
             ship(parts.log().read(end.index() + 1, last, parts.settings().pieceBytes())
@@ -96,8 +96,8 @@ final class LogShipping {
         }
     }
 
-    /// An idle cluster stores one piece an hour. That tests the target, and tells other writers
-    /// that the history is in use.
+    /// Whether an empty piece is due. An idle cluster stores one each hour, which tests the target
+    /// and shows other writers that the history is in use.
     private boolean needsSignOfLife() {
         return parts.nowMs() / Piece.HOUR_MS > end.hour()
                 && parts.source().view().appliedIndex() == end.moment().index();

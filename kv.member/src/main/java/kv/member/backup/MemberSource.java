@@ -25,8 +25,8 @@ public record MemberSource(MvccStore store, WalLoop wal, ApplyLoop apply, Reads 
         Integrity integrity, LongSupplier term, Supplier<Origin> settings, LongPredicate members)
         implements BackupSource {
 
-    /// Segments of the log that are kept for the backup: for an outage of the target, and on
-    /// followers so that they can continue the history when they are elected.
+    /// The number of extra log segments kept for the backup: to bridge an outage of the target, and
+    /// on followers so that they can continue the history when they are elected.
     private static final int SPARE_SEGMENTS = 8;
 
     /// Makes the log keep entries for the backup.

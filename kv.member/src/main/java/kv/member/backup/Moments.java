@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kv.member.backup.archive.Moment;
 
-/// The moments that are noted and not yet stored. During a long outage they get further apart, so
-/// that their number is bounded. Confined to the writer's loop.
+/// The restorable points in time that the leader has recorded but not yet stored in the backup.
+/// During a long outage they are thinned out, so that their number is bounded. Confined to the
+/// writer's loop.
 final class Moments {
 
     /// The usual time between two moments, and so the precision of a restore to a time.
     static final long STEP_MS = 100;
     static final int MAX_COUNT = 4096;
 
-    /// Entries that are known to this precision count as applied at the time of their moment.
+    /// If the apply time of entries is known to within this span, they count as applied at the time
+    /// of their moment.
     private static final long PRECISION_MS = 1000;
 
     private List<Moment> noted = new ArrayList<>();
@@ -23,7 +25,7 @@ final class Moments {
     /// The time of the last call of [#note]; 0 before the first.
     private long lookedMs;
 
-    /// Notes a moment, unless its index is known already. The newest one is always kept.
+    /// Records a moment, unless its index is already known. Thinning never drops the newest moment.
     void note(Moment seen) {
         Moment moment = since(lookedMs, seen);
         lookedMs = seen.timeMs();
@@ -53,8 +55,8 @@ final class Moments {
         return newestIndex;
     }
 
-    /// Returns a stored moment and the noted ones after it, up to an index. Their times do not
-    /// decrease, although the stored one may be from another clock.
+    /// Returns a stored moment and the pending ones after it, up to an index. Their times never
+    /// decrease, even if the stored one is from another member's clock.
     List<Moment> between(Moment stored, long lastIndex) {
         List<Moment> found = new ArrayList<>(List.of(stored));
         for (Moment moment : noted) {

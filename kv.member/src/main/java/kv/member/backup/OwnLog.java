@@ -8,15 +8,15 @@ import java.util.concurrent.CompletableFuture;
 import kv.member.backup.archive.Fingerprint;
 import kv.store.wal.EncodedEntry;
 
-/// The committed entries of this member, as the backup stores them: without [Secrets]. Confined to
-/// the writer's loop.
+/// Reads this member's committed log entries as the backup stores them, with secrets removed by
+/// [Secrets]. Confined to the writer's loop.
 final class OwnLog {
 
-    /// The most that is read at once, because writes of the log wait meanwhile.
+    /// The maximum size of one read from the log, because writes to the log wait during a read.
     private static final long SLICE_BYTES = 512 << 10;
     /// The heap that an entry needs besides its content.
     private static final int ENTRY_BYTES = 64;
-    /// How far a fingerprint looks back for a command.
+    /// The maximum number of entries searched backwards for a command when computing a fingerprint.
     private static final int MAX_LOOK_BACK = 256;
 
     private final BackupSource source;

@@ -9,7 +9,8 @@ import kv.member.backup.archive.EntryChain;
 import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 
-/// One reading of a snapshot and the log after it. Blocks; one thread at a time.
+/// One verification run that reads a snapshot and the log pieces after it back from the target.
+/// Blocks; one thread at a time.
 final class Pass {
 
     private final Archive archive;
@@ -18,8 +19,8 @@ final class Pass {
     /// Null until the snapshot is read.
     private EntryChain chain;
 
-    /// @param endIndex the last stored entry. Later pieces are left out, because a list may not
-    ///     have all of them
+    /// @param endIndex the last stored entry. Later pieces are left out, because a listing may not
+    ///     show all of them
     Pass(Archive archive, Piece snapshot, long endIndex) {
         this.archive = archive;
         this.snapshot = snapshot;
@@ -30,7 +31,7 @@ final class Pass {
         return snapshot;
     }
 
-    /// Reads the next piece. After a failure of the target it can be called again.
+    /// Reads the next piece. May be called again after a failure of the target.
     ///
     /// @return false at the end
     boolean step() throws IOException {

@@ -19,21 +19,23 @@ import kv.member.backup.archive.Piece;
 import kv.member.backup.archive.Removal;
 import kv.member.log.Log;
 
-/// Deletes the pieces that no moment within the retention needs, of this history and of those from
-/// which it comes. It reads the snapshot that replaces them just before. A withdrawn snapshot
-/// replaces nothing. Blocks.
+/// Deletes the backup pieces that no moment within the retention period needs, in the current
+/// history and its ancestors. Just before, it reads back the snapshot that replaces them. A
+/// withdrawn snapshot replaces nothing. Blocks.
 ///
 /// @param writer this member, with the lineage of its history
-/// @param nowMs the time by its clock
-/// @param read whether snapshots were intact. Of earlier rounds only the damaged ones count
+/// @param nowMs the current time by the writer's clock
+/// @param read for each snapshot that was read back, whether it was intact. From earlier rounds,
+///     only the damaged ones are remembered
 record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean> read) {
 
     private static final Log LOG = Log.of(Retention.class);
-    /// A running backup adds to the catalog every hour. Of a longer pause only this much counts as
-    /// age, so neither a clock that jumps nor a cluster that was down for weeks deletes the past.
+    /// The most that a pause between two pieces of the catalog counts towards their age. A running
+    /// backup adds a piece every hour. So neither a clock jump nor weeks of downtime expire the old
+    /// pieces.
     private static final long MAX_PAUSE_MS = 2 * Piece.HOUR_MS;
 
-    /// A history from which this one comes.
+    /// A history from which the current history descends.
     private record Ancestor(History history, long retentionMs) {
     }
 
@@ -48,7 +50,7 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         List<History> line =
                 Stream.concat(Stream.of(own), ancestors.stream().map(Ancestor::history)).toList();
         trim(own, cutoffMs(line, writer.retentionMs()));
-        // The oldest goes first, because it is only found through the others.
+        // Delete the oldest ancestor first, because it is only found through the newer ones.
         for (Ancestor ancestor : ancestors.reversed()) {
             long retentionMs = Math.max(writer.retentionMs(), ancestor.retentionMs());
             if (endMs(ancestor.history()) >= cutoffMs(line, retentionMs)
@@ -61,8 +63,8 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         }
     }
 
-    /// The line ends before a history that cannot be read, and before one that was still written
-    /// after its child began: that is of a cluster which ran beside this one.
+    /// Finds the ancestors of a history, newest first. Stops before a history that cannot be read,
+    /// or that was still written after its child began: its cluster ran beside this one.
     private List<Ancestor> ancestors(Ancestry ancestry, History own) throws IOException {
         List<Ancestor> found = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(own.id()));
@@ -98,7 +100,8 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         return Long.MIN_VALUE;
     }
 
-    /// Keeps the intact snapshot on which the oldest kept moment builds, and all after it.
+    /// Deletes the expired pieces of a history. Keeps the intact snapshot on which the oldest
+    /// retained moment builds, and all later pieces.
     private void trim(History own, long cutoffMs) throws IOException {
         for (Piece base : own.withoutWithdrawn().snapshots().reversed()) {
             if (base.timeMs() <= cutoffMs && !isDamaged(base)) {
@@ -111,8 +114,8 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         }
     }
 
-    /// Most rounds delete nothing that the snapshot replaces, so it is only read at the first such
-    /// piece.
+    /// Deletes a piece unless the snapshot `base` is damaged. The snapshot is only read back at the
+    /// first piece that it replaces, because most rounds delete no such piece.
     private void deleteInFavourOf(Piece base, Piece piece) throws IOException {
         boolean replaced = piece.first() <= base.last();
         if (replaced ? intact(base) : !isDamaged(base)) {
@@ -136,7 +139,7 @@ record Retention(Archive archive, Origin writer, long nowMs, Map<Piece, Boolean>
         return !isDamaged(snapshot);
     }
 
-    /// No piece of a history is later than this.
+    /// An upper bound for the times of a history's pieces: the end of its last hour.
     private static long endMs(History history) {
         return (history.pieces().mapToLong(Piece::hour).max().orElseThrow() + 1) * Piece.HOUR_MS;
     }

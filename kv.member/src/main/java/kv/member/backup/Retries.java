@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kv.member.log.Log;
 
-/// The failures of one activity in a row, and when it is tried again. Logs the 1st, 2nd, 4th and so
-/// on. Confined to the writer's loop.
+/// Counts the consecutive failures of one backup activity, and delays its retries exponentially.
+/// Logs the 1st, 2nd, 4th failure and so on. Confined to the writer's loop.
 final class Retries {
 
     private static final Log LOG = Log.of(Retries.class);

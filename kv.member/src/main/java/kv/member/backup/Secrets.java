@@ -15,8 +15,8 @@ import kv.store.bolt.SnapshotTrailer;
 import kv.store.password.Bcrypt;
 import kv.store.wal.EncodedEntry;
 
-/// Removes tokens and clear passwords from entries. All members get the same result, and applying
-/// it gives the same users with the same passwords.
+/// Removes tokens and clear-text passwords from log entries before they are backed up. All members
+/// get the same result, and applying it gives the same users with the same passwords.
 final class Secrets {
 
     private Secrets() {
@@ -37,7 +37,8 @@ final class Secrets {
         }
     }
 
-    /// Only looks at the outermost fields, which is fast for any size and depth.
+    /// Whether an encoded command is of a kind that can contain a secret. Reads only the top-level
+    /// field numbers, which is fast for any size and depth.
     private static boolean mayHaveOne(byte[] command) throws IOException {
         CodedInputStream fields = CodedInputStream.newInstance(command);
         for (int tag = fields.readTag(); tag != 0; tag = fields.readTag()) {
@@ -68,7 +69,8 @@ final class Secrets {
         }
     }
 
-    /// Entries of etcd 3.4 have no hash.
+    /// Returns the entry's password hash, or computes one, because entries of etcd 3.4 have only
+    /// the clear password.
     private static String hash(String password, String hash, String unique) {
         if (password.isEmpty() || !hash.isEmpty()) {
             return hash;

@@ -12,8 +12,9 @@ import kv.store.bolt.BoltStream;
 import kv.store.lease.RowsWithoutCheckpoints;
 import kv.store.mvcc.StateSnapshot;
 
-/// A snapshot of the engine on its way to the target. It is closed if the target takes nothing for
-/// a minute, because the engine cannot free deleted data meanwhile. Any thread.
+/// The upload of one storage engine snapshot to the target. It is closed if the target accepts no
+/// data for a minute, because the engine cannot free deleted data while the snapshot is open. Any
+/// thread.
 final class SnapshotUpload implements AutoCloseable {
 
     private static final long STALL_MS = TimeUnit.NANOSECONDS.toMillis(SnapshotStreams.STALL_NS);

@@ -13,15 +13,14 @@ import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 import kv.member.upkeep.KnownVerdicts;
 
-/// Applies the verdicts on members to the snapshots that they have written: those of a contradicted
-/// member are withdrawn, and those of a trusted one are reinstated. Confined to the writer's loop,
-/// and to one job at a time.
+/// Withdraws the backup's snapshots that a contradicted member has written, and reinstates those of
+/// a member that the operator trusts. Confined to the writer's loop, and to one job at a time.
 final class SnapshotWithdrawals {
 
     private static final Log LOG = Log.of(SnapshotWithdrawals.class);
 
     private final Parts parts;
-    /// The member ids from the headers that have been read.
+    /// Caches the id of the member that has written each snapshot, from the snapshot's header.
     private final Map<Piece, Long> writerIds = new HashMap<>();
     private KnownVerdicts applied = KnownVerdicts.NONE;
 
@@ -34,7 +33,8 @@ final class SnapshotWithdrawals {
         return !applied.equals(parts.source().verdicts());
     }
 
-    /// Brings the target in line with the verdicts, in all histories of this cluster.
+    /// Withdraws and reinstates snapshots according to the current verdicts, in all histories of
+    /// this cluster.
     ///
     /// @return whether anything has changed, so that the catalog is outdated
     CompletableFuture<Boolean> update(List<History> catalog, History own) {
@@ -48,7 +48,7 @@ final class SnapshotWithdrawals {
                         verdicts));
     }
 
-    /// The newest go first, because a restore takes those first.
+    /// Updates the newest snapshots first, because a restore prefers those.
     private boolean updateAll(List<History> histories, KnownVerdicts verdicts) throws IOException {
         boolean changed = false;
         for (History history : histories.reversed()) {
@@ -80,9 +80,9 @@ final class SnapshotWithdrawals {
         return true;
     }
 
-    /// Whether the newest snapshot should be followed by one of this member, though it is not
-    /// withdrawn. A member may have been removed because of its data, before this one saw a
-    /// verdict. And an operator who trusts this member says that the others may be wrong.
+    /// Whether this member should store a new snapshot because the newest one is suspect, though
+    /// not withdrawn. Its writer may have been removed for bad data before this member saw a
+    /// verdict. Or the operator trusts this member, which implies that the others may be wrong.
     CompletableFuture<Boolean> doubtsNewest(History own) {
         if (own.snapshots().isEmpty()) {
             return CompletableFuture.completedFuture(false);

@@ -6,10 +6,11 @@ import kv.member.backup.archive.Moment;
 import kv.member.log.Log;
 import kv.store.mvcc.ReadView;
 
-/// The backup during one term that this member leads. Confined to the writer's loop.
+/// Writes the backup during one Raft term in which this member leads. Confined to the writer's
+/// loop.
 ///
-/// It outlasts the leadership until the entries of the term are stored: if the other members are
-/// lost, nobody else will store them.
+/// It keeps running after the leadership is lost, until the entries of the term are stored: if the
+/// other members are lost, nobody else will store them.
 final class Term {
 
     private static final Log LOG = Log.of(Term.class);
@@ -23,13 +24,14 @@ final class Term {
     private boolean choosing;
     private boolean reported;
     private long exposedSinceMs;
-    /// The choice, until the history has a piece; else null.
+    /// The selected history, until its first piece is stored and the selection is logged; otherwise
+    /// null.
     private HistoryChoice.Chosen unreported;
-    /// Null while no history is chosen, like `upkeep`.
+    /// Null while no history is selected, like `maintenance`.
     private LogShipping shipping;
     private Upkeep upkeep;
 
-    /// @param mayContinue whether the first history may be one that exists
+    /// @param mayContinue whether the first selection may continue an existing history
     Term(Parts parts, long number, RandomGenerator random, boolean mayContinue) {
         this.parts = parts;
         this.number = number;
@@ -47,7 +49,7 @@ final class Term {
         return mayContinue;
     }
 
-    /// Whether all that is applied in this term can be restored.
+    /// Whether all entries applied in this term can be restored from the backup.
     boolean complete() {
         return shipping != null && shipping.complete() && upkeep.chain().restorable();
     }
@@ -65,7 +67,8 @@ final class Term {
         }
     }
 
-    /// Without a history there is nothing to order: one that has no intact snapshot gets one.
+    /// Requests a snapshot. Does nothing while no history is selected, because a history without an
+    /// intact snapshot gets one anyway.
     void orderSnapshot() {
         if (upkeep != null) {
             upkeep.orderSnapshot();
@@ -149,7 +152,7 @@ final class Term {
         mayContinue = true;
     }
 
-    /// Leaves the history. A piece that is on its way may still arrive.
+    /// Stops writing to the current history. A piece that is being uploaded may still arrive.
     void stop() {
         if (shipping != null) {
             upkeep.stop();

@@ -13,13 +13,13 @@ import kv.member.backup.archive.History;
 import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
 
-/// Looks after one history in rounds: lists the catalog, checks the chain, withdraws the
-/// snapshots of contradicted members, stores a snapshot if one is due, and deletes what is too old.
-/// Each round starts from what the target has, so it also notices that objects have vanished.
-/// Confined to the writer's loop.
+/// Maintains one backup history in periodic rounds: lists the catalog, checks that the history is
+/// restorable, withdraws the snapshots of contradicted members, stores a snapshot if one is due,
+/// and deletes expired pieces. Each round starts from a listing of the target, so it also notices
+/// lost objects. Confined to the writer's loop.
 final class Upkeep {
 
-    /// The name of this work in the log and in [BackupMetrics].
+    /// The name of this activity in log messages and in [BackupMetrics].
     static final String ACTIVITY = "snapshots and retention";
     private static final Log LOG = Log.of(Upkeep.class);
     private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
@@ -67,7 +67,7 @@ final class Upkeep {
         hurry();
     }
 
-    /// Makes the next round due.
+    /// Has the next maintenance round start without waiting for the usual interval.
     private void hurry() {
         nextNs = parts.clock().nowNs();
     }
@@ -101,7 +101,7 @@ final class Upkeep {
                 });
     }
 
-    /// @param end what was stored before the catalog was listed
+    /// @param end the stored end of the history before the catalog was listed
     private CompletableFuture<Void> round(List<History> catalog, HistoryEnd end) {
         Optional<History> own = catalog.stream().filter(history -> !history.logs().isEmpty()
                 && history.id().equals(end.history())).findFirst();
@@ -121,7 +121,8 @@ final class Upkeep {
                 }));
     }
 
-    /// After its verdict has ended, a member waits for the next entry.
+    /// Whether a snapshot of the current state would be withdrawn at once. A member that is no
+    /// longer contradicted must first apply another entry.
     private boolean wouldBeWithdrawn() {
         return parts.source().verdicts().contradicts(
                 parts.source().origin().memberId(), parts.source().view().appliedIndex());
@@ -141,8 +142,9 @@ final class Upkeep {
                 }));
     }
 
-    /// A member with different data must not store it. Nor may it delete older snapshots: it may
-    /// have stored the newest one after the damage. Its log is still that of the others.
+    /// Checks whether the local data differs from that of the other members. If so, this member
+    /// must not store a snapshot, nor delete older ones: it may have stored the newest one after
+    /// the damage. Its log still equals that of the others.
     private CompletableFuture<Boolean> differs() {
         return parts.jobs().await(parts.source().differs()).thenApply(differs -> {
             parts.metrics().differs(differs);
@@ -163,7 +165,7 @@ final class Upkeep {
                 ordered || doubted || !chain.restorable() || due(own.snapshots().getLast());
         CompletableFuture<Void> stored =
                 wanted && !stopped ? storeSnapshot() : completedFuture(null);
-        // A full target needs the deletions all the more.
+        // Delete expired pieces even if storing has failed, because the target may be full.
         return stored.handle((_, _) -> null).thenCompose(_ -> parts.jobs().run(() -> {
             retention.apply(catalog, own);
             return null;
@@ -182,7 +184,8 @@ final class Upkeep {
                 && parts.source().view().appliedIndex() > newest.last();
     }
 
-    /// The log goes first, so that the end of a history is always a piece of the log.
+    /// Stores a snapshot after the log up to its index is stored, so that a history always ends
+    /// with a log piece.
     private CompletableFuture<Void> storeSnapshot() {
         String history = shipping.end().history();
         return parts.jobs().await(parts.source().snapshot()).thenCompose(snapshot -> {

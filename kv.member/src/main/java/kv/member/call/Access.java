@@ -28,8 +28,8 @@ import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
 import kv.store.mvcc.ReadView;
 
-/// Finds out who makes a call, and refuses those without the user or role that it requires. Any
-/// thread.
+/// Identifies the caller of a call, and refuses the call if the caller is missing the required user
+/// or role. Any thread.
 ///
 /// @param view returns the latest published state
 /// @param reads lets a call wait for this member to catch up
@@ -41,18 +41,20 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
     @FunctionalInterface
     public interface Linearizer {
 
-        /// Runs one of the two actions, on the call's event loop.
+        /// Runs `read` when this member has caught up, or `refuse` on failure, on the call's event
+        /// loop.
         void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse);
     }
 
-    /// Runs `serve` when this member can judge the call's token, which is usually at once.
+    /// Runs `serve` as soon as this member can validate the call's token, which is usually at once.
     ///
     /// A client may log in at one member and send its next call to another that has not applied the
     /// login yet. Such a call waits like a linearizable read. After that, the member either has the
     /// token or the token is invalid. A call also waits while a plugin checks its token.
     ///
-    /// @param request null if there is none yet
-    /// @param serve if it runs at once, its exceptions go to the caller, otherwise to `refuse`
+    /// @param request the call's request; null if none has arrived yet
+    /// @param serve serves the call. If it runs at once, its exceptions go to the caller, otherwise
+    ///     to `refuse`
     public void awaitLogin(
             CallContext call, MessageLite request, Runnable serve, Consumer<KvException> refuse) {
         if (callers.knowsLogin(call)) {
@@ -92,7 +94,7 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
             try {
                 call.identified(callers.of(call), users);
             } catch (KvException invalid) {
-                // left to the checks, because some calls succeed with an invalid token
+                // Later checks refuse the call if needed: some calls succeed with an invalid token.
             }
         }
     }
@@ -105,8 +107,8 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
         }
     }
 
-    /// The calls that require a user or the role `root` regardless of the keys they touch. Other
-    /// calls pass even with an invalid token.
+    /// Checks the rights for calls that require a user or the role `root` regardless of the keys
+    /// they touch. Other calls pass even with an invalid token.
     ///
     /// Adding and updating members is not listed: etcd validates their URLs before it checks the
     /// caller, so the cluster service does both.
@@ -138,7 +140,8 @@ public record Access(Callers callers, Supplier<ReadView> view, Linearizer reads)
         }
     }
 
-    /// The refusal as its caller may see it.
+    /// Returns the refusal for the client, with the text of an internal error hidden unless the
+    /// caller has the role `root`.
     KvException shown(TrackedCall call, KvException refusal) {
         KvException forUsers = FaultText.forUsers(refusal);
         try {

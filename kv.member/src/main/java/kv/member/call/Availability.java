@@ -17,7 +17,8 @@ import kv.member.loop.Loop;
 
 /// Refuses calls that this member cannot serve:
 ///
-/// - A learner serves only `Status`, serializable ranges and snapshots, unless it is a replica.
+/// - A learner serves only `Status`, `Defragment`, `Hash`, `HashKV`, serializable ranges and
+///   snapshots, unless it is a replica.
 /// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
 ///   its calls are refused. Its open streams are ended after three election timeouts without a
 ///   leader, so that it can switch to another member.
@@ -62,9 +63,10 @@ public final class Availability implements Loop {
         };
     }
 
-    /// Ends a stream that requires a leader when there has been none for too long.
+    /// Registers a stream that requires a leader, to end it when this member has had no leader for
+    /// three election timeouts.
     ///
-    /// @return must be run when the stream has ended
+    /// @return the action that unregisters the stream; must be run when the stream has ended
     Runnable endWithLeader(CallContext call, Consumer<KvException> revoked) {
         if (!requiresLeader(call)) {
             return () -> { };

@@ -4,8 +4,8 @@ import kv.member.log.RequestText;
 
 /// Where a call comes from.
 public enum CallOrigin {
-    /// A client, through a protocol. Only these calls appear in etcd's metrics of requests, in the
-    /// log of slow ones, and in traces.
+    /// A client, through a protocol. Only these calls appear in etcd's request metrics, in the log
+    /// of slow calls, and in traces.
     CLIENT,
     /// The server's own process: the application that has started it, a page, or the warm-up.
     PROCESS,

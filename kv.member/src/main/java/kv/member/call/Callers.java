@@ -33,8 +33,9 @@ public interface Callers {
     /// @throws kv.api.KvException if the call's credentials are invalid
     Identity of(CallContext call);
 
-    /// Whether this member can judge a call's token: it has applied the login that created it, or a
-    /// plugin has checked it. If not, [#of] rejects the token, although it may be valid.
+    /// Whether this member can validate a call's token: it has applied the login that created the
+    /// token, or a plugin has checked it. If not, [#of] rejects the token, although it may be
+    /// valid.
     boolean knowsLogin(CallContext call);
 
     /// Has a plugin check the token of a call whose login is not known.
@@ -46,11 +47,12 @@ public interface Callers {
         return Optional.empty();
     }
 
-    /// Ends a stream when its token ends, if a plugin is responsible for that token.
+    /// Ends a stream when its token expires or is withdrawn, if a plugin is responsible for that
+    /// token.
     ///
-    /// @param revoked called on the call's event loop
-    /// @param ended what must be run when the stream has ended
-    /// @return what must be run instead
+    /// @param revoked ends the stream; called on the call's event loop
+    /// @param ended the clean-up that must run when the stream has ended
+    /// @return the clean-up to run instead of `ended`, which includes it
     default Runnable endWithToken(CallContext call, Consumer<KvException> revoked, Runnable ended) {
         return ended;
     }

@@ -35,7 +35,7 @@ public final class ClientVersions {
                 new TreeMap<>(Map.of("type", type, "client_api_version", version)));
     }
 
-    /// @throws KvException if the version is not text
+    /// @throws KvException if the client's API version is not valid UTF-8
     void count(TrackedCall call) {
         String type = call.request() == null ? "stream" : "unary";
         Map<String, MetricRegistry.Counter> known = call.request() == null ? streams : unary;

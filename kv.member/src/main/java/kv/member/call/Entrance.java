@@ -10,7 +10,8 @@ import kv.api.service.CallGate;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 
-/// The [Gate] as the routes of `kv.api` use it, for the calls of one origin. Any thread.
+/// Adapts the member's [Gate] to the `CallGate` interface that the routes of `kv.api` use, for the
+/// calls of one origin. Any thread.
 record Entrance(Gate gate, CallOrigin origin) implements CallGate {
 
     @Override
@@ -47,7 +48,7 @@ record Entrance(Gate gate, CallOrigin origin) implements CallGate {
         return gate.supervise(ask(context, method, null), revoked);
     }
 
-    /// Checks a call that a plugin only asks about.
+    /// Runs the gate's checks for a plugin that only asks whether a call is allowed.
     private TrackedCall ask(CallContext context, String method, MessageLite request) {
         var call = new TrackedCall(context, origin, method, request, gate.clock(), Trace.NONE);
         gate.admit(call, false);

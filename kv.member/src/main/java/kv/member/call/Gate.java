@@ -11,8 +11,8 @@ import kv.member.call.limit.ClientLimits;
 import kv.member.call.traffic.Traffic;
 import kv.member.loop.Clock;
 
-/// The one way to the services of a member. [#admit] lists the steps of a call, and [#ended] its
-/// observers. Any thread.
+/// The checkpoint that every call passes before it reaches a service of the member. [#admit] runs
+/// the checks of a call, and [#ended] notifies its observers. Any thread.
 public record Gate(Clock clock, Access access, ClientVersions versions, Availability availability,
         ClientLimits limits, Audit audit, RequestTimes requestTimes, SlowLog slowLog,
         WatchTimes watchTimes, Traffic traffic, Trace.Starter traces) {
@@ -22,11 +22,11 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
         return Dispatcher.behindGate(services.with(CallGate.class, new Entrance(this, origin)));
     }
 
-    /// The steps of a call, after its [wait for the login][Access#awaitLogin] and before its
-    /// service. Their order is that of the refusals, which is etcd's.
+    /// Runs the checks of a call, after its [wait for the login][Access#awaitLogin] and before its
+    /// service. Their order decides which refusal a client gets, and is etcd's.
     ///
-    /// @param served false if a plugin only asks about the call: no limit or observer then needs
-    ///     its caller
+    /// @param served false if a plugin only asks whether the call is allowed: no limit or observer
+    ///     then needs its caller
     /// @throws KvException if the call is refused
     void admit(TrackedCall call, boolean served) {
         if (served) {
@@ -44,7 +44,8 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
         }
     }
 
-    /// The observers of a call that has ended. A response in parts ends with its last part.
+    /// Reports a finished call to the audit, the metrics, the slow log and the trace. A response in
+    /// parts finishes with its last part.
     ///
     /// @param refusal null if the call has succeeded; then the audit already has its record
     void ended(TrackedCall call, KvException refusal) {
@@ -79,10 +80,11 @@ public record Gate(Clock clock, Access access, ClientVersions versions, Availabi
         }
     }
 
-    /// Ends a stream when the leader that it requires is gone, or when its token ends.
+    /// Registers a stream, to end it when the leader that it requires is gone, or when its token
+    /// becomes invalid.
     ///
     /// @param revoked ends the stream, on its event loop
-    /// @return must be run when the stream has ended
+    /// @return the action that unregisters the stream; must be run when the stream has ended
     Runnable supervise(TrackedCall call, Consumer<KvException> revoked) {
         return access.endWithToken(call, revoked,
                 call.external() ? availability.endWithLeader(call, revoked) : () -> { });

@@ -15,7 +15,7 @@ import kv.store.mvcc.RequestChecks;
 /// the request and by success. Any thread.
 public final class RequestTimes {
 
-    /// By the full name of the method.
+    /// The histograms, by the full name of the gRPC method.
     private final Map<String, OutcomeTimes> times = new HashMap<>();
     private final OutcomeTimes readOnlyTxn;
 

@@ -24,7 +24,8 @@ public final class SlowLog {
 
     private final Clock clock;
     private final long limitNs;
-    /// Bounds the warnings, which would deepen an overload.
+    /// Limits the rate of warnings about slow calls, because logging each one would worsen an
+    /// overload.
     private final Sampler lines = new Sampler();
 
     /// @param limitNs the duration above which a call is slow

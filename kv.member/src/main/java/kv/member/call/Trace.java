@@ -22,19 +22,19 @@ public interface Trace {
         Trace start(CallContext call, String method, boolean streamed);
     }
 
-    /// The service gets a request.
+    /// Called when the service receives a request of the call.
     default void request(MessageLite request) {
         // not traced
     }
 
-    /// The service has a response.
+    /// Called when the service has produced a response.
     default void response() {
         // not traced
     }
 
-    /// The call has ended. Only the first time has an effect.
+    /// Ends the trace of the call. Only the first invocation has an effect.
     ///
-    /// @param refusal null if it has succeeded
+    /// @param refusal null if the call has succeeded
     default void end(KvException refusal) {
         // not traced
     }

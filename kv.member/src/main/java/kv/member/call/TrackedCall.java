@@ -17,8 +17,8 @@ import kv.member.log.FaultText;
 import kv.member.loop.Clock;
 import kv.store.auth.AuthState;
 
-/// One call from its arrival to its end: who makes it, and where its time goes. The [Gate] creates
-/// it, and the service gets it as its context. One thread at a time takes notes on it.
+/// The state of one call from its arrival to its end: who makes it, and where its time goes. The
+/// [Gate] creates it, and the service gets it as its context. One thread at a time may update it.
 public class TrackedCall implements CallContext, ClientLimits.Use {
 
     private final CallContext context;
@@ -28,7 +28,8 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     private final StageTimes stages;
     private final Trace trace;
     private Identity caller = Identity.NONE;
-    /// The users among whom [#caller] is valid; null if it must be identified for each check.
+    /// The authentication state in which [#caller] was identified; null if the caller must be
+    /// identified again for each check.
     private AuthState users;
     private boolean anonymous;
     private String address;
@@ -45,29 +46,30 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
         stages = new StageTimes(clock);
     }
 
-    /// A call that has passed no gate, so that nobody reads its notes.
+    /// Wraps a context that has passed no gate, so that nobody reads what is recorded in this call.
     protected TrackedCall(CallContext context) {
         this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
     }
 
-    /// The call that a service has as its context. A context that has passed no gate gets a new
-    /// call each time, so notes on that one are lost.
+    /// Returns the tracked call behind a service's context. A context that has passed no gate gets
+    /// a new call each time, so whatever is recorded in that call is lost.
     public static TrackedCall of(CallContext context) {
         return context instanceof TrackedCall call ? call : new TrackedCall(context);
     }
 
-    /// What a client gets for an exception: a refusal as it is, any other as an internal error.
+    /// Converts an exception for the client: a refusal stays as it is, and any other becomes an
+    /// internal error.
     public static KvException refusal(RuntimeException thrown) {
         return thrown instanceof KvException refusal ? refusal
                 : FaultText.refusal(StatusCode.UNKNOWN, thrown);
     }
 
-    /// The one clock of the call: when it has arrived, and where its time has gone.
+    /// The call's timing: when it has arrived, and how long it has spent in each stage.
     public final StageTimes stages() {
         return stages;
     }
 
-    /// The caller, if the gate has identified it among these very users; otherwise null.
+    /// The caller, if the gate has identified it in this same authentication state; otherwise null.
     public final Identity callerAmong(AuthState now) {
         return anonymous ? Identity.NONE : now == users ? caller : null;
     }
@@ -83,50 +85,54 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
         return this;
     }
 
-    /// Notes the keys that the call is about to delete with their lease. Called on kvd-apply.
+    /// Records for the audit the keys that the call is about to delete with their lease. Called on
+    /// kvd-apply.
     public final void revoking(LeaseKeys keys) {
         leaseKeys = keys;
     }
 
-    /// Tells the audit of a change whose response comes later, is encoded, or is sent in parts. All
-    /// of these may fail.
+    /// Records a successful change in the audit before its response is sent. Needed if the response
+    /// is delayed, encoded or sent in parts, because each of these may still fail.
     ///
     /// @param response the response without its rows
     public void done(MessageLite response) {
         // only unary calls change something
     }
 
-    /// Checks the request of a stream that the service is handling.
+    /// Checks the stream request that the service is handling against the caller's limits.
     ///
-    /// @throws KvException if it is above a limit; the stream goes on
+    /// @throws KvException if the request exceeds a limit; the stream stays open
     public void checkLimits() {
         // a unary call is refused before its service
     }
 
-    /// Whether the caller's limits let events be sent now. If not, the stream becomes ready again
-    /// when they may.
+    /// Whether the caller's limits allow sending events now. If not, the stream signals readiness
+    /// when they do.
     public boolean takesEvents() {
         return true;
     }
 
-    /// Adds what the call has not counted yet to the traffic of its client.
+    /// Adds the call's requests and bytes that are not yet counted to its client's traffic.
     void countTraffic(boolean failed) {
         // only calls that are served have traffic
     }
 
-    /// A stream may outlive its token, so each of its checks identifies the caller again.
+    /// Stores the identified caller. Only a unary call reuses it: a stream may outlive its token,
+    /// so each of its checks identifies the caller again.
     final void identified(Identity found, AuthState among) {
         caller = found;
         users = request == null ? null : among;
     }
 
-    /// Whether the member's state, limits and counts apply. They do not to the member's own calls,
-    /// nor a second time to those that a lock or an election makes for a client.
+    /// Whether the availability check, the limits and the traffic counts apply to this call. They
+    /// do not apply to the member's internal calls, nor a second time to those that a lock or an
+    /// election makes for a client.
     final boolean external() {
         return (origin == CallOrigin.CLIENT || origin == CallOrigin.PROCESS) && !context.internal();
     }
 
-    /// The request for the audit; null from the second time on, and for all streams but snapshots.
+    /// Returns the request for the audit once; null on later calls, and for all streams but
+    /// snapshots.
     final MessageLite takeUnrecorded() {
         if (recorded) {
             return null;

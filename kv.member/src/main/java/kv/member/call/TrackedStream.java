@@ -15,41 +15,43 @@ import kv.api.service.ReplyStream;
 import kv.member.call.traffic.Source;
 import kv.member.call.traffic.Traffic;
 
-/// A call with a stream of responses. Each of its requests counts as one, and its responses count
-/// for the prefix of the latest request with a key.
+/// A tracked call with a stream of responses. Each of its requests counts as one request in the
+/// traffic, and its responses count for the key prefix of the latest request with a key.
 ///
-/// A service refuses a stream with [#fail]. Its exception would go past the gate to the protocol,
-/// and the stream would look cancelled.
+/// A service must refuse a stream with [#fail]. A thrown exception would bypass the gate and reach
+/// the protocol, and the stream would look cancelled.
 ///
 /// @param <R> the response message
 final class TrackedStream<R extends MessageLite> extends TrackedCall implements ReplyStream<R> {
 
-    /// Responses are counted in portions of this size, because one event may go to many streams.
+    /// Response bytes are added to the traffic in batches of this size, because one event may go to
+    /// many streams.
     private static final int PORTION_BYTES = 4 << 10;
     /// Ends the trace of a stream that has neither completed nor failed.
     private static final KvException CANCELED =
             new KvException(StatusCode.CANCELED, "context canceled");
 
-    /// Less than the second whose bytes may be sent at once, so that the whole rate can be used.
+    /// The first pause of a stream that has used up its byte limit. It is shorter than the limit's
+    /// burst of one second, so that the whole rate can be used.
     private static final long PAUSE_MS = 500;
-    /// The pause after a look in vain. With equal pauses, the streams under one limit would keep
-    /// their order, and the first would always take what the time has paid for.
+    /// The further pauses while the byte limit is still used up. With equal pauses, the streams
+    /// under one limit would keep their order, and the first would always take the refilled bytes.
     private static final long NEXT_PAUSE_MS = 310;
-    /// A limit does not make these unready. The first two hold the store until they are sent, and a
-    /// watch must still answer requests.
+    /// The methods whose streams stay ready when a byte limit is used up. A snapshot and a range
+    /// stream hold the store until they are sent, and a watch must still answer requests.
     private static final Set<String> NEVER_PAUSED = Set.of(MaintenanceMethods.SNAPSHOT.fullName(),
             KvMethods.RANGE_STREAM.fullName(), WatchMethods.WATCH.fullName());
 
     private final Gate gate;
     private final ReplyStream<R> reply;
-    /// That of the event loop on which the call has arrived.
+    /// The traffic counters of the event loop on which the call has arrived.
     private final Traffic.Shard shard;
     /// Whether the time to send each response is measured.
     private final boolean timed;
     private final boolean pauses;
-    /// Null until the call is admitted.
+    /// The client and key prefix for which traffic is counted; null until the call is admitted.
     private volatile Source source;
-    /// Confined to the thread that sends.
+    /// Response bytes not yet added to the traffic. Confined to the thread that sends.
     private long uncountedBytes;
     /// Why the latest request is refused; null if it is not. Confined to the event loop.
     private KvException overLimit;
@@ -104,7 +106,8 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
         }
     }
 
-    /// Looks again after a pause, because the limit may also be changed or lifted.
+    /// If the byte limit is used up, checks again after a fixed pause, because the limit may also
+    /// be changed or lifted.
     @Override
     public boolean takesEvents() {
         return takesEventsOrPauses(PAUSE_MS);

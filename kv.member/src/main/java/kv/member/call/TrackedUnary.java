@@ -13,19 +13,20 @@ import kv.member.call.traffic.Stage;
 import kv.member.call.traffic.Traffic;
 import kv.member.log.Log;
 
-/// A call with one response.
+/// A tracked call with one request and one response.
 ///
 /// @param <R> the response message
 final class TrackedUnary<R extends MessageLite> extends TrackedCall implements Reply<R> {
 
     private static final Log LOG = Log.of(TrackedUnary.class);
-    /// A smaller response is sent too quickly to be worth a look at the clock.
+    /// The response size from which sending is timed. A smaller response is sent too quickly to be
+    /// worth reading the clock.
     private static final int TIMED_BYTES = 16 << 10;
 
     private final Gate gate;
     private final Reply<R> reply;
     private final BiConsumer<CallContext, Reply<R>> service;
-    /// That of the event loop on which the call has arrived.
+    /// The traffic counters of the event loop on which the call has arrived.
     private final Traffic.Shard shard;
     /// Whether [#begin] is running, so that the call has not waited for anything.
     private boolean arriving;
@@ -75,7 +76,8 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
         gate.record(this, response, null);
     }
 
-    /// The audit comes first, so that a client who has the response finds the record.
+    /// Records the call in the audit before responding, so that a client who has the response finds
+    /// the record.
     @Override
     public void complete(R message) {
         done(message);

@@ -36,7 +36,7 @@ public final class WatchTimes {
         return metrics.histogram(PREFIX + name, help, Map.of(), BUCKETS);
     }
 
-    /// @param response a message, or an encoded one
+    /// @param response a `WatchResponse`, or an already encoded response with events
     void observe(Object response, long tookNs) {
         double seconds = tookNs / NS_PER_SECOND;
         if (response instanceof WatchResponse message) {

@@ -1,7 +1,7 @@
-/// What happens to a call between its protocol and its service, whatever its entrance.
+/// What happens to a call between its protocol and its service, wherever it comes from.
 ///
-/// Read [Gate] first: one method lists the steps of a call, and one its observers. A
-/// [TrackedCall] follows it from its arrival to its end, with its caller and its one clock.
+/// Read [Gate] first: one method runs the checks of a call, and one notifies its observers. A
+/// [TrackedCall] follows the call from its arrival to its end, with its caller and its timing.
 ///
 /// | Step | |
 /// |---|---|
@@ -20,8 +20,8 @@
 /// kvd's own calls under `/kvd/` are in `local`. Not here: tokens and passwords
 /// (`kv.member.service.auth`), and access to keys, which services and apply check.
 ///
-/// The member's own calls, and those that a lock or an election makes for a call that has passed,
-/// skip `Availability`, the limits and the traffic. Only the calls of a protocol's clients are
+/// The member's internal calls, and those that a lock or an election makes for an admitted call,
+/// skip `AvailabilityCheck`, the limits and the traffic. Only the calls of a protocol's clients are
 /// counted by version, and are in the histograms, the slow log and the trace. A stream gets its
 /// `TrackedCall` once the member knows its login, and that object applies the limits to its new
 /// watchers and its events. A change is recorded in the audit before its response is sent.

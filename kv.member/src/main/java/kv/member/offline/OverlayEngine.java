@@ -21,8 +21,8 @@ import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader;
 import kv.store.rows.UnfinishedRevision;
 
-/// An engine that keeps its commits in memory, on top of another one that is only read. It hides an
-/// unfinished revision of that one. Nobody may read during a commit.
+/// A storage engine that keeps its commits in memory, on top of a read-only base engine. It hides
+/// an unfinished revision of the base. Nobody may read during a commit.
 final class OverlayEngine implements StorageEngine, StorageSnapshot {
 
     private final StorageEngine base;
@@ -36,7 +36,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
         this(base, UnfinishedRevision.hiddenIn(base), base.lastCommit());
     }
 
-    /// Has the rows that [EngineLoader] would load from a database file.
+    /// Creates an engine with the rows that [EngineLoader] would load from a database file.
     OverlayEngine(BoltFile file, EngineLoader.Contents contents) {
         this(new EmptyEngine(), new BoltRows(file), new CommitPoint(1, contents.consistentIndex()));
         for (Table table : contents.left()) {
@@ -142,7 +142,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
         // the base stays open, and the changes are only memory
     }
 
-    /// Puts the changed rows between those of the base, in the order of their keys.
+    /// Merges the changed rows into a scan of the base engine, in key order.
     private static final class Merge {
 
         private final Iterator<Map.Entry<byte[], byte[]>> changed;
@@ -165,7 +165,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
             return wanted;
         }
 
-        /// @param key null for all that are left
+        /// @param key the exclusive end; null to visit all remaining changed rows
         void changesBefore(byte[] key) {
             while (wanted && next != null
                     && (key == null || Arrays.compareUnsigned(next.getKey(), key) < 0)) {

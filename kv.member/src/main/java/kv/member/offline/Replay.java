@@ -15,13 +15,13 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.wal.EncodedEntry;
 
-/// Applies any number of entries to the state in an engine, with the memory of a member that has
-/// this state. Used by one thread; see [#onLargeStack].
+/// Applies any number of log entries to a storage engine, using no more memory than a running
+/// member with that state. Used by one thread; see [#onLargeStack].
 ///
-/// A compaction walks all keys, so running each one would take quadratic time. They are collected
-/// until the key index has doubled or exceeds its share, and then run as one. With large values the
-/// disk would be full long before that, so they also run when the entries have brought an eighth of
-/// the space in use.
+/// A compaction walks all keys, so running each one would take quadratic time. Compactions are
+/// collected until the key index has doubled or exceeds its share, and then run as one. With large
+/// values the disk would be full long before that, so they also run when the applied entries amount
+/// to an eighth of the space in use.
 public final class Replay {
 
     private static final long MIN_STEP_BYTES = 32L << 20;
@@ -32,7 +32,7 @@ public final class Replay {
     private final long shareBytes;
     private LogReplay log;
     private long compactedBytes;
-    /// The bytes of entries after which space is released next.
+    /// The bytes of entries still to apply before disk space is next released.
     private long untilReleaseBytes = MIN_STEP_BYTES;
 
     /// @param engine has the state to which entries are applied; closed by the caller
@@ -60,8 +60,8 @@ public final class Replay {
         }
     }
 
-    /// Applies the next entries with these settings of a member. No other setting and no other
-    /// state of a member can change the result of an entry.
+    /// Sets the member settings with which the next entries are applied. No other setting and no
+    /// other state of a member can change the result of an entry.
     ///
     /// @param minLeaseTtlSeconds the shortest lease, which follows from the election timeout
     /// @param maxLearners the limit for learners that an etcd member adds
@@ -71,7 +71,8 @@ public final class Replay {
         log = new LogReplay(store, new LearnerLimit(maxLearners), assumed);
     }
 
-    /// Applies the entries that follow those applied so far, up to the one that makes a revision.
+    /// Applies the entries that follow those applied so far, until the store reaches
+    /// `lastRevision`.
     ///
     /// @param lastRevision [Long#MAX_VALUE] to apply all
     /// @return false if that revision is reached
@@ -99,7 +100,8 @@ public final class Replay {
         }
     }
 
-    /// An engine frees the space of deleted rows only after a sync.
+    /// Runs the pending compactions and syncs, because an engine frees the space of deleted rows
+    /// only after a sync.
     private void releaseSpace() {
         finish();
         engine.sync();
@@ -116,12 +118,12 @@ public final class Replay {
         }
     }
 
-    /// The last applied entry.
+    /// The index of the last applied entry.
     public long index() {
         return store.appliedIndex();
     }
 
-    /// The revision after that entry.
+    /// The revision after the last applied entry.
     public long revision() {
         return store.view().revision();
     }

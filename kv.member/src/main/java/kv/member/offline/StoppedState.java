@@ -20,8 +20,8 @@ import kv.store.wal.WalPosition;
 /// The state that a stopped member has reached: its engine with the committed entries of its log.
 ///
 /// The commit index is written after the entries, so after a crash it can be behind what was
-/// acknowledged. An entry beyond it counts if this member was the only voter, because it was then
-/// committed by being written. The outcome of the others is unknown.
+/// acknowledged. An entry beyond it counts if this member was the only voter, because writing it
+/// then committed it. Whether other such entries were committed is unknown.
 ///
 /// @param rows all rows of the state; nothing may be committed to it. Valid while the engine is
 ///     open
@@ -74,7 +74,7 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
         return new StoppedState(rows, stored, log, entries.subList(done, entries.size()));
     }
 
-    /// The place after the next change of the membership, or the end of the list.
+    /// The list position after the next membership change, or the end of the list.
     private static int endOfMembership(List<EncodedEntry> entries, int from) {
         return IntStream.range(from, entries.size())
                 .filter(i -> entries.get(i).type() != EntryKind.NORMAL.ordinal())
@@ -96,8 +96,8 @@ public record StoppedState(StorageEngine rows, WalPosition stored, ReadableLog l
         return RecoveredLog.appliedTo(rows);
     }
 
-    /// Says which entries the member had, or may have had, that cannot be applied because of
-    /// damage. Empty if there are none, even if the log is damaged elsewhere.
+    /// Describes the entries that the member had, or may have had, but that cannot be applied
+    /// because the log is damaged. Empty if there are none, even if the log is damaged elsewhere.
     public Optional<String> loss() {
         if (log.tail().whole()) {
             return Optional.empty();

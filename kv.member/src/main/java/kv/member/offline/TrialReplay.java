@@ -19,17 +19,17 @@ public final class TrialReplay {
 
     private final OverlayEngine rows;
 
-    /// Begins without data, before entry 1.
+    /// Creates a replay that starts without data, before entry 1.
     public TrialReplay() {
         rows = new OverlayEngine(new EmptyEngine());
     }
 
-    /// Begins with the content of a database file, which must stay open.
+    /// Creates a replay that starts from the content of a database file, which must stay open.
     public TrialReplay(BoltFile database, EngineLoader.Contents contents) {
         rows = new OverlayEngine(database, contents);
     }
 
-    /// Whether the entries lead to the same keys, leases and revision of the users as `engine` has.
+    /// Whether applying the entries gives the same keys, leases and auth revision as `engine` has.
     ///
     /// @throws kv.raft.model.InvariantError if this version cannot apply one of them
     public boolean leadsTo(StorageReads engine, List<EncodedEntry> entries) {
@@ -43,7 +43,8 @@ public final class TrialReplay {
         return summary(rows).equals(summary(engine));
     }
 
-    /// Leaves out what depends on a member's settings, such as the time of a lease.
+    /// Summarizes a state for comparison, without what depends on a member's settings, such as the
+    /// TTL of a lease.
     private static List<Object> summary(StorageReads state) {
         List<Object> parts = new ArrayList<>(List.of(StateSnapshot.hashKv(state, 0)));
         state.scan(Table.LEASE, new byte[0], null, (id, _) -> parts.add(ByteString.copyFrom(id)));

@@ -25,7 +25,8 @@ import kv.transport.peer.PeerLinks;
 ///    term that the others have sent here before they knew of it.
 final class HandOver {
 
-    /// A voter that lacks no more entries than this, compared with the best, counts as current.
+    /// The most entries that a voter may lag behind the best candidate and still be chosen as the
+    /// next leader.
     private static final long CURRENT_ENTRIES = 256;
 
     private final Consumer<RaftEvent> raft;

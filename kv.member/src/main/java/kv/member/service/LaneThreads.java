@@ -7,27 +7,29 @@ import java.util.concurrent.RejectedExecutionException;
 import kv.member.loop.Clock;
 import kv.member.loop.FairQueue;
 
-/// Shares the threads of one [ReadLane] between clients, by the time that their tasks take. Any
-/// thread.
+/// Schedules the threads of one [ReadLane] fairly between clients, by the time that their tasks
+/// take. Any thread.
 ///
-/// One more thread is kept for a client that has no task here while all others are busy. So a
-/// client that floods the lane delays another's occasional read by nothing.
+/// One extra thread is kept for a client that has no task in the lane while all other threads are
+/// busy. So a client that floods the lane does not delay another's occasional read.
 final class LaneThreads {
 
-    /// A client with fewer waiting tasks may exceed the limit, which others have reached.
+    /// A client with fewer waiting tasks than this may still add tasks when other clients have
+    /// filled the queue, up to twice its limit.
     private static final int FEW_WAITING = 100;
 
     private final int size;
     private final int maxWaiting;
     private final Executor threads;
     private final Clock clock;
-    /// This object's lock guards this field and the following ones.
+    /// The tasks that wait for a thread. This object's lock guards this field and the following
+    /// ones.
     private final FairQueue<ReadLane.Task> waiting = new FairQueue<>();
     /// The client of each running task.
     private final List<String> running = new ArrayList<>();
     private boolean closed;
 
-    /// @param threads runs one task more at once than the lane's size
+    /// @param threads must be able to run one task more at once than the lane's size
     LaneThreads(ReadLane lane, Executor threads, Clock clock) {
         this.size = lane.size();
         this.maxWaiting = lane.maxWaiting();
@@ -35,9 +37,9 @@ final class LaneThreads {
         this.clock = clock;
     }
 
-    /// Runs a task now or in its turn. The task must not throw.
+    /// Runs a task now, or queues it fairly. The task must not throw.
     ///
-    /// @throws RejectedExecutionException if too many wait
+    /// @throws RejectedExecutionException if too many tasks wait
     void execute(ReadLane.Task task) {
         if (startsNow(task)) {
             threads.execute(() -> work(task));

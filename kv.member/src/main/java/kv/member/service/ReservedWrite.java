@@ -7,10 +7,10 @@ import kv.member.consensus.command.PendingProposal;
 import kv.store.range.ExpectedRows;
 import kv.store.range.ReadBudget;
 
-/// A write whose response has rows. It waits for their memory before it is proposed, because
-/// kvd-apply waits for no client.
+/// A write whose response contains rows. Their memory is reserved before the write is proposed,
+/// because kvd-apply never waits for a client.
 ///
-/// @param responseBudget the memory, until the protocol counts the response
+/// @param responseBudget the reserved memory, held until the protocol counts the response
 /// @param waiter sends the response
 record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
         implements PendingProposal.Waiter {

@@ -17,7 +17,7 @@ import kv.store.range.ReadBudget;
 /// and no rows. Any thread.
 public final class ResponseMemory {
 
-    /// A piece of a response gets at most this part of the free memory, so that there is room for
+    /// One part of a response gets at most the free memory divided by this, to leave headroom for
     /// other clients.
     private static final int PIECES = 16;
     private static final int SMALLEST_PIECE_BYTES = 16 << 10;
@@ -25,12 +25,12 @@ public final class ResponseMemory {
 
     private final MemoryBudget responses;
     private final ReadPool pool;
-    /// This object's lock guards this field and the next.
+    /// The calls that wait for memory. This object's lock guards this field and the next.
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private int sweepAt = FEW_WAITING;
 
-    /// Not a record, whose `equals` and `hashCode` are slow until they are compiled: they would
-    /// first run when the member is overloaded.
+    /// A call that waits for memory. Not a record, whose `equals` and `hashCode` are slow until
+    /// they are compiled: they would first run when the member is overloaded.
     private static final class Waiting {
         private final CallContext call;
         private final ReadBudget budget;
@@ -62,7 +62,7 @@ public final class ResponseMemory {
         return responses.scarce();
     }
 
-    /// Size that the next piece of a response should not exceed.
+    /// The size that the next part of a response should not exceed.
     int pieceBytes() {
         return Math.clamp((responses.limitBytes() - responses.usedBytes()) / PIECES,
                 SMALLEST_PIECE_BYTES, Integer.MAX_VALUE);
@@ -73,8 +73,8 @@ public final class ResponseMemory {
         return ReadBudget.of(responses);
     }
 
-    /// Runs a read that counts its rows and sends its response. If the memory is not free, the read
-    /// is repeated when it is, so it must change nothing before it has counted.
+    /// Runs a read that charges its rows to a memory budget and sends its response. If memory is
+    /// short, the read is repeated later, so it must change nothing before it has charged its rows.
     ///
     /// @param refusal see [ReadPool#run(ReadLane, Runnable, Consumer)]
     public void read(CallContext call, ReadLane lane, Consumer<ReadBudget> read,
@@ -97,7 +97,7 @@ public final class ResponseMemory {
             try {
                 read.accept(call.budget);
                 if (call.budget.mustClose()) {
-                    // After the task in which the protocol counts the response.
+                    // Release the budget after the task in which the protocol counts the response.
                     call.call.loop().execute(call.budget::close);
                 }
             } catch (ReadBudget.Shortage _) {
@@ -148,8 +148,8 @@ public final class ResponseMemory {
         }
     }
 
-    /// Adds a call. Whenever their number has doubled, returns the cancelled ones, whose requests
-    /// would otherwise stay in memory until their turn.
+    /// Adds a waiting call. Whenever the number of waiting calls has doubled, returns the cancelled
+    /// ones, whose requests would otherwise stay in memory until they are served.
     private synchronized List<Waiting> add(Waiting call) {
         waiting.add(call);
         if (waiting.size() < sweepAt) {

@@ -331,7 +331,8 @@ class GateTest {
         store.publish();
     }
 
-    /// Each response takes the bytes of a second.
+    /// Sends responses until the byte limit is used up. Each response takes one second's worth of
+    /// the limit.
     private static int sendAll(CallContext call, ReplyStream<WatchResponse> reply) {
         int count = 0;
         for (; TrackedCall.of(call).takesEvents(); count++) {

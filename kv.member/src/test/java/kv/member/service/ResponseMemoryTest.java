@@ -25,7 +25,8 @@ import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 
-/// Has a value of 1 MB, and memory for two responses with it.
+/// Tests waiting for memory, with a stored value of 1 MB and memory for two responses that contain
+/// it.
 class ResponseMemoryTest {
 
     private static final int VALUE_BYTES = 1_000_000;

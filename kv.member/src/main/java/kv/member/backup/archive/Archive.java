@@ -23,20 +23,22 @@ import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.wal.EncodedEntry;
 
-/// The histories at a target. Any thread; all calls block.
+/// Lists, reads, writes and deletes the pieces of the backup histories at a target. Any thread; all
+/// calls block.
 ///
-/// A [DamagedPiece] is about what is stored. Any other [IOException] is a failure of the target.
+/// A [DamagedPiece] means that stored data is bad or missing. Any other [IOException] is a failure
+/// of the target.
 public final class Archive {
 
     private static final int NAMES_AT_A_TIME = 50_000;
-    /// Follows the name of a snapshot in the name of the object that withdraws it.
+    /// Appended to a snapshot's name to form the name of the marker object that withdraws it.
     private static final String WITHDRAWN = ".withdrawn";
     private static final Comparator<Moment> PROGRESS =
             Comparator.comparingLong(Moment::index).thenComparingLong(Moment::timeMs);
 
     private final BackupTarget target;
 
-    /// @param target stays open
+    /// @param target is closed by the caller
     public Archive(BackupTarget target) {
         this.target = target;
     }
@@ -46,7 +48,7 @@ public final class Archive {
         Set<Piece> withdrawn = new HashSet<>();
         List<Piece> pieces = list(Piece.CATALOG, withdrawn);
         List<Piece> logs = list(Piece.LOG);
-        // A writer may have begun an hour between the two lists; that must not look like a gap.
+        // A writer may have begun an hour between the two listings; that must not look like a gap.
         List<Piece> newer = list(Piece.CATALOG, withdrawn);
         newer.removeAll(Set.copyOf(pieces));
         newer.stream().filter(piece -> piece.kind() != Piece.Kind.SNAPSHOT
@@ -62,13 +64,14 @@ public final class Archive {
         return group(list(Piece.CATALOG, withdrawn), withdrawn);
     }
 
-    /// Lists the other pieces of the hour that a piece of the catalog has begun.
+    /// Lists the remaining log pieces of an hour, given that hour's first piece from the catalog.
     public List<Piece> restOfHour(Piece first) throws IOException {
         return list(first.hourFolder());
     }
 
-    /// Lists the hours of a history of the catalog that have the entries after an index. One more
-    /// is listed, because a deposed leader may have begun an hour with older entries.
+    /// Lists a history's log pieces in the hours that contain the entries after an index. One
+    /// earlier hour is included, because a deposed leader may have begun an hour with older
+    /// entries.
     ///
     /// @return the history with the pieces of these hours only
     public History since(History history, long index) throws IOException {
@@ -88,7 +91,7 @@ public final class Archive {
         return list(prefix, new HashSet<>());
     }
 
-    /// @param withdrawn receives the snapshots for which the list has a withdrawal
+    /// @param withdrawn receives the snapshots that have a withdrawal marker in the listing
     private List<Piece> list(String prefix, Set<Piece> withdrawn) throws IOException {
         List<Piece> pieces = new ArrayList<>();
         String after = "";
@@ -173,8 +176,8 @@ public final class Archive {
         return Optional.of(found);
     }
 
-    /// Finds a substitute for the moment of a time that damage hides: the newest one in an intact
-    /// header of the pieces before that time.
+    /// Finds a fallback if damage hides the moment for a time: the newest moment in the intact
+    /// headers of the pieces before that time.
     ///
     /// @return empty if the history's oldest snapshot is later
     public Optional<Moment> intactMomentBefore(History history, long timeMs) throws IOException {
@@ -201,8 +204,8 @@ public final class Archive {
                 .sorted(Comparator.comparing(Piece::end, PROGRESS.reversed())).toList();
     }
 
-    /// Only the header tells the moments of a piece. One that has reached its size goes on after
-    /// its newest moment, so its last entries are later than the time in its name.
+    /// The newer of `known` and the piece's newest moment up to a time. Reads the header, because a
+    /// piece that was cut at the size limit has entries later than the time in its name.
     private Moment newest(Moment known, Piece log, long timeMs) throws IOException {
         return header(log).moments().stream().filter(moment -> moment.timeMs() <= timeMs)
                 .reduce(known, BinaryOperator.maxBy(PROGRESS));
@@ -214,8 +217,9 @@ public final class Archive {
                 .mapToLong(Piece::last).max().orElse(0);
     }
 
-    /// Finds the moment after that of a time, if writes between the two may have been before the
-    /// time. A new leader does not know when the entries of its predecessor were applied.
+    /// Finds the moment after `found` if some of its writes may have happened before `timeMs`. This
+    /// can be uncertain because a new leader does not know when its predecessor's entries were
+    /// applied.
     public Optional<Moment> untimedAfter(History history, Moment found, long timeMs)
             throws IOException {
         for (Piece log : continuing(history, found.index(), timeMs)) {
@@ -237,8 +241,9 @@ public final class Archive {
                 && log.first() - 1 <= reached && index < log.last()).toList();
     }
 
-    /// Checks that the last piece that was written before an entry is of the same log as those that
-    /// overlap it. A chain does not see a copy that has stayed behind its snapshot.
+    /// Checks that the last piece written before an entry is from the same log as the pieces that
+    /// overlap it. An [EntryChain] would miss a copy of the cluster whose pieces end before the
+    /// chain's snapshot.
     public void requireOneLog(History history, long index) throws IOException {
         Optional<Piece> latest = history.logs().stream().filter(log -> log.last() < index)
                 .max(Comparator.comparingLong(Piece::timeMs));
@@ -298,7 +303,7 @@ public final class Archive {
         });
     }
 
-    /// Reads a snapshot, and says what is wrong with it.
+    /// Reads a whole snapshot, and returns its damage; empty if it is intact.
     public Optional<DamagedPiece> damageOf(Piece snapshot) throws IOException {
         try {
             readSnapshot(snapshot, OutputStream.nullOutputStream());
@@ -357,8 +362,8 @@ public final class Archive {
         target.delete(snapshot.name() + WITHDRAWN);
     }
 
-    /// Deletes a piece, if it exists. Its withdrawal goes last, so that a failure between the two
-    /// does not make the snapshot usable.
+    /// Deletes a piece, if it exists. A snapshot's withdrawal marker is deleted last, so that a
+    /// failure in between does not make the snapshot usable.
     public void delete(Piece piece) throws IOException {
         target.delete(piece.name());
         if (isSnapshot(piece)) {

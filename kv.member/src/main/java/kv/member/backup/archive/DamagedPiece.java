@@ -3,7 +3,8 @@ package kv.member.backup.archive;
 import java.io.IOException;
 import kv.api.spi.backup.UnreadableObject;
 
-/// A piece is missing, cannot be read or does not fit the others. Trying again does not help.
+/// Thrown if a backup piece is missing, unreadable or inconsistent with the others. Retrying does
+/// not help.
 public final class DamagedPiece extends IOException {
 
     private static final long serialVersionUID = 1L;

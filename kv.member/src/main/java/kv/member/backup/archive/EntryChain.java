@@ -28,7 +28,7 @@ public final class EntryChain {
         reached = snapshot.end();
     }
 
-    /// The end of what has been read so far.
+    /// The moment at the end of the entries read so far.
     public Moment reached() {
         return reached;
     }
@@ -63,7 +63,7 @@ public final class EntryChain {
         return Optional.of(fresh);
     }
 
-    /// Checks that the entries up to one that is known to be stored have been read.
+    /// Checks that reading has reached an index that is known to be stored.
     public void requireReached(long index) throws DamagedPiece {
         if (index > reached.index()) {
             throw DamagedPiece.missing(history, reached.index() + 1, index);

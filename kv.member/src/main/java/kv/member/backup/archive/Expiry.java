@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Tells what the retention has deleted from what is lost. Blocks.
+/// Distinguishes backup pieces that the retention has deleted from pieces that are lost. Blocks.
 public record Expiry(Archive archive) {
 
     /// Whether the moments from an index on have expired since a history was listed.
@@ -19,8 +19,8 @@ public record Expiry(Archive archive) {
                         && !oldest.get().equals(listed.snapshots().getFirst());
     }
 
-    /// Whether the writer of a history that comes from this one may delete it, by the retentions of
-    /// both.
+    /// Whether a history is old enough, by both retention periods, for the writer of a descendant
+    /// history to delete it.
     public boolean isDue(History history, List<History> all) throws IOException {
         Ancestry ancestry = new Ancestry(archive, all);
         long ownMs = ancestry.writer(history).map(Origin::retentionMs).orElse(0L);

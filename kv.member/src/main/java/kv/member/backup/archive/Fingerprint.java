@@ -6,11 +6,11 @@ import java.util.List;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.wal.EncodedEntry;
 
-/// Identifies a position in the log of one cluster.
+/// A hash that identifies a position in the log of one cluster.
 ///
-/// Within a cluster, index and term do that. A restored cluster uses both again, with the same
-/// cluster id. But a command contains a request id, which is made from the time at which its member
-/// has started. So a fingerprint is a hash of the newest command and the entries after it.
+/// Index and term are not enough, because a restored cluster reuses both, with the same cluster id.
+/// But a command contains a request id, which is made from the time at which its member has
+/// started. So a fingerprint is a hash of the newest command and the entries after it.
 public final class Fingerprint {
 
     /// The fingerprint of a position whose newest command is not in the log any more.
@@ -28,7 +28,7 @@ public final class Fingerprint {
 
     /// Computes the fingerprint after consecutive entries.
     ///
-    /// @param previous the one before them
+    /// @param previous the fingerprint before the first of the entries
     public static long after(long previous, List<EncodedEntry> entries) {
         int command = entries.size() - 1;
         while (command >= 0 && !beginsAt(entries.get(command))) {

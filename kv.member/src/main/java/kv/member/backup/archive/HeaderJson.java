@@ -15,7 +15,7 @@ final class HeaderJson {
 
     static final int FORMAT = 1;
 
-    /// The position of the optional number of a moment.
+    /// The position of the optional `appliedSinceMs` in the JSON array of a moment.
     private static final int SINCE = 3;
     private static final HexFormat HEX = HexFormat.of();
 

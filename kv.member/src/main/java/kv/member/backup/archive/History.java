@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One line of committed entries with its snapshots, as far as the names of the pieces tell.
+/// One unbroken sequence of committed entries in the backup, with its snapshots, as described by
+/// the names of its pieces.
 ///
 /// Pieces of the log may overlap. A writer never leaves entries out: if it cannot continue a
 /// history, it begins another. So a gap means that objects were lost.
@@ -20,22 +21,22 @@ import java.util.stream.Stream;
 /// @param id unique, and ordered by the time at which the history began
 /// @param snapshots oldest first; none until the first one is complete
 /// @param logs ordered by their first entries
-/// @param withdrawn those of the snapshots whose writer a majority has contradicted
+/// @param withdrawn the snapshots whose writer a majority has contradicted
 public record History(String id, List<Piece> snapshots, List<Piece> logs, Set<Piece> withdrawn) {
 
     private static final DateTimeFormatter BEGIN =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss-", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// All states from a snapshot up to a later moment can be restored.
+    /// A range of restorable states, from a snapshot up to a later moment.
     ///
     /// @param from the moment of the snapshot
     /// @param to the end of the last piece
     public record Span(Moment from, Moment to) {
     }
 
-    /// Entries that no piece has.
+    /// A range of log entries that is missing from the history.
     ///
-    /// @param reachable the state before them, if it can be restored
+    /// @param reachable the state just before the gap, if it can be restored
     public record Gap(long first, long last, Optional<Moment> reachable) {
     }
 
@@ -57,12 +58,12 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs, Set<Pi
         return of(id, pieces().filter(piece -> !withdrawn.contains(piece)).toList(), Set.of());
     }
 
-    /// The snapshots, and then the log.
+    /// All pieces: the snapshots first, then the log pieces.
     public Stream<Piece> pieces() {
         return Stream.concat(snapshots.stream(), logs.stream());
     }
 
-    /// What can be restored, oldest first. There is more than one span only after a gap.
+    /// The restorable spans, oldest first. There is more than one only after a gap.
     public List<Span> spans() {
         List<Span> spans = new ArrayList<>();
         for (Piece snapshot : snapshots) {
@@ -78,7 +79,8 @@ public record History(String id, List<Piece> snapshots, List<Piece> logs, Set<Pi
         return of(id, pieces().filter(piece -> piece.last() <= index).toList(), withdrawn);
     }
 
-    /// Whether the names of the pieces have all entries after one index, up to another.
+    /// Whether the log pieces, judging by their names, cover all entries after `after` up to
+    /// `last`.
     public boolean hasEntries(long after, long last) {
         return reachableFrom(new Moment(after, 0, 0)).index() >= last;
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// How histories follow each other, by their recorded [Lineage]. Unlike their ids and times, that
-/// does not depend on the clocks of the leaders. Immutable.
+/// Orders backup histories by their recorded [Lineage], which, unlike their ids and times, does not
+/// depend on the clocks of the leaders. Immutable.
 ///
 /// @param lineages by the id of the history
 public record HistorySuccession(List<History> histories, Map<String, Lineage> lineages) {
@@ -27,7 +27,7 @@ public record HistorySuccession(List<History> histories, Map<String, Lineage> li
         return new HistorySuccession(histories, lineages);
     }
 
-    /// The histories in the order of their ids, but each after those from which it comes.
+    /// The histories in the order of their ids, but each after its ancestors.
     public List<History> oldestFirst() {
         Function<History, List<String>> line = history -> line(history, _ -> true);
         return histories.stream()
@@ -35,9 +35,9 @@ public record HistorySuccession(List<History> histories, Map<String, Lineage> li
                         .thenComparing(line.andThen(List::size))).toList();
     }
 
-    /// Whether a history comes from another one, and took over all its entries. The other one has
-    /// then ended, whatever its times say. If it has further entries, its cluster may have run
-    /// beside the new one, which only the clocks can tell.
+    /// Whether `later` is a child of `earlier` and took over all its entries. Then `earlier` has
+    /// ended, whatever its times say. If it has further entries, its cluster may have run beside
+    /// the new one, which only the clocks can tell.
     public boolean supersedes(History later, History earlier) {
         Lineage lineage = lineages.get(later.id());
         // A deposed leader may store entries after its successor has looked for the end.
@@ -47,8 +47,8 @@ public record HistorySuccession(List<History> histories, Map<String, Lineage> li
                 && earlier.pieces().allMatch(piece -> piece.last() <= takenOver);
     }
 
-    /// The histories of the cluster that has written this one. A restore makes another cluster,
-    /// whose members may have the same ids.
+    /// All histories of the cluster that has written the given history. A restore creates another
+    /// cluster, whose members may have the same ids.
     public List<History> ofSameCluster(History history) {
         return histories.stream().filter(other -> first(other).equals(first(history))).toList();
     }
@@ -58,7 +58,7 @@ public record HistorySuccession(List<History> histories, Map<String, Lineage> li
         return line(history, lineage -> lineage.kind() != Lineage.Kind.RESTORED).getLast();
     }
 
-    /// The ids of a history and of those from which it comes, newest first.
+    /// The ids of a history and of its ancestors, newest first.
     private List<String> line(History history, Predicate<Lineage> followed) {
         List<String> line = new ArrayList<>(List.of(history.id()));
         Lineage lineage = lineages.get(history.id());

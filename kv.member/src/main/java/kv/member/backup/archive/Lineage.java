@@ -1,32 +1,33 @@
 package kv.member.backup.archive;
 
-/// Where a history comes from.
+/// How a backup history began, and which history it follows.
 ///
 /// @param parent the id of the history that it follows; empty if there is none, or none is known
-/// @param index the parent's entry that it follows
+/// @param index the index of the parent's entry after which this history begins
 /// @param beginMs the time at which it began
 public record Lineage(Kind kind, String parent, long index, long beginMs) {
 
-    /// That of a history of an earlier release, or of one that cannot be read.
+    /// The lineage of a history that an earlier release has written, or that cannot be read.
     public static final Lineage UNKNOWN = new Lineage(Kind.UNKNOWN, "", 0, 0);
 
     /// How a history began.
     public enum Kind {
-        /// With a cluster that was founded without data.
+        /// The history began with a cluster that was founded without data.
         FOUNDED,
-        /// With a cluster whose data is of no known history.
+        /// The history began with existing data that belongs to no known history.
         EXISTING,
-        /// With a cluster that was restored from the parent.
+        /// The history began with a cluster that was restored from the parent history.
         RESTORED,
-        /// With `--force-new-cluster`.
+        /// The history began with `--force-new-cluster`.
         FORCED,
-        /// Because the cluster could not continue the parent.
+        /// The history began because the cluster could not continue the parent history.
         GAP,
-        /// Nothing is recorded.
+        /// The pieces do not record how the history began.
         UNKNOWN
     }
 
-    /// Whether the cluster of a history went on with this one, without a restore.
+    /// Whether this lineage names the given history as its parent in the same cluster, without a
+    /// restore.
     public boolean continues(History history) {
         return kind != Kind.RESTORED && parent.equals(history.id());
     }

@@ -2,13 +2,14 @@ package kv.member.backup.archive;
 
 import java.time.Instant;
 
-/// A state of the cluster, and a time at which it was the newest one on the writing member.
+/// A point to which the backup can be restored: a state of the cluster, and a time at which it was
+/// the newest state on the writing member.
 ///
 /// @param index the last applied entry
 /// @param revision the revision after that entry
 /// @param timeMs by the writer's clock, in milliseconds since 1970
 /// @param sinceMs the entries after the previous moment were applied between this time and
-///     `timeMs`; equal to that if the difference is small
+///     `timeMs`; equals `timeMs` if the difference is small
 public record Moment(long index, long revision, long timeMs, long sinceMs) {
 
     /// A moment whose entries were applied just before its time.

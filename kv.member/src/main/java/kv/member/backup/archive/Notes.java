@@ -2,7 +2,8 @@ package kv.member.backup.archive;
 
 import java.util.Optional;
 
-/// What the writer of a piece knew about its history. The next leader takes it over.
+/// Facts about a backup history that each piece's header carries, so that the next leader can
+/// continue with them.
 ///
 /// @param checked the newest snapshot that was read back intact
 /// @param checkedMs when that snapshot and the log after it were last read; 0 if never, or
@@ -10,9 +11,9 @@ import java.util.Optional;
 /// @param shorterSinceMs since when leaders have asked for a shorter retention; 0 if they have not
 public record Notes(Lineage lineage, Optional<Piece> checked, long checkedMs, long shorterSinceMs) {
 
-    /// In place of a time: the snapshot or the log after it has been found damaged.
+    /// A value of `checkedMs`: the snapshot or the log after it has been found damaged.
     public static final long BROKEN = -1;
 
-    /// Those of an earlier release.
+    /// The value for pieces of earlier releases, which recorded no notes.
     public static final Notes NONE = new Notes(Lineage.UNKNOWN, Optional.empty(), 0, 0);
 }

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One object of a backup, as far as its name describes it.
+/// One file or S3 object of the backup, as described by its name: a snapshot or a run of log
+/// entries.
 ///
 /// A week of a busy cluster has 300,000 pieces. So only the snapshots and the first log piece of
 /// each hour are in the *catalog*, which a member lists; the others are in a folder for their hour.
@@ -46,9 +47,10 @@ public record Piece(String history, Kind kind, long first, long last, long revis
     public enum Kind {
         /// A snapshot file, in the catalog.
         SNAPSHOT,
-        /// Entries, in the catalog. It tells that the folder of its hour may have more.
+        /// The first log piece of an hour, in the catalog. It shows that the hour's folder may have
+        /// more pieces.
         FIRST_LOG_OF_HOUR,
-        /// Entries, in the folder of their hour.
+        /// Any later log piece of an hour, in that hour's folder.
         LOG
     }
 
@@ -78,20 +80,20 @@ public record Piece(String history, Kind kind, long first, long last, long revis
         }
     }
 
-    /// The name of the object.
+    /// The name of the piece's file or S3 object at the target.
     public String name() {
         return (kind == Kind.LOG ? hourFolder() : CATALOG + history + "/")
                 + String.format(Locale.ROOT, "%012d-%012d-%d-%d-%016x.%s.lz4", first, last,
                         revision, timeMs, fingerprint, kind == Kind.SNAPSHOT ? "db" : "log");
     }
 
-    /// The state after its last entry. If a log piece was cut for its size, the revision and the
-    /// time of that state may be later than these.
+    /// The moment after the piece's last entry. If a log piece was cut at the size limit, the true
+    /// revision and time may be later than the returned ones.
     public Moment end() {
         return new Moment(last, revision, timeMs);
     }
 
-    /// The number of its hour since 1970.
+    /// The hour of the piece's time, counted from 1970.
     public long hour() {
         return timeMs / HOUR_MS;
     }

@@ -21,11 +21,12 @@ import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
 import net.jpountz.xxhash.XXHashFactory;
 
-/// The bytes of a piece: a file of LZ4, whose first frame is a skippable one with the header.
+/// Encodes and decodes a backup piece: an LZ4 file whose first frame is a skippable frame with the
+/// header.
 ///
-/// Deflate would cost a put several times the CPU that a backup may add, and LZ4 in plain Java
-/// three times as much as the native library. So that compresses and checksums, if it can be
-/// loaded. Bytes from the target are only given to Java code.
+/// Deflate would exceed the backup's CPU budget per put several times, and LZ4 in plain Java needs
+/// three times the CPU of the native library. So the native library compresses and checksums, if it
+/// can be loaded. Bytes from the target are only given to Java code.
 final class PieceCodec {
 
     private static final int SKIPPABLE_FRAME = 0x184D2A5B;

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Reads pieces of the log before they are needed, because a day has 43,200 and each request waits
-/// for the network. One thread at a time.
+/// Reads log pieces of the backup in advance, because a day has 43,200 of them and each request
+/// waits for the network. One thread at a time.
 final class ReadAhead {
 
     private static final int MAX_PIECES = 16;
-    /// Fewer pieces are read in advance if they are large.
+    /// The approximate total size of prefetched pieces, so that fewer are prefetched if they are
+    /// large.
     private static final long MAX_BYTES = 16 << 20;
 
     private final Archive archive;
@@ -40,7 +41,8 @@ final class ReadAhead {
         return read;
     }
 
-    /// A piece that fails here is read again when it is needed, and the failure is reported then.
+    /// Reads a piece in advance; empty after a failure. The piece is then read again when it is
+    /// needed, and the failure is reported at that point.
     private Optional<LogPiece> attempt(Piece piece) {
         try {
             return Optional.of(archive.readLog(piece));

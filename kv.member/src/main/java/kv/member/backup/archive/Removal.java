@@ -6,19 +6,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Finds the pieces to remove from a history of the catalog, in a safe order. Blocks.
+/// Removes pieces of a backup history in a safe order. Blocks.
 ///
-/// Snapshots go first, oldest first. So whenever it is interrupted, every snapshot that is left
-/// still has all entries after it.
+/// Snapshots are removed first, oldest first. So if the removal is interrupted, every remaining
+/// snapshot still has all entries after it.
 ///
 /// @param action deletes a piece, or counts it for a preview
 public record Removal(Archive archive, Action action) {
 
-    /// What is done with a piece.
+    /// The action for each piece that is to be removed.
     @FunctionalInterface
     public interface Action {
 
-        /// Removes one.
+        /// Deletes the piece, or counts it for a preview.
         void remove(Piece piece) throws IOException;
     }
 
@@ -28,8 +28,8 @@ public record Removal(Archive archive, Action action) {
         removeLogs(history, Long.MAX_VALUE, _ -> true);
     }
 
-    /// Keeps a snapshot and all after it. The newest hour stays in the catalog, because its folder
-    /// may still get pieces.
+    /// Removes the pieces before the snapshot `base`. The first piece of the newest hour stays in
+    /// the catalog, because that hour's folder may still get pieces.
     ///
     /// @param cutoffMs pieces without entries are kept from this time on
     public void before(History history, Piece base, long cutoffMs) throws IOException {
@@ -40,7 +40,8 @@ public record Removal(Archive archive, Action action) {
                 : log.last() < base.last() && log.kind() == Piece.Kind.LOG);
     }
 
-    /// The first piece of an hour goes last, because the others are found by it.
+    /// Removes unneeded log pieces. The first piece of an hour is removed last, because the others
+    /// are found through it.
     ///
     /// @param lastIndex hours that begin after this entry are not listed
     private void removeLogs(History history, long lastIndex, Predicate<Piece> unneeded)
@@ -54,7 +55,7 @@ public record Removal(Archive archive, Action action) {
         }
     }
 
-    /// @return whether none is left
+    /// @return whether all given pieces were removed
     private boolean remove(List<Piece> pieces, Predicate<Piece> unneeded) throws IOException {
         List<Piece> removed = pieces.stream().filter(unneeded).toList();
         for (Piece piece : removed) {

@@ -12,7 +12,8 @@ import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 
-/// The file in which a restore tells the new member where its data comes from.
+/// The file that a restore leaves in the data directory to tell the new member which backup history
+/// its data comes from.
 ///
 /// @param index the last restored entry of the history
 public record RestoreMark(String history, long index) {
@@ -20,7 +21,8 @@ public record RestoreMark(String history, long index) {
     private static final int MAX_BYTES = 256;
     private static final Pattern CONTENT = Pattern.compile("([\\w-]+) (\\d{1,18})\n");
 
-    /// Reads the file of a data directory. Without a whole one, the lineage is just not known.
+    /// Reads the restore mark of a data directory; empty if it is missing or incomplete, which only
+    /// leaves the lineage unknown.
     public static Optional<RestoreMark> read(FileAccess files, Path dataDirectory) {
         try (StoreFile file = files.open(DataDirectory.restoreMark(dataDirectory), OpenMode.READ)) {
             ByteBuffer content = ByteBuffer.allocate(MAX_BYTES);

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 
-/// The content of a snapshot's piece: the file that `snapshot save` would write.
+/// Writes and reads the content of a snapshot piece: the file that `snapshot save` would write.
 final class SnapshotContent {
 
     private static final int PART_BYTES = 64 << 10;
@@ -61,7 +61,8 @@ final class SnapshotContent {
         }
     }
 
-    /// Passes failures of the target through the decompression, whose own exceptions mean damage.
+    /// Wraps I/O errors of the target as unchecked, to tell them from the decompressor's own
+    /// exceptions, which mean damage.
     private static final class Source extends FilterInputStream {
 
         Source(InputStream stored) {

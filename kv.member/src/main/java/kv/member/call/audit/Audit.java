@@ -17,8 +17,8 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.OutputQueue;
 import kv.member.loop.Clock;
 
-/// Turns the calls of one member into records, and passes them to its sinks. It never blocks and
-/// never refuses a call. Any thread.
+/// Turns the calls of one member into audit records, and passes them to the audit sinks. It never
+/// blocks and never refuses a call. Any thread.
 public final class Audit {
     private static final int MAX_TEXT_CHARS = 512;
     private static final String OK = "ok";
@@ -34,7 +34,7 @@ public final class Audit {
     public record Caller(String user, String address, String forwardedFor) {
         private static final Caller MEMBER = new Caller("", "member", "");
 
-        /// The caller of a call, whose user is known.
+        /// Describes who has made a call, given the user that was identified for it.
         public static Caller of(CallContext call, String user) {
             return call.internal() ? MEMBER : new Caller(user,
                     call.peer().isEmpty() ? "process" : call.peer(),
@@ -44,7 +44,8 @@ public final class Audit {
 
     /// @param member the member's name
     /// @param writes whether to record all writes
-    /// @param maxBytes the size of the files, of which failed calls get a share
+    /// @param maxBytes the total size of the audit files, of which failed calls may fill a fraction
+    ///     each hour
     public Audit(
             String member, boolean writes, long maxBytes, Clock clock, MetricRegistry metrics) {
         this.member = member;
@@ -68,7 +69,7 @@ public final class Audit {
         return queue;
     }
 
-    /// Whether a request may get a record.
+    /// Whether a request may get an audit record.
     public boolean covers(MessageLite request) {
         return AuditedCalls.covers(request, writes) && !queues.isEmpty();
     }
@@ -76,7 +77,7 @@ public final class Audit {
     /// Records a call that is [covered][#covers] and has succeeded.
     ///
     /// @param call such as `KV/Put`
-    /// @param leaseKeys those of the lease that it has revoked
+    /// @param leaseKeys the keys of the lease that the call has revoked
     public void served(Caller caller, String call, MessageLite request, MessageLite response,
             LeaseKeys leaseKeys) {
         var effect = new Effect(request, response, leaseKeys);
@@ -96,7 +97,7 @@ public final class Audit {
 
     /// Records a change that is no call of etcd's API.
     ///
-    /// @param refusal null if it was made
+    /// @param refusal null if the change was made
     public void changed(Caller caller, String call, String detail, KvException refusal) {
         publish(plain(caller, call, detail, refusal), refusal);
     }
@@ -116,7 +117,7 @@ public final class Audit {
 
     /// Records the revocation of an expired lease.
     ///
-    /// @param keys those that it has deleted
+    /// @param keys the keys that the revocation has deleted
     public void expired(LeaseRevokeRequest request, MessageLite response, LeaseKeys keys) {
         if (!queues.isEmpty() && (writes || keys.count() > 0)) {
             publish(record(Caller.MEMBER, "Lease/Expire", new Effect(request, response, keys), OK),

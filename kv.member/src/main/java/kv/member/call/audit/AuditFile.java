@@ -93,7 +93,7 @@ public final class AuditFile implements AuditSink {
         return json(record).getBytes(StandardCharsets.UTF_8).length + 1;
     }
 
-    /// Leaves out the fields that do not apply.
+    /// Formats a record as JSON, without the fields that do not apply.
     private static String json(AuditRecord record) {
         List<AuditReport.Keys> keys = record.keys().stream()
                 .map(range -> new AuditReport.Keys(range.key(), nullIfEmpty(range.end()))).toList();

@@ -26,10 +26,11 @@ public final class AuditSearch {
     private static final int DEFAULT_RECORDS = 100;
     private static final int MAX_CHARS = 1 << 20;
     private static final long WAIT_MS = 500;
-    /// A string cannot contain this, because its quotes would be escaped.
+    /// The JSON text before a record's revision. No string value can contain it, because its quotes
+    /// would be escaped.
     private static final String REVISION = "\"revision\":";
 
-    /// Null for all records.
+    /// The revisions to search for; null to match all records.
     private final NavigableSet<Long> revisions;
     private final List<AuditReport.Line> found = new ArrayList<>();
     private int roomRecords;
@@ -44,7 +45,7 @@ public final class AuditSearch {
     /// Answers the call `audit`: the newest `limit` records, or those that have changed keys at
     /// one of `revisions`. Blocks.
     ///
-    /// @param queue that of the file
+    /// @param queue the queue of records that wait to be written to the file
     public static AuditReport answer(Path file, OutputQueue<?> queue, JsonObject request) {
         var search = new AuditSearch(ReportJson.read(request, AuditQuery.class));
         queue.await(WAIT_MS);
@@ -70,7 +71,7 @@ public final class AuditSearch {
         }
     }
 
-    /// @return whether older files may have more
+    /// @return whether the search must continue in older files
     private boolean read(Path file) throws IOException {
         var newest = new ArrayDeque<String>();
         long chars = 0;

@@ -32,15 +32,15 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
-/// Which requests are recorded, and which of their fields. A field appears in a record only if it
-/// is named here or in [Effect], so a new one cannot leak a secret. Stateless.
+/// Decides which requests are audited, and which of their fields. A field appears in a record only
+/// if it is named here or in [Effect], so a new field cannot leak a secret. Stateless.
 final class AuditedCalls {
     private AuditedCalls() {
     }
 
-    /// Whether a request may get a record. Allocates nothing for reads and writes of keys.
+    /// Whether a request may get an audit record. Allocates nothing for reads and writes of keys.
     ///
-    /// @param writes whether all writes do
+    /// @param writes whether all writes are audited
     static boolean covers(MessageLite request, boolean writes) {
         return switch (request) {
             case PutRequest put -> writes && !put.getKey().isEmpty();
@@ -69,7 +69,8 @@ final class AuditedCalls {
         return false;
     }
 
-    /// What a request names beside keys; empty for requests that change only keys, or nothing.
+    /// The audit text for a request's arguments other than keys; empty for requests that change
+    /// only keys, or nothing.
     static Optional<String> detail(MessageLite request) {
         return Optional.ofNullable(switch (request) {
             case LeaseGrantRequest grant -> "ttl=" + grant.getTTL();
@@ -115,7 +116,7 @@ final class AuditedCalls {
         return "member=" + Long.toHexString(id);
     }
 
-    /// A URL may have a password before its host.
+    /// Formats peer URLs without the part up to `@`, which may contain a password.
     private static String peerUrls(List<String> urls) {
         return "peer-urls=" + String.join(",", urls.stream()
                 .map(url -> url.substring(url.lastIndexOf('@') + 1)).toList());

@@ -21,7 +21,8 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.audit.AuditRecord;
 import kv.member.log.KeyText;
 
-/// What one call has done, or has tried to do. Immutable after its construction.
+/// The keys and other details that one call has changed or tried to change, for its audit record.
+/// Immutable after its construction.
 final class Effect {
     private static final int MAX_KEY_BYTES = 512;
 
@@ -29,17 +30,17 @@ final class Effect {
     private final String detail;
     private final long revision;
     private long changed;
-    /// Whether it is no more than a write of single keys, or of none.
+    /// Whether the call at most writes single keys, so that it is audited only if all writes are.
     private boolean ordinary;
 
-    /// That of a change without keys.
+    /// Creates the effect of a change that involves no keys.
     Effect(String detail) {
         this.detail = detail;
         revision = 0;
     }
 
     /// @param response null if the call has failed
-    /// @param leaseKeys those of a revoked lease
+    /// @param leaseKeys the keys of the lease that the call has revoked
     Effect(MessageLite request, MessageLite response, LeaseKeys leaseKeys) {
         detail = AuditedCalls.detail(request).orElse("") + switch (response) {
             case MemberAddResponse added ->
@@ -77,7 +78,8 @@ final class Effect {
         };
     }
 
-    /// Without a response it is unknown which branch applies, so both are named.
+    /// Adds the keys of the transaction's branch that ran. Without a response that branch is
+    /// unknown, so both are added.
     private void txn(TxnRequest txn, TxnResponse response) {
         if (response == null) {
             txn.getSuccessList().forEach(operation -> operation(operation, null));

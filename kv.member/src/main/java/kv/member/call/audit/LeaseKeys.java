@@ -5,13 +5,13 @@ import kv.store.lease.Lessor;
 
 /// The keys that the revocation of a lease deletes.
 ///
-/// @param first at most [#MAX_NAMED] of them
-/// @param count the number of all
+/// @param first the first keys, at most [#MAX_NAMED]
+/// @param count the total number of keys
 public record LeaseKeys(List<byte[]> first, int count) {
     public static final int MAX_NAMED = 16;
     public static final LeaseKeys NONE = new LeaseKeys(List.of(), 0);
 
-    /// Looks them up. Exact only on kvd-apply, just before the revocation.
+    /// Looks up the keys of a lease. Exact only on kvd-apply, just before the revocation.
     public static LeaseKeys of(Lessor lessor, long lease) {
         List<byte[]> first = lessor.firstKeys(lease, MAX_NAMED);
         return new LeaseKeys(

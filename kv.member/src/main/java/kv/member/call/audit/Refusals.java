@@ -11,16 +11,16 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 import kv.member.loop.TokenBucket;
 
-/// The allowance for records of failed calls. These need no rights, so without it anybody could
-/// push the records of changes out of the files. Any thread.
+/// Limits the rate of audit records for failed calls. Failing needs no rights, so without a limit
+/// anybody could push the records of changes out of the audit files. Any thread.
 final class Refusals {
     private static final int HOURS_TO_FILL = 100;
     private static final long MARK_DELAY_MS = 10_000;
 
     private final Clock clock;
     private final LongConsumer mark;
-    /// Separate, so that callers without a login hide neither what users try, nor calls that have
-    /// timed out and may have changed something.
+    /// The three buckets are separate, so that a flood without a login hides neither the failures
+    /// of users, nor calls that have timed out and may have changed something.
     private final TokenBucket anonymous;
     private final TokenBucket ofUsers;
     private final TokenBucket timedOut;
@@ -28,7 +28,7 @@ final class Refusals {
     private final AtomicLong unmarked = new AtomicLong();
 
     /// @param maxBytes the size of all audit files
-    /// @param mark records how many were left out since it was last called
+    /// @param mark records how many audit records were omitted since it was last called
     Refusals(long maxBytes, Clock clock, MetricRegistry metrics, LongConsumer mark) {
         this.clock = clock;
         this.mark = mark;
@@ -43,7 +43,7 @@ final class Refusals {
         return new TokenBucket(maxBytes / HOURS_TO_FILL, TimeUnit.HOURS.toNanos(1), clock.nowNs());
     }
 
-    /// Whether the record of a failed call is kept. If not, it is counted.
+    /// Whether the audit record of a failed call is kept. If not, it is counted as omitted.
     boolean keeps(AuditRecord record, KvException refusal) {
         TokenBucket bytes = refusal.status() == StatusCode.UNAVAILABLE
                 || refusal.status() == StatusCode.DEADLINE_EXCEEDED ? timedOut

@@ -8,9 +8,9 @@ import kv.api.spi.audit.AuditSink;
 import kv.member.log.Log;
 import kv.member.log.OutputQueue;
 
-/// A sink of the audit as the output of a queue.
+/// Adapts an audit sink to be the output of an `OutputQueue`.
 ///
-/// @param notes creates the record that tells the sink how many it has missed
+/// @param notes creates the record that reports to the sink how many records it has missed
 record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> notes)
         implements OutputQueue.Output<AuditRecord> {
     private static final Log LOG = Log.of(SinkOutput.class);

@@ -10,14 +10,15 @@ import kv.api.StatusCode;
 import kv.api.text.SizeText;
 import kv.member.loop.TokenBucket;
 
-/// What the clients under one [Limit] have left. They may use the amount of one second at once. The
-/// size of a response is known only afterwards, so bytes can be overdrawn; calls are then refused
-/// until the time has paid for them. Any thread.
+/// The requests and bytes that the clients under one [Limit] may still use, with a burst of one
+/// second's amount. The size of a response is known only afterwards, so bytes can be overdrawn;
+/// calls are then refused until the bucket has refilled. Any thread.
 final class Allowance {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SPARED_CALLS = 10;
-    /// A password costs about a tenth of a second of a core.
+    /// The refill period of the reserves for password checks, each of which costs about 0.1 s of
+    /// CPU.
     private static final long PASSWORD_PERIOD_NS = 5 * SECOND_NS;
 
     private final Limit limit;
@@ -26,19 +27,21 @@ final class Allowance {
     private final LongAdder refused = new LongAdder();
     private final Map<Spared, TokenBucket> reserves = new ConcurrentHashMap<>();
 
-    /// Calls of which a few pass beside the limit. Each kind has its own reserve, so that a client
-    /// who repeats its login keeps out neither health checks, other users nor holders of leases.
+    /// A kind of call of which a few are admitted outside the limit. Each kind has its own reserve,
+    /// so that a client who repeats its login locks out neither health checks, other users nor
+    /// holders of leases.
     sealed interface Spared {
 
         enum Call implements Spared { ALARM, LOCAL_PASSWORD }
 
-        /// @param user empty for all names that are no user's, so that nobody can add reserves
-        /// @param renewing whether its connection renews leases
+        /// @param user the user who logs in; empty for all unknown names, so that nobody can create
+        ///     more reserves
+        /// @param renewing whether the login's connection renews leases
         record Login(String user, boolean renewing) implements Spared {
         }
     }
 
-    /// @param bucket null for any amount
+    /// @param bucket the token bucket; null if the amount is unlimited
     private record Rate(TokenBucket bucket, KvException refusal) {
 
         Rate(OptionalLong perSecond, long nowNs, KvException refusal) {
@@ -85,9 +88,9 @@ final class Allowance {
         return refused.sum();
     }
 
-    /// Checks that there is something left.
+    /// Checks that neither the requests nor the bytes are used up.
     ///
-    /// @throws KvException `ResourceExhausted` if not
+    /// @throws KvException `ResourceExhausted` if one of them is
     void check(long nowNs) {
         Rate first = requests.usedUp(nowNs) ? requests : bytes;
         if (first == requests || bytes.usedUp(nowNs)) {

@@ -22,8 +22,8 @@ import kv.member.loop.Clock;
 import kv.member.loop.TokenBucket;
 import kv.store.auth.AuthState;
 
-/// Refuses the calls of users and addresses that have used up their limits. A call counts for both.
-/// Any thread; callers without a limit touch no shared state.
+/// Refuses the calls of users and addresses that have used up their rate limits. A call counts for
+/// both its user and its address. Any thread; callers without a limit touch no shared state.
 public final class ClientLimits {
 
     /// The key that `endpoint health` reads.
@@ -34,16 +34,18 @@ public final class ClientLimits {
 
     private final Clock clock;
     private final Supplier<AuthState> accounts;
-    /// The results of [Subject#host(String)], which is too slow for each call and watch event.
+    /// Caches the results of [Subject#host(String)], which is too slow for each call and watch
+    /// event.
     private final Map<String, String> hosts = new ConcurrentHashMap<>();
     /// The connections under a limit that have lately asked to renew a lease.
     private final Set<String> renewing = ConcurrentHashMap.newKeySet();
     private volatile Map<String, Allowance> users = Map.of();
     private volatile Map<String, Allowance> addresses = Map.of();
-    /// Keeps the metric from falling when a limit is replaced. Guarded by this object's lock.
+    /// The refusals of limits that were replaced or lifted, so that the metric never falls. Guarded
+    /// by this object's lock.
     private long refusalsOfFormerLimits;
 
-    /// A call, as far as limits depend on it.
+    /// The properties of a call on which rate limits depend.
     public interface Use {
 
         /// The caller's name; empty without a valid login, and while authentication is off.
@@ -102,13 +104,13 @@ public final class ClientLimits {
 
     /// Checks a unary call, or the opening of a stream.
     ///
-    /// @throws kv.api.KvException to refuse it
+    /// @throws kv.api.KvException if the caller has used up a limit
     public void admit(Use call) {
         count(call, call.request(), true);
     }
 
-    /// Counts a request of a stream. Only a new watcher can be refused by itself; any other refusal
-    /// would end the stream.
+    /// Counts a request of a stream. Only a request for a new watcher can be refused individually;
+    /// any other refusal would end the stream.
     ///
     /// @throws kv.api.KvException to refuse the watcher
     public void received(Use call, MessageLite request) {
@@ -140,8 +142,8 @@ public final class ClientLimits {
         use(user, address, 1, request == null ? 0 : request.getSerializedSize());
     }
 
-    /// Forgetting all does little harm: a renewal whose token has expired comes here too, just
-    /// before the login.
+    /// Remembers a connection that renews leases. Clearing the full set does little harm: a renewal
+    /// whose token has expired adds its connection again, just before the login.
     private void noteRenewal(Use call) {
         if (call.method().equals(RENEWAL)) {
             if (renewing.size() >= MAX_RENEWING) {
@@ -160,7 +162,7 @@ public final class ClientLimits {
         }
     }
 
-    /// Whether the events of a stream must wait until the time has paid for the bytes so far.
+    /// Whether the caller's byte limit is used up, so that the events of its stream must wait.
     public boolean outOfBytes(Use call) {
         Allowance user = ofUser(call);
         Allowance address = ofAddress(call.address());
@@ -168,11 +170,12 @@ public final class ClientLimits {
                 || address != null && address.outOfBytes(clock.nowNs())) && !exempt(call);
     }
 
-    /// Decides whether a password of a local call is checked, which takes long.
+    /// Admits the expensive password check of a call under `/kvd/`, according to the limit of the
+    /// sender's address.
     ///
     /// @param peer host and port of the sender
-    /// @return to be run if the password is right
-    /// @throws kv.api.KvException if the sender has had too many wrong ones
+    /// @return the action that refunds the attempt; to be run if the password is right
+    /// @throws kv.api.KvException if the sender has sent too many wrong passwords
     public Runnable admitPassword(String peer) {
         Allowance address = ofAddress(Source.host(peer));
         if (address != null) {
@@ -206,7 +209,7 @@ public final class ClientLimits {
                 : addresses.get(address.startsWith("[") ? host(address) : address);
     }
 
-    /// The name of an IPv6 address, which is parsed only for its first call.
+    /// The canonical form of an IPv6 address, cached so that it is parsed only for its first call.
     String host(String address) {
         String host = hosts.get(address);
         if (host == null) {
@@ -219,10 +222,11 @@ public final class ClientLimits {
         return host;
     }
 
-    /// These calls must get through, but cost an entry of the log or the hash of a password. A
-    /// health check needs both, and the renewals of a lease need a new login from time to time.
+    /// The reserve for an alarm or login call. These must get through, but cost a log entry or a
+    /// password hash. A health check needs both, and lease renewals need a new login from time to
+    /// time.
     ///
-    /// @return null for all others
+    /// @return null for all other calls
     private Spared spared(Use call) {
         return switch (call.request()) {
             case AlarmRequest _ -> Spared.Call.ALARM;
@@ -233,7 +237,8 @@ public final class ClientLimits {
         };
     }
 
-    /// A limit must not end leases, or make a member look dead.
+    /// Whether a call is never limited: a limit must not let leases expire, or make a member look
+    /// dead.
     private boolean exempt(Use call) {
         return switch (call.request()) {
             case StatusRequest _, MemberListRequest _ -> true;

@@ -3,14 +3,14 @@ package kv.member.call.limit;
 import java.util.OptionalLong;
 import kv.api.report.LimitRecord;
 
-/// What a user or an address may use at this member.
+/// The rates of requests and bytes that a user or an address may use at this member.
 ///
 /// @param subject the clients that share the limit
 /// @param requests requests in a second; empty for any number
 /// @param bytes bytes of requests and responses in a second; empty for any number
 record Limit(Subject subject, OptionalLong requests, OptionalLong bytes) {
 
-    /// Checks a limit from a request or from the file.
+    /// Validates and converts a limit from a request or from the limits file.
     ///
     /// @throws kv.api.KvException if it is no valid limit
     static Limit of(LimitRecord given) {

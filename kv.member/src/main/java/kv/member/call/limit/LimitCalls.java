@@ -24,12 +24,13 @@ public final class LimitCalls {
 
     private final LimitFile file;
     private final ClientLimits admission;
-    /// This object's lock guards this field and the next.
+    /// The allowance of each limited user or address. This object's lock guards this field and the
+    /// next.
     private final Map<Subject, Allowance> limits = new LinkedHashMap<>();
-    /// Null while the file has the current limits.
+    /// Why the limits could not be saved; null while the file has the current limits.
     private String unsaved;
 
-    /// Reads the saved limits, and passes them to the admission.
+    /// Reads the saved limits, and passes them to [ClientLimits].
     public LimitCalls(FileAccess files, Path path, ClientLimits admission) {
         this.file = new LimitFile(files, path);
         this.admission = admission;
@@ -40,7 +41,7 @@ public final class LimitCalls {
         }
     }
 
-    /// The calls, which are for root alone.
+    /// The calls under `/kvd/` that list and change limits. Only root may make them.
     public List<LocalCall> calls() {
         return List.of(LocalCall.forRoot("limits", (_, _) -> list()),
                 LocalCall.change("set-limit", (request, _) -> set(Limit.of(read(request)))),

@@ -25,8 +25,8 @@ record LimitFile(FileAccess files, Path path) {
     private static final Log LOG = Log.of(LimitFile.class);
     private static final int MAX_BYTES = 8 << 20;
 
-    /// Reads the limits. A damaged file gives none, because a member serves better without its
-    /// limits than not at all.
+    /// Reads the limits. A damaged file yields no limits, because serving without limits is better
+    /// than not serving.
     List<Limit> read() {
         if (!files.exists(path)) {
             return List.of();
@@ -47,7 +47,7 @@ record LimitFile(FileAccess files, Path path) {
 
     /// Replaces the limits atomically and durably.
     ///
-    /// @throws IOException if the file may still have the former ones
+    /// @throws IOException if the file may still have the former limits
     void write(List<Limit> limits) throws IOException {
         Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {

@@ -6,9 +6,9 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.report.LimitRecord;
 
-/// The clients to which a limit applies.
+/// The user or IP address to which a rate limit applies.
 ///
-/// @param kind what the name is
+/// @param kind whether `name` is a user or an address
 /// @param name a user's name, or an IP address in the one form that [#host(String)] returns
 record Subject(Kind kind, String name) {
 
@@ -23,7 +23,7 @@ record Subject(Kind kind, String name) {
         }
     }
 
-    /// Reads the field `user` or `address`.
+    /// Reads the subject from a limit's field `user` or `address`.
     ///
     /// @throws KvException unless there is exactly one, and it is valid
     static Subject of(LimitRecord given) {
@@ -52,8 +52,8 @@ record Subject(Kind kind, String name) {
                 + " \"kvsh top --clients\" shows it");
     }
 
-    /// The name under which the limit of a caller's address is found. An IPv6 address has many
-    /// spellings.
+    /// The canonical form of a caller's address, under which its limit is found. An IPv6 address
+    /// has many spellings.
     static String host(String address) {
         return address.startsWith("[") ? host(InetAddress.ofLiteral(
                 withoutZone(address.substring(1, address.length() - 1)))) : address;

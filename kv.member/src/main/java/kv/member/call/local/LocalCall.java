@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 import kv.api.report.MemberListReport;
 import kv.store.schema.MemberRow;
 
-/// One of kvd's own calls. A client may repeat it, so it must be idempotent.
+/// One of kvd's own HTTP calls under `/kvd/`, which a member answers from its local state. A client
+/// may repeat it, so it must be idempotent.
 ///
 /// @param name the path after `/kvd/`
 /// @param rights who may make it while authentication is on
@@ -27,23 +28,25 @@ public record LocalCall(String name, Rights rights, boolean changes, Handler han
         Object answer(JsonObject request, String user);
     }
 
-    /// A question that only root may ask.
+    /// Creates a read-only call that only root may make.
     public static LocalCall forRoot(String name, Handler handler) {
         return new LocalCall(name, Rights.ROOT, false, handler);
     }
 
-    /// A question that every user may ask. The text of an error belongs in the answer's field
-    /// `error`, which only root gets to read.
+    /// Creates a read-only call that every user may make. The text of an error belongs in the
+    /// answer's field `error`, which only root gets to read.
     public static LocalCall forUsers(String name, Handler handler) {
         return new LocalCall(name, Rights.USER, false, handler);
     }
 
-    /// A change that only root may make. The audit records its request, so that has no secrets.
+    /// Creates a mutating call that only root may make. The audit records its request, which must
+    /// therefore contain no secrets.
     public static LocalCall change(String name, Handler handler) {
         return new LocalCall(name, Rights.ROOT, true, handler);
     }
 
-    /// The list of members. etcd's needs a token, which nobody gets without a quorum.
+    /// Creates the call that lists the members. etcd's `MemberList` needs a token, which nobody
+    /// gets without a quorum.
     public static LocalCall members(Supplier<List<MemberRow>> members) {
         return forUsers("members", (_, _) -> new MemberListReport(members.get().stream()
                 .map(row -> new MemberListReport.Entry(

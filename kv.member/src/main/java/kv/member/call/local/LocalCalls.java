@@ -37,12 +37,14 @@ public final class LocalCalls implements HttpHandler {
     private final Changes changes;
     private final Executor threads;
     private final Map<String, LocalCall> calls = new ConcurrentHashMap<>();
-    /// Separate for root, so that other users cannot keep it out.
+    /// Bounds the running calls. Root-only calls have separate permits, so that other users cannot
+    /// lock root out.
     private final Map<LocalCall.Rights, Semaphore> running = Map.of(
             LocalCall.Rights.ROOT, new Semaphore(MAX_RUNNING),
             LocalCall.Rights.USER, new Semaphore(MAX_RUNNING));
 
-    /// The member's users, their rights and limits. The methods refuse with a [KvException].
+    /// Identifies callers, and checks their rights and limits. The methods refuse with a
+    /// [KvException].
     public interface Access {
         /// Finds out who has sent a request. Called on its event loop.
         CompletableFuture<Identity> identify(HttpExchange exchange);
@@ -50,14 +52,15 @@ public final class LocalCalls implements HttpHandler {
         /// Checks the rights of a caller.
         void require(LocalCall.Rights rights, Identity caller);
 
-        /// Applies the limits to a caller without the role root, who could not lift them.
+        /// Applies the rate limits to a caller without the role root. Root is exempt, so that it
+        /// can always lift them.
         void admit(HttpExchange exchange, Identity user);
 
-        /// Counts the response to such a caller.
+        /// Counts a response against the limits of a caller without the role root.
         void sent(HttpExchange exchange, Identity user, int bytes);
     }
 
-    /// Hears of every call that changes something, or has tried to.
+    /// Is notified of every call that changes something, or has tried to.
     @FunctionalInterface
     public interface Changes {
         /// @param refusal null if the change was made
@@ -72,7 +75,7 @@ public final class LocalCalls implements HttpHandler {
         this.threads = threads;
     }
 
-    /// Serves one more call from now on.
+    /// Registers a call, which is served from now on.
     public void add(LocalCall call) {
         if (calls.putIfAbsent(PATH + "/" + call.name(), call) != null) {
             throw new IllegalArgumentException("two calls have the name " + call.name());
@@ -118,7 +121,7 @@ public final class LocalCalls implements HttpHandler {
             throw new KvException(
                     StatusCode.UNAVAILABLE, "kvd: its URL leads to the member " + memberId);
         }
-        // A form on another site cannot post this type in the name of a browser's certificate.
+        // Against CSRF: a form on another site cannot post JSON with a browser's certificate.
         boolean posted = exchange.method().equals("POST")
                 && exchange.header("content-type").orElse("").startsWith(JSON);
         if (!posted && (call.changes() || !exchange.method().equals("GET"))) {
@@ -189,7 +192,8 @@ public final class LocalCalls implements HttpHandler {
         return request;
     }
 
-    /// The request as its handler has read it. A refused body stays as it came: it may be no JSON.
+    /// The request text for the audit, as the handler has parsed it. A refused body stays as it
+    /// came, because it may not be JSON.
     private static String recorded(HttpExchange exchange, KvException refusal) {
         boolean parsed = exchange.body().length > 0 ? refusal == null : !exchange.query().isEmpty();
         return parsed ? request(exchange).toString()
@@ -208,7 +212,8 @@ public final class LocalCalls implements HttpHandler {
         }
     }
 
-    /// Gson reports a missing or mistyped field with these exceptions.
+    /// Converts a handler's failure to a refusal. The runtime exceptions with which Gson reports a
+    /// missing or mistyped field mean an invalid request.
     ///
     /// @param root whether the caller may read the text of any other exception
     private static KvException refusal(Throwable failure, boolean root) {

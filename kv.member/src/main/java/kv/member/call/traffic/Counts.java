@@ -2,7 +2,7 @@ package kv.member.call.traffic;
 
 import kv.api.report.ClientsReport;
 
-/// Numbers by user, by address and by prefix. Not thread-safe.
+/// Traffic totals by user, by address and by key prefix. Not thread-safe.
 public final class Counts {
     private final HeavyHitters users = new HeavyHitters(false);
     private final HeavyHitters addresses = new HeavyHitters(false);
@@ -32,7 +32,7 @@ public final class Counts {
         }
     }
 
-    /// Adds the numbers of another instance, and their error.
+    /// Adds the totals of another instance, and their error bounds.
     void addAll(Counts other) {
         users.addAll(other.users);
         addresses.addAll(other.addresses);
@@ -53,7 +53,7 @@ public final class Counts {
         return addresses.tallies().mapToDouble(Tally::load).max().orElse(0);
     }
 
-    /// Callers without a login are no user.
+    /// The highest load of any user. Callers without a login do not count as a user.
     double loadOfHeaviestUser() {
         return users.tallies().filter(tally -> !tally.source().user().isEmpty())
                 .mapToDouble(Tally::load).max().orElse(0);

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import kv.api.report.ClientsReport;
 
-/// The tallies of the names with the most load, by the algorithm of Misra and Gries. Not
-/// thread-safe.
+/// The tallies of the users, addresses or prefixes with the most load, by the algorithm of Misra
+/// and Gries. Not thread-safe.
 ///
 /// When a new name finds the table full, the median weight is subtracted from all, and those with
 /// nothing left are dropped. So no tally is too high, and none lacks more load than [#error]. That
@@ -15,7 +15,7 @@ final class HeavyHitters {
     private static final int SLOT_BITS = 8;
 
     private final boolean ofPrefixes;
-    /// Those from [#size] on wait to be used again, or are null.
+    /// The first [#size] tallies are in use. The others are kept for reuse, or are null.
     private final Tally[] tallies = new Tally[CAPACITY];
     /// A hash table with linear probing.
     private final Tally[] slots = new Tally[1 << SLOT_BITS];

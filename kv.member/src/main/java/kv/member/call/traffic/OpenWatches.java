@@ -16,11 +16,13 @@ import kv.store.watch.WatchStream;
 /// The watch streams of clients. Their watchers are counted only for a report, on the event loops
 /// that own them. Any thread.
 public final class OpenWatches {
-    /// With more watchers on one event loop, their prefixes are estimated from a sample.
+    /// The number of watchers on one event loop above which their prefixes are estimated from a
+    /// sample.
     private static final int MAX_SAMPLE = 20_000;
     private static final long WAIT_MS = 5_000;
 
-    /// Each loop's streams are a ring, which is confined to that loop.
+    /// For each event loop, the head of a circular linked list of its streams, which is confined to
+    /// that loop.
     private final Map<Executor, Link> rings = new ConcurrentHashMap<>();
 
     private static final class Link {
@@ -37,7 +39,8 @@ public final class OpenWatches {
 
     /// Adds a stream. Called on its event loop.
     ///
-    /// @return must be run there when the stream has ended
+    /// @return the action that removes the stream; must be run on the same loop when the stream has
+    ///     ended
     public Runnable add(CallContext call, String user, WatchStream stream) {
         Link head = rings.computeIfAbsent(call.loop(), _ -> new Link(null, null));
         var link = new Link(Source.ofKey(user, call.peer(), ByteString.EMPTY), stream);

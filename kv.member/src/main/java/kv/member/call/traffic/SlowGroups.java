@@ -12,20 +12,22 @@ import kv.member.log.KeyText;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
 
-/// Slow requests, grouped by method, prefix, user and address. A group ends an hour after its
-/// latest request. Any thread; other requests never take the lock.
+/// Slow requests, grouped by method, prefix, user and address. A group expires an hour after its
+/// latest request. Any thread; fast requests never take the lock.
 final class SlowGroups {
     static final int MAX_GROUPS = 256;
     private static final long KEPT_MS = TimeUnit.HOURS.toMillis(1);
 
     private final Clock clock;
     private final long limitNs;
-    /// The group with the latest request is last, so the longest unused one makes room.
+    /// The groups in the order of their latest requests, so that the least recently used one is
+    /// evicted.
     private final SequencedMap<Name, Group> groups = new LinkedHashMap<>();
     private long dropped;
 
-    /// The generated methods of a record are slow until they are compiled, and these first run on
-    /// the event loop of an overloaded member.
+    /// The key of a group. `equals` and `hashCode` are written by hand, because a record's
+    /// generated ones are slow until they are compiled, and they first run on the event loop of an
+    /// overloaded member.
     private record Name(String method, String prefix, String user, String address) {
         @Override
         public boolean equals(Object other) {

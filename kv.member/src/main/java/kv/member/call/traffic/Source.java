@@ -15,20 +15,20 @@ import kv.api.pb.v3electionpb.ResignRequest;
 import kv.api.pb.v3lockpb.LockRequest;
 import kv.api.pb.v3lockpb.UnlockRequest;
 
-/// Who has sent a request, and for which keys. Names are told apart by hashes of 64 bits, so that
-/// counting creates no text.
+/// The user, address and key prefix for which a request's traffic is counted. Names are told apart
+/// by 64-bit hashes, so that counting creates no strings.
 ///
 /// @param user empty without a login
 /// @param peer host and port
 /// @param key begins with the prefix; empty for a request without keys
 /// @param prefixBytes the length of the prefix
 public record Source(String user, String peer, ByteString key, int prefixBytes) {
-    /// A longer prefix is cut.
+    /// The maximum length of a counted key prefix; a longer one is truncated.
     static final int MAX_PREFIX_BYTES = 64;
     private static final int FOLDERS = 2;
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-    /// @param request null if there is none yet
+    /// @param request the call's request; null if none has arrived yet
     public static Source of(String user, String peer, MessageLite request) {
         return ofKey(user, peer, firstKey(request));
     }

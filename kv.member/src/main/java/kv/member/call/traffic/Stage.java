@@ -2,14 +2,14 @@ package kv.member.call.traffic;
 
 /// Where a call spends its time.
 public enum Stage {
-    /// For its login, its turn, memory or a thread.
+    /// The call waits for its login, its place in a queue, memory or a thread.
     WAITING,
-    /// For the leader, the other members and their disks.
+    /// The call waits for the leader, the other members and their disks.
     CONSENSUS,
-    /// For its entry to be applied, and the committed ones before it.
+    /// The call waits until its entry and the committed ones before it are applied.
     APPLY,
-    /// In the service, which reads the state.
+    /// The call runs in its service, which reads the state.
     READ,
-    /// Until the protocol has the whole response.
+    /// The call is passing its response to the protocol.
     SENDING
 }

@@ -12,19 +12,19 @@ public final class StageTimes {
     private Stage stage = Stage.WAITING;
     private long sinceNs;
 
-    /// Begins now, in [Stage#WAITING].
+    /// Starts timing a call now, in [Stage#WAITING].
     public StageTimes(Clock clock) {
         this.clock = clock;
         startNs = clock.nowNs();
         sinceNs = startNs;
     }
 
-    /// Ends the current stage now.
+    /// Ends the current stage now, and begins `next`.
     public void enter(Stage next) {
         enter(next, clock.nowNs());
     }
 
-    /// Ends the current stage at a known time, but not before it has begun.
+    /// Ends the current stage at `atNs`, but not before its start, and begins `next`.
     public void enter(Stage next, long atNs) {
         long tookNs = Math.max(0, atNs - sinceNs);
         spentNs[stage.ordinal()] += tookNs;
@@ -42,12 +42,12 @@ public final class StageTimes {
         return sinceNs;
     }
 
-    /// The time from the arrival to [#sinceNs].
+    /// The time from the call's arrival to the start of the current stage.
     public long totalNs() {
         return sinceNs - startNs;
     }
 
-    /// The time in a stage, without that since [#sinceNs].
+    /// The time spent in a stage, not counting the stage that is still running.
     public long spentNs(Stage of) {
         return spentNs[of.ordinal()];
     }

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import kv.api.report.ClientsReport;
 import kv.member.log.KeyText;
 
-/// The numbers of one user, address or prefix. Mutable, so that its table can use it again.
+/// The traffic totals of one user, address or prefix. Mutable, so that its table can reuse it.
 final class Tally {
     private static final int BYTES_PER_LOAD = 1 << 10;
 
     long id;
-    /// The load, minus what the table has subtracted to make room.
+    /// The load, minus what the table has subtracted when it evicted lighter tallies.
     long weight;
     private long requests;
     private long receivedBytes;
@@ -18,12 +18,12 @@ final class Tally {
     private long errors;
     private String user;
     private String peer;
-    /// Null in the tables of users and addresses.
+    /// The key prefix; null in the tables of users and addresses.
     private byte[] prefix;
     private int prefixBytes;
 
-    /// Makes this an amount that is to be added to tables. Its load is one for each request, and
-    /// one for each KiB that was begun.
+    /// Overwrites the totals with an amount that is to be added to tables. Its load is one for each
+    /// request, plus one for each KiB, rounded up.
     void set(long count, long received, long sent, long tookNs, boolean failed) {
         requests = count;
         receivedBytes = received;
@@ -33,7 +33,7 @@ final class Tally {
         weight = count + Math.ceilDiv(received + sent, BYTES_PER_LOAD);
     }
 
-    /// Starts at zero for another name.
+    /// Resets the totals, to reuse this tally for another user, address or prefix.
     void reuse(long newId) {
         id = newId;
         set(0, 0, 0, 0, false);
@@ -60,7 +60,7 @@ final class Tally {
         peer = latest.peer();
     }
 
-    /// Requests plus KiB.
+    /// The load: the number of requests plus the KiB received and sent.
     double load() {
         return requests + (double) (receivedBytes + sentBytes) / BYTES_PER_LOAD;
     }

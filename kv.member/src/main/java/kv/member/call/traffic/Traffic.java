@@ -14,13 +14,14 @@ import kv.api.report.SlowRequestsReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
 
-/// The requests of the last 10 to 20 seconds, and the slow ones. Any thread.
+/// Counts the client requests of the last 10 to 20 seconds, and collects the slow ones. Any thread.
 ///
 /// Each event loop counts in a shard of its own, whose lock only its calls and a report take. A
 /// shard has the numbers of two periods, and the next request or report drops outdated ones.
 public final class Traffic {
     static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
-    /// These wait for other clients, so their time says nothing about the member.
+    /// The methods that wait for other clients, so that their duration says nothing about the
+    /// member.
     private static final Set<String> IDLING =
             Set.of(LockMethods.LOCK.fullName(), ElectionMethods.CAMPAIGN.fullName());
 
@@ -55,7 +56,7 @@ public final class Traffic {
 
     /// The report on clients.
     ///
-    /// @param watchers those that exist now
+    /// @param watchers the counts of the watchers that exist now
     public ClientsReport clients(Counts watchers) {
         long nowNs = clock.nowNs();
         return new ClientsReport(countedNs(nowNs), all(nowNs).report(), watchers.report());
@@ -89,7 +90,7 @@ public final class Traffic {
                 / Math.max(1, countedNs(nowNs));
     }
 
-    /// Drops the numbers so far.
+    /// Discards the traffic counted so far.
     public void clear() {
         shards.forEach(Shard::clear);
     }
@@ -99,9 +100,9 @@ public final class Traffic {
         return slow.report();
     }
 
-    /// The numbers of one event loop.
+    /// The traffic counters of one event loop.
     public final class Shard {
-        /// Both are null until the first request.
+        /// The counts of the current period. Like `previous`, null until the first request.
         private Counts current;
         private Counts previous;
         private long endNs = originNs;

@@ -16,7 +16,8 @@ final class EngineParts {
     private EngineParts() {
     }
 
-    /// Lists those that exist, without the record that names the engine.
+    /// Lists the engine's files and the derived files that exist, without the file that names the
+    /// engine.
     static List<Path> in(FileAccess files, DataDirectory directory) throws IOException {
         List<Path> parts = new ArrayList<>();
         if (directory.engine().isPresent()) {

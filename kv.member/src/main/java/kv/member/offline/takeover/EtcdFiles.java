@@ -8,7 +8,7 @@ import kv.member.cluster.Membership;
 import kv.store.file.FileAccess;
 import kv.store.wal.WalDirectory;
 
-/// What the tools can learn from the files of a stopped etcd member, without changing them.
+/// Read-only access to the files of a stopped etcd member, for the offline tools.
 ///
 /// @param snapDirectory etcd's directory `member/snap`
 public record EtcdFiles(FileAccess files, Path snapDirectory) {

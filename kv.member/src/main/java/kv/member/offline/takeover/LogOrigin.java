@@ -24,7 +24,7 @@ import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 
-/// Whether a storage engine has its data from a log.
+/// Whether a storage engine's data was produced by the entries of a given log.
 ///
 /// Index and term do not tell. If etcd's files are copied back after a takeover, etcd elects the
 /// same term as kvd did, and writes other entries at the same indexes. So the entries are applied
@@ -33,16 +33,16 @@ enum LogOrigin {
 
     /// The entries of the log lead to the engine's data.
     SAME_HISTORY,
-    /// They lead to other data, or end before the engine's last entry.
+    /// The entries of the log lead to other data, or end before the engine's last entry.
     OTHER_HISTORY,
     /// Entries for the comparison are gone, or would not fit into memory.
     UNKNOWN;
 
-    /// The entries may take this part of the heap; their rows take as much again.
+    /// The compared entries may take the heap divided by this; their rows take as much again.
     private static final int HEAP_DIVISOR = 8;
     private static final int ENTRY_OVERHEAD_BYTES = 64;
 
-    /// Compares them, and changes nothing. etcd may be running.
+    /// Compares a log with a storage engine, and changes nothing. etcd may be running.
     ///
     /// @param root the data directory
     /// @throws kv.store.file.StoreRefusal if a log is damaged
@@ -67,8 +67,8 @@ enum LogOrigin {
         return same ? SAME_HISTORY : OTHER_HISTORY;
     }
 
-    /// The member in `etcd-original`, if this log continues its log. It does not after a restore,
-    /// or if an older copy of etcd's files was put back.
+    /// The etcd member kept in `etcd-original`, if the given log continues that member's log. It
+    /// does not after a restore, or if an older copy of etcd's files was put back.
     private static Optional<EtcdMember> takenOver(Path root, WalDirectory log) throws IOException {
         Path database = EtcdGuard.path(DataDirectory.etcdOriginal(root));
         Path snap = database.getParent();
@@ -108,7 +108,8 @@ enum LogOrigin {
         }
     }
 
-    /// Releases of level 0 stored no rules of apply, and did not follow those of etcd 3.4.
+    /// Removes the apply rules from the loaded contents if the engine has none. Releases of level 0
+    /// stored no apply rules, and did not follow those of etcd 3.4.
     private static Contents withRulesOf(StorageEngine engine, Contents loaded) {
         byte[] rules = ClusterRows.key(ClusterRows.APPLY_RULES);
         return engine.get(Table.CLUSTER, rules) != null ? loaded : new Contents(loaded.left(),

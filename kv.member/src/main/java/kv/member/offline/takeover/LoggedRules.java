@@ -12,20 +12,21 @@ import kv.store.wal.WalContents;
 /// ignored these entries, so its database has no rules, or those of an old snapshot. Stateless.
 final class LoggedRules {
 
-    /// The first byte of a checkpoint of leases. The second is its length.
+    /// The first byte of an encoded lease checkpoint command. The second byte is the checkpoint's
+    /// length.
     private static final byte CHECKPOINT = 0x5a;
 
     private LoggedRules() {
     }
 
-    /// Whether an entry may set rules: it is a checkpoint of no lease.
+    /// Whether an entry may set apply rules, which kvd sends as a lease checkpoint without leases.
     static boolean concerns(EncodedEntry entry) {
         byte[] content = entry.content();
         return entry.type() == EntryKind.NORMAL.ordinal() && content.length > 1
                 && content[0] == CHECKPOINT && content[1] == 0;
     }
 
-    /// Returns the rules after an entry; empty if the log does not say.
+    /// Returns the apply rules in force after the entry at `index`; empty if the log does not say.
     ///
     /// @param found content of the log, with all entries that [#concerns] accepts
     static Optional<ApplyRules> at(WalContents found, long index) {

@@ -18,8 +18,8 @@ import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.wal.WalDirectory;
 
-/// Finds a directory of kvd in which etcd has run since, or over which its files were copied. The
-/// log may then be etcd's, and applying it to kvd's engine would mix two histories.
+/// Detects a data directory of kvd in which etcd has run since, or over which etcd's files were
+/// copied. The log may then be etcd's, and applying it to kvd's engine would mix two log histories.
 ///
 /// etcd cannot have run while the guard is there. Without the guard, [LogOrigin] decides, and the
 /// advice follows from its result. Nothing is changed.
@@ -28,8 +28,8 @@ import kv.store.wal.WalDirectory;
 public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirectory log,
         StorageProvider provider, StorageOptions options) {
 
-    /// In a cluster, neither history will do: the copied log may lack entries that the member has
-    /// acknowledged, and a restore founds another cluster.
+    /// The advice for a member of a cluster, where neither history is usable: the copied log may be
+    /// missing entries that the member has acknowledged, and a restore founds another cluster.
     private static final String IN_A_CLUSTER = "If the other members have a majority, remove this"
             + " member and add it again with an empty directory.";
 
@@ -44,7 +44,7 @@ public record MixedDirectory(FileAccess files, DataDirectory directory, WalDirec
         if (StrayDatabase.hasData(files, root)) {
             throw withDatabase(origin());
         }
-        // Earlier releases wrote no guard, so its absence alone says nothing.
+        // Earlier releases wrote no guard, so a missing guard does not prove that etcd has run.
         boolean snapFiles = !SnapFile.list(files, directory.snapDirectory()).isEmpty();
         if (log.holdsLog() && (snapFiles || files.exists(DataDirectory.etcdOriginal(root)))) {
             LogOrigin origin = origin();

@@ -34,7 +34,8 @@ public final class ReturnInPlace {
 
     private static final String MEMBER = "member";
     private static final String NEW = "new";
-    /// Has the path of the log, if that is outside of the data directory.
+    /// The name of the file that stores the log's path, if the log is outside of the data
+    /// directory.
     private static final String LOG = "wal-dir";
 
     /// Writes the member's data as a directory of etcd.
@@ -49,7 +50,7 @@ public final class ReturnInPlace {
     private final DataDirectory directory;
     private final Path staged;
 
-    /// Refers to a directory.
+    /// Prepares to return a data directory to etcd. Changes nothing yet.
     public ReturnInPlace(FileAccess files, DataDirectory directory) {
         this.files = files;
         this.directory = directory;
@@ -60,14 +61,15 @@ public final class ReturnInPlace {
         return dataDirectory.resolve(MEMBER).resolve("returning");
     }
 
-    /// Whether a directory is between steps 2 and 5, where neither kvd nor etcd can use it.
+    /// Whether a return to etcd was interrupted between steps 2 and 5, where neither kvd nor etcd
+    /// can use the directory.
     public static boolean unfinished(FileAccess files, Path dataDirectory) {
         return files.exists(EtcdGuard.path(staged(dataDirectory)));
     }
 
-    /// Checks that no return is unfinished.
+    /// Checks that the directory is not in the middle of a return to etcd.
     ///
-    /// @throws StoreRefusal if one is
+    /// @throws StoreRefusal if a return is unfinished
     public static void refuseUnfinished(FileAccess files, Path dataDirectory) {
         if (unfinished(files, dataDirectory)) {
             throw new StoreRefusal(dataDirectory, "is on its way back to etcd",
@@ -76,7 +78,8 @@ public final class ReturnInPlace {
         }
     }
 
-    /// Steps 1 and 2.
+    /// Writes a complete etcd directory to `member/returning`, and marks the return as begun (steps
+    /// 1 and 2).
     ///
     /// @param log the member's log
     public void begin(WalDirectory log, Export export) throws IOException {
@@ -104,7 +107,8 @@ public final class ReturnInPlace {
         files.deleteTree(staged);
     }
 
-    /// Steps 3 to 6, as far as they are left. The storage engine must be closed.
+    /// Replaces kvd's files by the staged files of etcd, as far as that is still to do (steps 3 to
+    /// 6). The storage engine must be closed.
     ///
     /// @return the new name of `etcd-original`, if this call has renamed it
     public Optional<Path> finish() throws IOException {
@@ -122,7 +126,8 @@ public final class ReturnInPlace {
         return renamed;
     }
 
-    /// The log may be etcd's too then, and step 4 would delete it.
+    /// Refuses to continue if etcd has written a database here meanwhile. The log may then be
+    /// etcd's too, and replacing it would delete that data.
     private void refuseDataOfEtcd(WalDirectory log) throws IOException {
         if (StrayDatabase.hasData(files, directory.root())) {
             throw new StoreRefusal(EtcdGuard.path(directory.root()), "shows that etcd was started"
@@ -145,7 +150,8 @@ public final class ReturnInPlace {
         }
     }
 
-    /// Deletes the record of the engine last, because it has the name of the files.
+    /// Deletes the storage engine. The file that names the engine is deleted last, because the
+    /// other files are found through it.
     private void deleteEngine() throws IOException {
         if (directory.engine().isPresent()) {
             for (Path part : EngineParts.in(files, directory)) {
@@ -156,7 +162,8 @@ public final class ReturnInPlace {
         }
     }
 
-    /// Works on the segments, because the directory may be a mount point or on another disk.
+    /// Replaces the log segment by segment, because its directory may be a mount point or on
+    /// another disk.
     private void replaceLog(WalDirectory log) throws IOException {
         for (Path segment : log.segmentFiles()) {
             files.delete(segment);

@@ -19,8 +19,8 @@ public final class StrayDatabase {
     private StrayDatabase() {
     }
 
-    /// Whether the place of the guard has a database with rows, or a file that cannot be read as
-    /// one.
+    /// Whether the guard's path holds a database with rows, or a file that cannot be read as a
+    /// database.
     public static boolean hasData(FileAccess files, Path dataDirectory) throws IOException {
         Path path = EtcdGuard.path(dataDirectory);
         if (!EtcdGuard.databaseIn(files, dataDirectory) || sizeBytes(files, path) == 0) {

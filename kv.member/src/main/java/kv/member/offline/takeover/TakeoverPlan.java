@@ -12,8 +12,8 @@ import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.wal.WalDirectory;
 
-/// What is known about a directory of etcd before it is taken over. The start and the dry run both
-/// begin with it.
+/// The facts about an etcd data directory that are read before its takeover. Both the real start
+/// and the dry run begin with them.
 ///
 /// @param member the state that the storage engine gets
 /// @param databaseBytes the size of etcd's database

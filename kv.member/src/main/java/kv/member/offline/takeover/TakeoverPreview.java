@@ -47,8 +47,8 @@ public final class TakeoverPreview {
     /// Makes the checks with which a takeover begins.
     ///
     /// @param running whether etcd uses the directory. Then the pages of its database are not all
-    ///     checked. What it writes at the moment can look like damage, so a refusal counts only if
-    ///     it occurs twice in a row
+    ///     checked. Concurrent writes can look like damage, so a refusal counts only if it occurs
+    ///     twice in a row
     /// @throws StoreRefusal if the takeover would be refused, for another reason than space
     public static TakeoverPreview read(FileAccess files, Path root, WalDirectory log,
             StorageProvider provider, boolean running) throws IOException {
@@ -85,12 +85,13 @@ public final class TakeoverPreview {
         return Set.copyOf(on);
     }
 
-    /// Counts each revision as a key of its own, so that no key must be remembered.
+    /// Estimates the size of the key index. Counts each revision as a separate key, so that no key
+    /// must be remembered.
     private static long indexBytes(BoltFile database, boolean running) {
         AtomicLong bytes = new AtomicLong();
         try {
             new BoltRows(database).scan(Table.KEY, new byte[0], null, (_, value) -> {
-                // Leaves and pages have free room.
+                // Add a quarter, because the leaves and pages of the index are not full.
                 bytes.addAndGet(keyBytes(value) * 5L / 4 + INDEX_BYTES_PER_KEY);
                 return true;
             });
@@ -121,7 +122,7 @@ public final class TakeoverPreview {
         return plan.member().latest();
     }
 
-    /// The features that are on.
+    /// The features that are active in etcd's data: authentication and the `NOSPACE` alarm.
     public Set<Feature> features() {
         return features;
     }

@@ -25,12 +25,13 @@ import kv.store.auth.AuthState;
 /// password (HTTP Basic), because nobody gets a token without a quorum. Any thread.
 ///
 /// @param logins checks passwords
-/// @param limits bound the wrong ones, and the calls of users
+/// @param limits bound the rate of wrong passwords, and of the calls of users
 public record LocalLogin(Access access, Logins logins, ClientLimits limits)
         implements LocalCalls.Access {
     private static final Log LOG = Log.of(LocalLogin.class);
-    /// Proxies and browsers add these headers. Their certificate is not that of the sender, who may
-    /// be any client of the proxy, or any page in the browser.
+    /// Headers that mark a request from a proxy or a browser. The connection's certificate then
+    /// does not identify the sender, who may be any client of the proxy, or any page in the
+    /// browser.
     private static final List<String> RELAYED = List.of("x-forwarded-for", "forwarded", "origin");
 
     private record Use(HttpExchange exchange, String user) implements ClientLimits.Use {

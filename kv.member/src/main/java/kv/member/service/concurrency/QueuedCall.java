@@ -41,7 +41,8 @@ abstract class QueuedCall<R extends MessageLite> {
         call.onCancel(this::onCancelled);
     }
 
-    /// The value that the key must have, given its present one, which is empty for a new key.
+    /// The value that the client's key must have, given its present value, which is empty for a new
+    /// key.
     abstract ByteString value(ByteString present);
 
     /// @param header the header of the read that has found the key to be first
@@ -61,7 +62,8 @@ abstract class QueuedCall<R extends MessageLite> {
         services.session(lease, this::enter);
     }
 
-    /// Like every step, this writes nothing once the client has cancelled the call.
+    /// Creates the client's key in the queue, or adopts an existing one. Like every step, this
+    /// writes nothing once the client has cancelled the call.
     private void enter(long lease) {
         ByteString key = queue.key(lease);
         services.txn(queue.enter(key, value(ByteString.EMPTY), lease), response -> {
@@ -81,8 +83,9 @@ abstract class QueuedCall<R extends MessageLite> {
         return response.getResponses(operation).getResponseRange().getKvs(0);
     }
 
-    /// A call that was cancelled meanwhile leaves its key, as in etcd, because a retry may have
-    /// been granted it without a write. No retry can name a lease that the member has granted.
+    /// Continues after the key was created. A call that was cancelled meanwhile leaves its key, as
+    /// in etcd, because a retry may have been granted it without a write. But the key is removed if
+    /// the member has granted the lease, which no retry can name.
     private void onCreated(Place place, long firstRevision) {
         removal = KeyQueue.remove(place.key(), place.createRevision());
         if (!ended) {
@@ -92,8 +95,9 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
-    /// A key that was first from its creation is never removed by its creator, so it needs no
-    /// claim. That keeps etcd's revisions for a client that asks again for an uncontended lock.
+    /// Adopts the key of an earlier call. A key that was first from its creation is never removed
+    /// by its creator, so it need not be rewritten. That keeps etcd's revisions for a client that
+    /// asks again for an uncontended lock.
     private void adopt(Place place, KeyValue found, boolean first) {
         Runnable claim = () -> claim(place, found, first);
         if (value(found.getValue()).equals(found.getValue())) {

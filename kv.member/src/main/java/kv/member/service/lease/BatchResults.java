@@ -21,7 +21,7 @@ final class BatchResults {
 
     private final long[] ttls;
     private final Consumer<long[]> answer;
-    /// The number of results that the response still waits for.
+    /// The number of renewal results that the batch's response still waits for.
     private int missing;
 
     private BatchResults(int count, Consumer<long[]> answer) {

@@ -6,17 +6,17 @@ import kv.member.cluster.peer.LeaderChanges;
 import kv.member.cluster.peer.Network;
 import kv.member.consensus.RaftView;
 
-/// Keeps the route to the newest leader for its term. So what a [RenewalLane] has learned about
-/// the leader's program ends with the term, and a leader that hangs holds up no batch for the next
-/// one. Any thread.
+/// Caches the route for forwarding lease requests to the newest leader, for one term. So a
+/// [RenewalLane] forgets with the term whether the leader supports batches, and a hung leader
+/// delays no batch for its successor. Any thread.
 public final class LeaderRoutes {
 
     private final Network network;
     private final LeaderChanges changes;
-    /// Null until a request is forwarded.
+    /// The route to the newest leader; null until a request is forwarded.
     private Route newest;
 
-    /// The way to the leader of a term.
+    /// The client and the renewal batcher for the leader of one term.
     ///
     /// @param peerUrls as in the member list
     record Route(List<String> peerUrls, LeaderClient client, RenewalLane lane) {

@@ -8,13 +8,13 @@ import kv.member.loop.Outbox;
 import kv.member.service.lease.expiry.Renewal;
 import kv.transport.peer.client.PeerAnswer;
 
-/// Sends renewals in batches to the leader of one term. Any thread.
+/// Forwards lease renewals in batches to the leader of one term. Any thread.
 ///
-/// A renewal leaves at once if no batch is under way. Otherwise it joins the next one, which leaves
-/// with the response, or when it is full.
+/// A renewal is sent at once if no batch is in flight. Otherwise it joins the next batch, which is
+/// sent when the response arrives, or when it is full.
 ///
-/// If the leader does not know batches, each renewal gets its own request for the rest of the term.
-/// A member that comes back as another program can lead only in a later term.
+/// If the leader does not support batches, each renewal gets its own request for the rest of the
+/// term. A member that restarts as another program can lead only in a later term.
 final class RenewalLane {
 
     private static final int OK = 200;
@@ -25,9 +25,10 @@ final class RenewalLane {
     private int underWay;
     private volatile boolean batches = true;
 
-    /// A renewal, and the other ways for it. It gets its result, or exactly one of them runs.
+    /// A renewal with its two fallbacks. Either the renewal gets its result, or exactly one
+    /// fallback runs.
     ///
-    /// @param alone sends it in a request of its own
+    /// @param alone sends the renewal in a request of its own
     /// @param again starts over, because the leader has failed or changed
     record Forwarded(Renewal renewal, Runnable alone, Runnable again) {
     }
@@ -44,7 +45,7 @@ final class RenewalLane {
         }
     }
 
-    /// @return the batch that leaves now; may be empty
+    /// @return the batch to send now; may be empty
     private synchronized List<Forwarded> join(Forwarded renewal) {
         next.add(renewal);
         return underWay == 0 || next.size() == RenewalBatch.MAX_LEASES ? start() : List.of();

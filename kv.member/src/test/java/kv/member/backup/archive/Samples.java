@@ -12,8 +12,8 @@ import kv.store.wal.EncodedEntry;
 
 /// Writes pieces of a made-up log. Entry N makes revision N, and every third one is no command.
 ///
-/// @param line tells the logs of two clusters apart
-/// @param stepMs entry N is applied at N times this
+/// @param line text in each command, which tells the logs of two clusters apart
+/// @param stepMs the time between entries: entry N is applied at N times this
 public record Samples(Archive archive, String history, Origin origin, String line, long stepMs) {
 
     /// A writer of cluster 1.
@@ -35,7 +35,7 @@ public record Samples(Archive archive, String history, Origin origin, String lin
         return new Moment(index, index, index * stepMs);
     }
 
-    /// Stores entries.
+    /// Stores the entries from `first` to `last` as one log piece.
     public Piece log(long first, long last) throws IOException {
         long timeMs = last * stepMs;
         boolean opens = first == 1 || timeMs / Piece.HOUR_MS > (first - 1) * stepMs / Piece.HOUR_MS;

@@ -75,7 +75,7 @@ class ReturnInPlaceTest {
         }
     }
 
-    /// What either program reads.
+    /// The files that kvd or etcd would read: all but the staging directory and the lock.
     private static Map<String, Integer> state(Path machine) throws IOException {
         Map<String, Integer> tree = new TreeMap<>(GoldenMember.tree(machine));
         tree.keySet().removeIf(name -> name.contains("returning") || name.equals("data/lock"));

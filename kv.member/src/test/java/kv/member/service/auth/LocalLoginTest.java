@@ -13,7 +13,7 @@ import kv.member.call.Access;
 import kv.member.call.Callers;
 import org.junit.jupiter.api.Test;
 
-/// Whose request it is, on a connection with root's certificate.
+/// Tests which user a request is attributed to, on a connection with root's certificate.
 class LocalLoginTest {
 
     /// A token is the name of its user.

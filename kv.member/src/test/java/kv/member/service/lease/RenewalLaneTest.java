@@ -108,7 +108,8 @@ class RenewalLaneTest {
                 () -> results.add(id + " alone"), () -> results.add(id + " again"));
     }
 
-    /// The leader may have confirmed its leadership for the first batch before they arrived.
+    /// Later renewals need a new batch: the leader may have confirmed its leadership for the first
+    /// batch before they arrived.
     @Test
     void renewalsThatArriveDuringARequestShareTheNextOne() {
         renew(1, 2, 3, 2, 4);

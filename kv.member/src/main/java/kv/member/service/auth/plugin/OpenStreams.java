@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import kv.member.loop.Clock;
 
-/// The open streams whose token a plugin has checked. While there are any, they are looked at once
-/// a second, and those whose token has ended are ended too. Any thread.
+/// Tracks the open streams whose token a plugin has checked. While there are any, it checks them
+/// once a second, and ends those whose token is no longer valid. Any thread.
 final class OpenStreams {
 
     private static final long PERIOD_MS = 1_000;
@@ -26,7 +26,7 @@ final class OpenStreams {
         this.valid = valid;
     }
 
-    /// @param end ends the stream, and stands for it
+    /// @param end ends the stream, and is also its key for [#remove]
     void add(String token, Runnable end) {
         tokens.put(end, token);
         schedule();

@@ -22,8 +22,9 @@ import kv.store.auth.AuthState;
 /// Identifies callers by the tokens of plugins, and all others as a member without plugins does.
 /// Any thread.
 ///
-/// Such a caller is its user at the current auth revision, like one with a simple token. So its
-/// log entries are ordinary ones, which etcd and members without the plugin apply alike.
+/// A caller with a plugin's token acts as its user at the current auth revision, like one with a
+/// simple token. So its log entries are ordinary ones, which etcd and members without the plugin
+/// apply alike.
 public final class PluginCallers implements Callers {
 
     private final List<PluginChecks> plugins;
@@ -50,7 +51,8 @@ public final class PluginCallers implements Callers {
         valid = new ValidTokens(clock, streams::tokens);
     }
 
-    /// The token that decides who calls; empty if none does.
+    /// The call's token; empty if it has none, if authentication is off, or if the call is
+    /// internal.
     private static Optional<String> token(CallContext call, AuthState now) {
         return now.enabled() && !call.internal() ? Callers.token(call) : Optional.empty();
     }
@@ -95,7 +97,7 @@ public final class PluginCallers implements Callers {
 
     @Override
     public Runnable endWithToken(CallContext call, Consumer<KvException> revoked, Runnable ended) {
-        // A refused token counts too: it could become valid while the stream is open.
+        // Track a refused token too: it could become valid while the stream is open.
         Optional<String> token = token(call, users.get())
                 .filter(text -> valid.user(text).isPresent() || pluginOfToken(text).isPresent());
         if (token.isEmpty()) {
@@ -115,8 +117,8 @@ public final class PluginCallers implements Callers {
         return others.itself();
     }
 
-    /// Finds the plugin that is responsible for a login. None is for `root`, who can therefore log
-    /// in whatever a plugin does.
+    /// Finds the plugin that is responsible for a login. No plugin is responsible for `root`, who
+    /// can therefore log in whatever a plugin does.
     ///
     /// With a token as its password, a login must name the token's user, or else the plugin: the
     /// names of many users contain a colon, at which clients split `NAME:PASSWORD`.

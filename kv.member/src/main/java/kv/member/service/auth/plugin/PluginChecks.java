@@ -18,10 +18,10 @@ import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.store.auth.Account;
 
-/// Has one plugin check credentials. Any thread.
+/// Passes credentials to one authentication plugin for checking. Any thread.
 ///
-/// The calls that wait for it are limited in number, size and time, so a plugin whose server is
-/// down delays only its own new clients. Calls with the same credential share one check.
+/// The calls that wait for the plugin are limited in number, size and time, so a plugin whose
+/// server is down delays only its own new clients. Calls with the same credential share one check.
 public final class PluginChecks {
 
     static final int MAX_WAITING = 1_024;
@@ -58,7 +58,8 @@ public final class PluginChecks {
         return name;
     }
 
-    /// A plugin that throws an exception here must not keep the cluster's own users out.
+    /// Whether the plugin is responsible for a credential. An exception counts as no, so that a
+    /// faulty plugin cannot lock out the cluster's own users.
     boolean handles(Credential credential) {
         try {
             return plugin.handles(credential);
@@ -70,7 +71,8 @@ public final class PluginChecks {
 
     /// Checks a credential, and logs why it is refused.
     ///
-    /// @param requestBytes the size of what waits for the verdict, besides the credential
+    /// @param requestBytes the size of the request that waits for the verdict, besides the
+    ///     credential
     /// @return the verdict; empty if the client is not admitted. Fails with a [KvException] if
     ///     there is no verdict
     CompletableFuture<Optional<Verdict.Valid>> check(Credential credential, int requestBytes) {
@@ -101,7 +103,8 @@ public final class PluginChecks {
         };
     }
 
-    /// The first call is admitted whatever its size, because requests can be configured larger.
+    /// Counts a waiting call, unless too many calls or bytes wait. The first call is admitted
+    /// whatever its size, because the request size limit can be configured larger.
     private synchronized boolean enter(long bytes) {
         if (waiting == MAX_WAITING || waiting > 0 && waitingBytes + bytes > MAX_WAITING_BYTES) {
             return false;
@@ -134,7 +137,7 @@ public final class PluginChecks {
         return own;
     }
 
-    /// Clients repeat such calls many times a second, so most failures are not logged.
+    /// Logs a failed check at most every ten seconds, because clients retry many times a second.
     private synchronized void report(Throwable failure) {
         long nowNs = clock.nowNs();
         if (nowNs - reportedNs >= REPORT_NS) {

@@ -48,8 +48,8 @@ final class ValidTokens {
         this.ofStreams = ofStreams;
     }
 
-    /// Whether a new call may rely on the verdict. A token that was idle has missed its checks, and
-    /// may have been withdrawn long ago.
+    /// Whether a token was checked recently enough for a new call to rely on the verdict. An idle
+    /// token has missed its periodic checks, and may have been withdrawn long ago.
     boolean recent(String token) {
         Entry entry = entries.get(token);
         return entry != null && clock.nowNs() - entry.checkedNs().get() < 2 * RECHECK_NS;
@@ -109,9 +109,10 @@ final class ValidTokens {
         }
     }
 
-    /// Frees a quarter, so that sorting is rare.
+    /// Evicts the least recently used tokens until a quarter of the cache is free, so that sorting
+    /// is rare.
     ///
-    /// @param added is kept for the call that waits for it
+    /// @param added the new token, which is kept for the call that waits for it
     private void shrink(long nowNs, String added) {
         Set<String> kept = ofStreams.get();
         List<Use> oldestFirst = entries.entrySet().stream()

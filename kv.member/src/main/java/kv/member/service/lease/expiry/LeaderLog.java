@@ -13,28 +13,29 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.command.PendingProposal;
 
-/// What the leader has put into its log about leases and not yet applied, and who waits for it.
-/// Confined to kvd-lease.
+/// Tracks the lease entries that the leader has appended but not yet applied, and the waiters for
+/// their commit or apply. Confined to kvd-lease.
 ///
-/// The loop polls while something waits here, so that no other entry has to wake it.
+/// The lease loop polls while there are waiters, so that no other entry has to wake it.
 final class LeaderLog {
 
     private final LeaderGate gate;
     /// The index of the last revocation of each lease, in the order of the log.
     private final SequencedMap<Long, Long> revocations = new LinkedHashMap<>();
-    /// Those who wait for the commit of a proposal that has no index yet, by its request id.
+    /// The waiters for the commit of a proposal that has no log index yet, by the proposal's
+    /// request id.
     private final Map<Long, Waiter> unwritten = new LinkedHashMap<>();
     private final Queue<Wait> commits = new PriorityQueue<>(Comparator.comparingLong(Wait::index));
     private final Queue<Wait> applies = new PriorityQueue<>(Comparator.comparingLong(Wait::index));
     private long term;
 
-    /// Waits for the log.
+    /// A callback that waits until a log entry is committed or applied.
     interface Waiter {
 
-        /// Called when the log has come so far.
+        /// Called when the awaited entry is committed or applied, whichever was requested.
         void done();
 
-        /// Called instead if that may never happen.
+        /// Called instead if the awaited entry may never be committed or applied.
         void refused(KvException reason);
     }
 
@@ -45,7 +46,8 @@ final class LeaderLog {
         this.gate = gate;
     }
 
-    /// Notes an entry that this member has appended. Those of earlier terms may have been replaced.
+    /// Records an entry that this member has appended. A new term discards the revocations of
+    /// earlier terms, whose entries may have been replaced.
     void appended(long entryTerm, long index, InternalRaftRequest command) {
         if (entryTerm != term) {
             term = entryTerm;
@@ -60,8 +62,9 @@ final class LeaderLog {
         }
     }
 
-    /// The index of a revocation of this id that may not be applied yet; 0 if there is none. Only
-    /// apply decides whether it ends the lease, because its caller may lack the permission.
+    /// The log index of a revocation of this lease that may not be applied yet; 0 if there is none.
+    /// Only apply decides whether the revocation ends the lease, because its caller may be missing
+    /// the permission.
     long revocation(long leaseId) {
         return revocations.getOrDefault(leaseId, 0L);
     }
@@ -87,16 +90,16 @@ final class LeaderLog {
         }
     }
 
-    /// Whether something waits for an index.
+    /// Whether any waiter waits for the commit index or the applied index to advance.
     boolean awaited() {
         return !commits.isEmpty() || !applies.isEmpty();
     }
 
-    /// Ends the waits that are over.
+    /// Notifies the waiters whose entries are now committed or applied.
     ///
     /// @param commitIndex read before the term was last checked, so that the entries up to it are
     ///     still those that this member has appended
-    /// @param appliedIndex likewise
+    /// @param appliedIndex also read before the term was last checked
     void advance(long commitIndex, long appliedIndex) {
         while (!revocations.isEmpty() && revocations.firstEntry().getValue() <= appliedIndex) {
             revocations.pollFirstEntry();
@@ -105,7 +108,7 @@ final class LeaderLog {
         release(applies, appliedIndex);
     }
 
-    /// Refuses all that wait.
+    /// Refuses all waiters.
     void stop(KvException reason) {
         List<Waiter> all = new ArrayList<>(unwritten.values());
         unwritten.clear();

@@ -15,9 +15,9 @@ import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
 import kv.store.mvcc.ReadView;
 
-/// Proposes the changes of leases for the lease loop, and tells the audit of expired ones.
+/// Proposes lease changes for the leader's lease loop, and reports expired leases to the audit.
 ///
-/// @param members returns what the members run
+/// @param members returns which programs the members run
 public record LeaderProposals(Proposer proposer, Supplier<MemberPrograms> members, Audit audit,
         ConsensusState consensus, ApplyLoop apply, Supplier<ReadView> view) implements LeaderGate {
 

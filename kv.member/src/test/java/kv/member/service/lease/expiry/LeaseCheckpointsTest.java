@@ -45,7 +45,7 @@ class LeaseCheckpointsTest {
         assertEquals(List.of(903L, 806L), remainingInCheckpoints());
     }
 
-    /// A checkpoint of 0 would give it its full time again.
+    /// A checkpoint with a remaining TTL of 0 would give the lease its full time again.
     @Test
     void anExpiredLeaseGetsNoCheckpoint() {
         world.grant(7, 60);
