@@ -13,7 +13,7 @@ import java.util.jar.JarFile;
 /// none of its classes. Arguments: the client's jar, which is on the class path, and the file.
 final class KubernetesDescriptors {
 
-    /// Each file after those that it imports.
+    /// The descriptor files in dependency order: each comes after the files that it imports.
     private final Set<FileDescriptor> files = new LinkedHashSet<>();
 
     void main(String[] arguments) throws IOException, ReflectiveOperationException {

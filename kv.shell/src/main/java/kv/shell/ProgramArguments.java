@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import kv.shell.line.TypedBytes;
 
-/// The arguments of the program with their exact bytes. Java replaces those that are not UTF-8 by
-/// one character, so that different keys would become the same. Stateless.
+/// Recovers the exact bytes of the program's arguments. Java replaces bytes that are not UTF-8 by
+/// the replacement character, so that different keys would become the same. Stateless.
 final class ProgramArguments {
 
     /// Where Linux shows the command line of a process, with a zero byte after each word.
@@ -22,7 +22,7 @@ final class ProgramArguments {
     /// Returns the arguments in the form of [TypedBytes]; empty if their bytes cannot be known.
     ///
     /// @param decoded the arguments as Java has decoded them
-    /// @param commandLine a file whose last words they are
+    /// @param commandLine a file with the command line, which ends with these arguments
     static Optional<List<String>> exact(List<String> decoded, Path commandLine) {
         if (decoded.stream().noneMatch(word -> word.contains(REPLACEMENT))) {
             return Optional.of(decoded);

@@ -6,15 +6,15 @@ import java.io.PrintStream;
 import java.util.function.IntConsumer;
 import kv.shell.session.ExitCode;
 
-/// The standard output of the program, which ends when it cannot write there. Only a closed pipe
-/// ends it in silence: after `| head`, nobody wants the rest.
+/// Standard output that ends the program if a write fails. Only a closed pipe ends the program
+/// without a message: after `| head`, nobody wants the rest.
 final class StandardOutput extends OutputStream {
 
     private final OutputStream file;
     private final PrintStream err;
     private final IntConsumer exit;
 
-    /// @param file has no buffer
+    /// @param file the underlying stream, which must be unbuffered
     /// @param exit ends the program with a code
     StandardOutput(OutputStream file, PrintStream err, IntConsumer exit) {
         this.file = file;
@@ -32,7 +32,7 @@ final class StandardOutput extends OutputStream {
         try {
             file.write(bytes, offset, length);
         } catch (IOException e) {
-            // Java tells only the text of the error. The launcher sets its language.
+            // Java reports only the text of the error. The launcher sets its language.
             if ("Broken pipe".equals(e.getMessage())) {
                 exit.accept(ExitCode.CLOSED_OUTPUT.number());
             } else {

@@ -47,7 +47,7 @@ final class TestShell {
     final Session session = new Session(new Connection(_ -> fake(ClientSession.class,
             (_, method, _) -> method.getName().equals("page") ? "etcd_server_has_leader 0\n"
                     : services())), new HashMap<>());
-    /// Unless it is null, the server responds to everything with it.
+    /// If not null, the error with which the server responds to every request.
     KvException failure;
     /// The user's answer to every question.
     String answer = "no";

@@ -10,10 +10,10 @@ import kv.client.access.AccessReader;
 import kv.client.access.Rights;
 import kv.client.keys.KeyRange;
 
-/// What the user who is logged in may do, so that pages offer nothing else. Immutable.
+/// What the user who is logged in may do, so that the console's pages offer only that. Immutable.
 ///
 /// @param root whether the user has the role root, or the cluster has no users
-/// @param writable the keys that the user's other roles may change
+/// @param writable the key ranges that the user's roles other than root may change
 record OwnRights(boolean root, List<Range> writable) {
 
     /// A range of keys as in etcd's API, in hexadecimal.

@@ -11,7 +11,8 @@ import kv.client.audit.AuditTrail;
 import kv.client.local.Unknown;
 import kv.client.traffic.SlowGroups;
 
-/// The calls for the slow requests and the audit records of all members. Stateless.
+/// The console's API calls that return the slow requests and the audit records of all members.
+/// Stateless.
 final class ClusterRecords {
 
     private static final int MAX_RECORDS = 200;
@@ -19,7 +20,7 @@ final class ClusterRecords {
     private ClusterRecords() {
     }
 
-    /// @param groups the highest total time first
+    /// @param groups the groups of slow requests, the highest total time first
     /// @param dropped the number of slow requests whose groups were replaced by newer ones
     /// @param unknown the members whose requests are missing, each with the reason
     record Slow(List<Group> groups, long dropped, List<String> unknown) {
@@ -27,13 +28,13 @@ final class ClusterRecords {
 
     /// The slow requests of one kind from one client.
     ///
-    /// @param stageMillis where the total time went
+    /// @param stageMillis the total time, divided by stage of processing
     record Group(String call, String prefix, String user, String address, long count,
             double totalMillis, double longestMillis, String latest,
             Map<String, Double> stageMillis, List<String> members) {
     }
 
-    /// @param records the newest first
+    /// @param records the audit records, the newest first
     /// @param lost the number of records that members could not write
     /// @param unknown the members whose records are missing, each with the reason
     record Trail(List<Audited> records, long lost, List<String> unknown) {
@@ -41,8 +42,8 @@ final class ClusterRecords {
 
     /// One audit record.
     ///
-    /// @param who user and address in words
-    /// @param keys the first keys and ranges
+    /// @param who the caller's user and address, as a phrase
+    /// @param keys the first keys and ranges that the call names
     /// @param keyCount the number of keys that were changed
     /// @param revision the revision after the call; 0 if it is unknown
     /// @param result `ok`, or the error

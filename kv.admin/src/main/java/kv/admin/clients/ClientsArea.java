@@ -9,10 +9,10 @@ import kv.client.limit.Flood;
 import kv.client.local.Unknown;
 import kv.client.traffic.Clients;
 
-/// The page `clients`. Stateless.
+/// The console's page `clients`, which shows the load by client. Stateless.
 public final class ClientsArea {
 
-    /// Who uses the cluster.
+    /// The load on the cluster by user, address and key prefix.
     ///
     /// @param flood the client that causes most of a high load; missing if there is none
     /// @param unknown the members whose requests are missing, each with the reason
@@ -20,27 +20,28 @@ public final class ClientsArea {
             List<String> unknown) {
     }
 
-    /// The names with the most load.
+    /// The users, addresses or prefixes with the most load.
     ///
-    /// @param errorPerSecond the load that any name may lack, in requests plus KiB
+    /// @param errorPerSecond by how much the load of any row may be undercounted, in requests plus
+    ///     KiB
     record Table(List<Row> rows, double errorPerSecond) {
     }
 
-    /// The numbers of a user, address or prefix. All but `watchers` are per second.
+    /// The traffic of one user, address or prefix. All numbers but `watchers` are per second.
     ///
     /// @param busySeconds the time from request to response, of all its calls together
-    /// @param user that of the latest request
-    /// @param address that of the latest request
+    /// @param user the user of the latest request
+    /// @param address the address of the latest request
     record Row(String name, double requests, double receivedBytes, double sentBytes,
             double busySeconds, double errors, long watchers, String user, String address,
             List<String> members) {
     }
 
-    /// A flood in words, and a limit that would end it.
+    /// A description of a client that floods the cluster, and a limit that would end the flood.
     record Flooding(String sentence, LimitCalls.Rule suggested) {
     }
 
-    /// The page with its calls.
+    /// Returns the page's definition with its API calls.
     public Area area() {
         return Area.of("clients", "Clients",
                 Call.read("clients", "Returns requests, bytes, time, errors and watchers of all"

@@ -14,7 +14,7 @@ import kv.client.limit.Limit;
 import kv.client.limit.Limits;
 import kv.client.local.Unknown;
 
-/// The calls that list, set and lift limits at all members. Stateless.
+/// The console's API calls that list, set and lift rate limits at all members. Stateless.
 final class LimitCalls {
 
     private static final String KIND = "user or address.";
@@ -23,11 +23,11 @@ final class LimitCalls {
     private LimitCalls() {
     }
 
-    /// What a client may do each second at each member.
+    /// A rate limit: the requests and bytes that a client may use per second at each member.
     ///
     /// @param kind `user` or `address`
-    /// @param requests missing if their number is not limited
-    /// @param bytes missing if their number is not limited
+    /// @param requests requests per second; missing if unlimited
+    /// @param bytes bytes per second; missing if unlimited
     record Rule(String kind, String name, Optional<Long> requests, Optional<Long> bytes) {
 
         static Rule of(Limit limit) {
@@ -37,17 +37,17 @@ final class LimitCalls {
         }
     }
 
-    /// @param members those that have the limit
-    /// @param refused the number of requests that it has refused
+    /// @param members the members that have the limit
+    /// @param refused the number of requests that the limit has refused
     record Entry(@Inline Rule rule, List<String> members, long refused) {
     }
 
-    /// @param members those that have responded
-    /// @param unknown the others, each with the reason
+    /// @param members the members that have responded
+    /// @param unknown the members that have not responded, each with the reason
     record Entries(List<Entry> limits, List<String> members, List<String> unknown) {
     }
 
-    /// What was done, and at which members.
+    /// The response to a change of a limit: what was done, and at which members.
     record Done(String sentence) {
     }
 

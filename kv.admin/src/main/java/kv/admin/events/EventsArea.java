@@ -8,22 +8,22 @@ import kv.admin.frame.Visit;
 import kv.client.events.Timeline;
 import kv.client.local.Unknown;
 
-/// The page `/events` and its call. Stateless.
+/// The console's page `/events` and its API call. Stateless.
 public final class EventsArea {
 
-    /// @param events the newest first
+    /// @param events the cluster's events, the newest first
     /// @param clocks a sentence for each member whose times were corrected
     /// @param unknown the members whose records are missing, each with the reason
     record Events(List<ClusterEvent> events, List<String> clocks, List<String> unknown) {
     }
 
-    /// @param trouble whether something has gone wrong
-    /// @param seenBy the members that have recorded it
+    /// @param trouble whether the event is a fault
+    /// @param seenBy the members that have recorded the event
     record ClusterEvent(
             String time, String kind, boolean trouble, String sentence, List<String> seenBy) {
     }
 
-    /// The page and its call.
+    /// Returns the page's definition with its API call.
     public Area area() {
         return Area.of("events", "Events", Call.read("events", "Lists elections, lost members,"
                 + " starts, alarms and other events of all members. Needs the role root.")

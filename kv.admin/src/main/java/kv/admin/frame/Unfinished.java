@@ -10,15 +10,15 @@ public final class Unfinished extends RuntimeException {
 
     private final KvException refusal;
 
-    /// @param change its name, such as `copy`
-    /// @param next a sentence with the next step
+    /// @param change the name of the change, such as `copy`
+    /// @param next a sentence that tells the user how to continue
     public Unfinished(KvException refusal, String change, Tally<?> done, String next) {
         super("The " + change + " stopped halfway. " + done.text() + ". " + next, refusal, false,
                 false);
         this.refusal = refusal;
     }
 
-    /// Why it has stopped.
+    /// The error that has stopped the change.
     public KvException refusal() {
         return refusal;
     }

@@ -11,24 +11,24 @@ import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
 import kv.client.keys.KeyRange;
 
-/// Reads the changes of a folder. Stateless.
+/// Lists the revisions that have changed a folder, for the console. Stateless.
 final class FolderPast {
 
     private static final int MAX_STEPS = 50;
 
-    /// What one revision has done.
+    /// The numbers of keys that one revision has created, changed and deleted.
     ///
-    /// @param key the first key that it has changed
-    /// @param earliest it was not made before this time; missing if that is unknown
-    /// @param latest it was made by this time; missing if that is unknown
+    /// @param key the first key that the revision has changed
+    /// @param earliest the revision was not made before this time; missing if that is unknown
+    /// @param latest the revision was made by this time; missing if that is unknown
     record Step(long revision, long created, long changed, long deleted, Blob key,
             Optional<String> earliest, Optional<String> latest) {
     }
 
-    /// @param steps the newest first
-    /// @param omitted whether there are older ones
+    /// @param steps one for each revision, the newest first
+    /// @param omitted whether there are older revisions than those listed
     /// @param compacted the revision before which changes were removed; 0 if none were
-    /// @param timesUnknown why no member has told the times
+    /// @param timesUnknown why no member has reported the times of revisions
     record Changes(
             List<Step> steps, boolean omitted, long compacted, Optional<String> timesUnknown) {
     }

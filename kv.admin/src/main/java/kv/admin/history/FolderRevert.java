@@ -31,23 +31,23 @@ import kv.client.leases.LeaseReader;
 /// Returns a folder to an earlier state. Stateless.
 final class FolderRevert {
 
-    /// How many keys of each effect are named.
+    /// Maximum number of keys that the result lists for each effect.
     private static final int NAMED = 50;
-    /// What servers accept unless they are configured otherwise.
+    /// Servers' default limit on the operations in one transaction.
     private static final int MAX_OPERATIONS = 128;
 
-    /// The keys with the same effect.
+    /// The keys on which a revert has the same effect.
     ///
     /// @param effect `restored`, `reverted`, `deleted`, `same`, `conflict` or `expired`
-    /// @param first the first of them
+    /// @param first the names of the first of these keys
     record Group(String effect, long keys, List<Blob> first) {
     }
 
     /// What a revert does or would do.
     ///
-    /// @param from the revision to which it returns
-    /// @param to the last revision that it undoes
-    /// @param writes the number of keys that it writes or deletes
+    /// @param from the revision to which the revert returns
+    /// @param to the last revision that the revert undoes
+    /// @param writes the number of keys that the revert writes or deletes
     record Result(long from, long to, long writes, List<Group> groups) {
     }
 
@@ -71,7 +71,7 @@ final class FolderRevert {
         }
     }
 
-    /// The number of keys must be typed if some are deleted.
+    /// If the revert deletes keys, the user must confirm it by typing their number.
     static Confirmation confirmation(Visit visit) {
         Result plan = result(visit, visit.values().number("from", 0), Revert::preview);
         long deleted = plan.groups().stream()

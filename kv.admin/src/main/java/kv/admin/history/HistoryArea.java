@@ -4,14 +4,14 @@ import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
 
-/// The page `/history` and its calls. Stateless.
+/// The console's page `/history` and its API calls. Stateless.
 public final class HistoryArea {
 
     private static final String PREFIX = "The beginning of the keys.";
     private static final String PERMANENT =
             "Whether keys whose lease has ended return without a lease.";
 
-    /// The page and its calls.
+    /// Returns the page's definition with its API calls.
     public Area area() {
         return Area.of("history", "History", changes(), preview(), revert(), deletion());
     }

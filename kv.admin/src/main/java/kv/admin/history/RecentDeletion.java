@@ -7,11 +7,12 @@ import kv.client.audit.AuditTrail;
 import kv.client.audit.Deletion;
 import kv.client.keys.KeySpace;
 
-/// The response of `history/deletion`. All parts are missing if there is none.
+/// The response of `history/deletion`. All fields are missing if no recent deletion of a prefix can
+/// be undone.
 ///
 /// @param sentence says who has deleted what
 /// @param prefix the beginning of the deleted keys
-/// @param revision that of the deletion
+/// @param revision the revision of the deletion
 record RecentDeletion(Optional<String> sentence, Optional<String> prefix, Optional<Long> revision) {
 
     static RecentDeletion find(Visit visit) {

@@ -8,7 +8,8 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.client.keys.KeySpace;
 
-/// The parameter with which keys are read without a quorum. Stateless.
+/// The API parameter `consistency`, which selects serializable reads that need no quorum.
+/// Stateless.
 final class Consistency {
 
     static final String NAME = "consistency";
@@ -18,7 +19,7 @@ final class Consistency {
     private Consistency() {
     }
 
-    /// The keys, read as the visitor has asked.
+    /// Returns a key space whose reads have the consistency that the request asks for.
     static KeySpace keys(Visit visit) {
         KeySpace keys = KeySpace.of(visit.cluster());
         return switch (visit.values().has(NAME) ? visit.values().text(NAME) : "l") {

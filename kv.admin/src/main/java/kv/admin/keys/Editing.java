@@ -7,17 +7,19 @@ import kv.admin.frame.Visit;
 import kv.client.diff.Merge;
 import kv.client.values.ValueForms;
 
-/// The calls that help with a text in the editor. They neither read nor change keys. Stateless.
+/// The API calls for the console's value editor: merging texts and checking YAML. They neither read
+/// nor change keys. Stateless.
 final class Editing {
 
     private Editing() {
     }
 
-    /// @param conflicts the number of places that both have changed, which are marked in the text
+    /// @param conflicts the number of places that both sides have changed, which are marked in the
+    ///     text
     record Merged(String text, int conflicts) {
     }
 
-    /// @param error what is wrong; missing if nothing is
+    /// @param error why the text is not YAML; missing if it is valid
     record Checked(Optional<String> error) {
     }
 

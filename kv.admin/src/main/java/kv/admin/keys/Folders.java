@@ -19,11 +19,11 @@ import kv.client.keys.PagedRange;
 import kv.client.keys.Tally;
 import kv.client.leases.LeaseReader;
 
-/// The calls that export and copy all keys with a prefix, as kvsh does. Stateless.
+/// The console's API calls that export and copy all keys with a prefix, as kvsh does. Stateless.
 final class Folders {
 
     private static final String PREFIX = "The beginning of the keys.";
-    /// What servers accept in a transaction by default.
+    /// Servers' default limit on the operations in one transaction.
     private static final int MAX_OPERATIONS = 128;
 
     private Folders() {

@@ -8,7 +8,7 @@ import kv.admin.frame.Inline;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
 
-/// The figures of all members in the last hour. Thread-safe.
+/// The metrics of all members in the last hour, for the console's charts. Thread-safe.
 ///
 /// The console's own member is always recorded. The others are recorded until an hour after the
 /// last visit of the overview, so that a console that nobody uses sends no requests.
@@ -25,12 +25,12 @@ final class ClusterHour {
 
     /// The charts. All lists end at the same time; they may begin at different ones.
     ///
-    /// @param own the figures of the console's own member
+    /// @param own the charts of the console's own member
     /// @param endMs the time of the last values, in milliseconds since 1970
     record Hour(@Inline LastHour.Charts own, long endMs, List<Line> members) {
     }
 
-    /// The figures of one member.
+    /// The charts of one member.
     record Line(String name, @Inline LastHour.Charts charts) {
     }
 
@@ -38,7 +38,7 @@ final class ClusterHour {
         this.clock = clock;
     }
 
-    /// Notes the members that a visitor has seen.
+    /// Records a visit of the overview page, and the members that the page has shown.
     synchronized void visited(List<MemberView> seen) {
         visitedMs = clock.millis();
         if (!seen.isEmpty()) {
@@ -52,7 +52,8 @@ final class ClusterHour {
                 : members.stream().filter(member -> member.id() != ownId).toList();
     }
 
-    /// Records a reading of the members. Those that are missing in it get a gap.
+    /// Records one scrape of the members' metrics. A member that is missing in the scrape gets a
+    /// gap in its charts.
     ///
     /// @param ownReads the number of reads that the console has made at its own member
     synchronized void add(Map<Long, Scrape> metrics, long ownId, long ownReads) {
@@ -70,7 +71,7 @@ final class ClusterHour {
         return of(own).rates();
     }
 
-    /// The recorded figures.
+    /// The charts of all members for the last hour.
     synchronized Hour charts() {
         return new Hour(of(own).charts(), endMs, members.stream()
                 .map(member -> new Line(member.shownName(), of(member.id()).charts())).toList());

@@ -10,7 +10,7 @@ import kv.admin.frame.Visit;
 import kv.client.keys.Separator;
 import kv.client.usage.Space;
 
-/// The page `/space` and its call. Stateless.
+/// The console's page `/space` and its API call. Stateless.
 public final class SpaceArea {
 
     private static final int MAX_FOLDERS = 200;
@@ -22,7 +22,7 @@ public final class SpaceArea {
     record Folder(Blob name, long keys, long values, long history) {
     }
 
-    /// @param history the bytes of the key's earlier values, at least
+    /// @param history a lower bound for the bytes of the key's earlier values
     record Key(Blob name, long history) {
     }
 
@@ -30,14 +30,14 @@ public final class SpaceArea {
     record LargeKey(Blob name, long bytes) {
     }
 
-    /// @param folders the largest first
-    /// @param omitted whether there are more folders
+    /// @param folders the folders below the prefix, the largest first
+    /// @param omitted whether there are more folders than those listed
     /// @param longest the keys with the most history
     record Usage(Folder total, List<Folder> folders, boolean omitted, List<Key> longest,
             boolean mostlyHistory, List<LargeKey> largest) {
     }
 
-    /// The page and its call.
+    /// Returns the page's definition with its API call.
     public Area area() {
         return Area.of("space", "Space", Call.read("space", "Adds up the current values and the"
                 + " history of each folder. Reads all of them.")

@@ -11,27 +11,30 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
-/// The keys that a user may read, as if there were no others. A server refuses a range unless the
-/// user may read all of it; this reads the permitted parts, so that ordinary users can list the
-/// folders that lead to their keys. Ranges must be in the order of their keys. Used by one thread.
+/// A key space that shows only the keys that a user may read. A server refuses a range unless the
+/// user may read all of it; this class reads the permitted parts, so that ordinary users can list
+/// the folders that lead to their keys. Ranges must be in the order of their keys. Used by one
+/// thread.
 public final class ReadableKeys implements KeySpace {
 
     private final KeySpace keys;
     private final Supplier<List<KeyRange>> rights;
     private List<KeyRange> readable = List.of();
 
-    /// @param rights returns what the user may read; asked only after a refusal
+    /// @param rights returns the key ranges that the user may read; called only after a server has
+    ///     refused a range
     public ReadableKeys(KeySpace keys, Supplier<List<KeyRange>> rights) {
         this.keys = keys;
         this.rights = rights;
     }
 
-    /// Whether keys may have been left out.
+    /// Whether reads were narrowed to the permitted ranges, so that keys may have been left out.
     public boolean narrowed() {
         return !readable.isEmpty();
     }
 
-    /// The first range is refused if the user may read none of its keys.
+    /// Reads the permitted parts of a range. Until reads are narrowed, a range is refused if the
+    /// user may read none of its keys.
     @Override
     public RangeResponse range(RangeRequest request) {
         KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());

@@ -14,7 +14,8 @@ import kv.api.report.AuditReport;
 ///     for those of a plugin or of the embedding program
 /// @param forwardedFor the client for whom the caller says that it acts, as the console does
 /// @param call such as `KV/DeleteRange`
-/// @param keys the first keys and ranges, such as `/app/a`, `/app/*` or `a .. f`
+/// @param keys the first keys and ranges that the call names, such as `/app/a`, `/app/*` or
+///     `a .. f`
 /// @param keyCount how many keys were changed
 /// @param detail what else the request names, such as `user=alice`
 /// @param revision the revision after the call; 0 if it is unknown

@@ -12,7 +12,7 @@ import kv.client.local.Unknown;
 
 /// Audit records of all members. Each call is recorded only by the member that has served it.
 ///
-/// @param entries the newest first
+/// @param entries the audit records, the newest first
 /// @param lost the number of records that the members could not write since their start
 /// @param answered the number of members that have answered
 /// @param unknown the members whose records are missing
@@ -29,7 +29,7 @@ public record AuditTrail(List<AuditEntry> entries, long lost,
     }
 
     /// Reads the records of the calls that have created these revisions, for the first
-    /// [#MAX_ENTRIES] of them.
+    /// [#MAX_ENTRIES] revisions.
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static AuditTrail ofRevisions(MemberCalls calls, Collection<Long> revisions) {

@@ -12,17 +12,17 @@ import kv.client.keys.KeySpace;
 
 /// A recent deletion of a prefix that can still be undone.
 ///
-/// @param entry its audit record
+/// @param entry the audit record of the deletion
 /// @param missing how many fewer keys the prefix has now than before
 public record Deletion(AuditEntry entry, long missing) {
 
     private static final Duration RECENT = Duration.ofHours(1);
-    /// Applications delete small prefixes all the time.
+    /// Smaller deletions are ignored, because applications delete small prefixes all the time.
     private static final int MANY_KEYS = 10;
-    /// Each candidate costs two reads.
+    /// Maximum number of deletions that are checked for missing keys. Each costs two reads.
     private static final int CANDIDATES = 3;
 
-    /// Finds the largest one whose keys have not all returned.
+    /// Finds the largest recent deletion whose keys have not all been restored.
     ///
     /// @throws KvException if the server refuses to count the keys
     public static Optional<Deletion> find(AuditTrail trail, KeySpace keys, Instant now) {
@@ -34,7 +34,8 @@ public record Deletion(AuditEntry entry, long missing) {
                 .filter(deletion -> deletion.missing > 0).findFirst();
     }
 
-    /// A backslash escapes bytes that are not text.
+    /// Whether an audit record names exactly one prefix, and as plain text. A backslash in it would
+    /// be the escape of a binary byte.
     private static boolean namesAPrefix(AuditEntry entry) {
         return entry.keys().size() == 1 && entry.keys().getFirst().matches("[^\\\\]*\\*");
     }
@@ -58,12 +59,12 @@ public record Deletion(AuditEntry entry, long missing) {
         return keys.substring(0, keys.length() - 1);
     }
 
-    /// The beginning of the deleted keys.
+    /// The common prefix of the deleted keys.
     public String prefix() {
         return prefix(entry);
     }
 
-    /// Says who has deleted what.
+    /// A sentence that says who has deleted which keys.
     public String sentence() {
         return "In the last hour, " + entry.who() + " has deleted " + entry.keyCount() + " keys ("
                 + entry.keys().getFirst() + ", revision " + entry.revision() + ")."

@@ -11,28 +11,29 @@ import kv.api.spi.client.ClientSession;
 import kv.client.cluster.Verdict.Level;
 import kv.client.metrics.Scrape;
 
-/// What members tell without a login. A login needs a quorum, so this is all that can be known
-/// about a cluster with users that has lost it. Immutable.
+/// Whether each member has a leader, as far as it reports that without a login. A login needs a
+/// quorum, so this is all that can be known about a cluster that has users and has lost its quorum.
+/// Immutable.
 ///
 /// @param findings one for each member that was asked, in their order
 public record Diagnosis(List<Finding> findings) {
 
     private static final String HAS_LEADER = "etcd_server_has_leader";
 
-    /// The state of a member.
+    /// Whether a member has a leader.
     public enum State {
-        /// It is the leader or knows one.
+        /// The member is the leader or knows one.
         HAS_LEADER,
-        /// It responds, but knows no leader.
+        /// The member responds, but knows no leader.
         NO_LEADER,
-        /// It does not tell its state.
+        /// The member does not report its state.
         UNKNOWN
     }
 
-    /// What one member has told.
+    /// The state that one member has reported.
     ///
-    /// @param member its name or endpoint
-    /// @param text its state in words, with the reason if it is unknown
+    /// @param member the member's name or endpoint
+    /// @param text the state in words, with the reason if the state is unknown
     public record Finding(String member, State state, String text) {
 
         /// Reads the state from the text of `/metrics`. Unlike `/health`, that page never waits for
@@ -49,7 +50,7 @@ public record Diagnosis(List<Finding> findings) {
 
     /// Asks all endpoints at once, and waits for them.
     ///
-    /// @param limit the longest wait
+    /// @param limit the timeout for each endpoint
     public static Diagnosis read(ClientSession session, List<String> endpoints, Duration limit) {
         List<CompletableFuture<Finding>> asked = endpoints.stream().map(endpoint ->
                 CompletableFuture

@@ -14,14 +14,15 @@ import kv.api.report.ReportJson;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 
-/// Finds out what the learners are doing, by kvd's own calls, and whether a member runs kvd if that
-/// changes how full it looks. A cluster without such members gets no call. The caller blocks.
+/// Uses kvd's own calls to find the state of each learner. Also finds whether a member runs kvd, if
+/// that changes how much of its quota counts as used. A cluster without such members gets no call.
+/// The caller blocks.
 record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
 
-    /// Shares of a quota are shown in whole percent.
+    /// The smallest visible difference in quota usage, which is shown in whole percent.
     private static final double VISIBLE_SHARE = 0.01;
 
-    /// Returns the members, with a [Learning] for each learner of which kvd tells one.
+    /// Returns the members, with a [Learning] for each learner whose state kvd reports.
     List<MemberView> describe(List<MemberView> members, long leaderId) {
         Optional<MemberView> leader =
                 members.stream().filter(member -> member.id() == leaderId).findFirst();
@@ -44,7 +45,8 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
                         join.state(), join.error(), join.nextStep(), OptionalLong.empty()));
     }
 
-    /// A learner publishes its name and its URLs only when it has caught up.
+    /// Asks the leader for a learner's lag, because a learner publishes its name and its URLs only
+    /// when it has caught up.
     private Optional<Learning> catchingUp(MemberView learner, MemberView leader) {
         return ask(leader, "learners", json -> !json.has(learner.hexId()) ? null : new Learning(
                 "joining", "", "", OptionalLong.of(json.get(learner.hexId()).getAsLong())));

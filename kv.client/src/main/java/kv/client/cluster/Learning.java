@@ -2,11 +2,12 @@ package kv.client.cluster;
 
 import java.util.OptionalLong;
 
-/// What kvd tells about a learner that is joining or a replica. Immutable.
+/// The state that kvd reports for a learner that is joining or a replica. Immutable.
 ///
 /// @param state `joining`, `stuck` or `replica`
-/// @param obstacle what its join waits for; may be empty
-/// @param nextStep what to do if that lasts; may be empty
-/// @param lag the entries that it lacks according to the leader, if it does not respond itself yet
+/// @param obstacle what the learner's join waits for; may be empty
+/// @param nextStep what to do if the obstacle persists; may be empty
+/// @param lag the number of log entries that the learner is missing according to the leader;
+///     present only while the learner does not respond itself
 public record Learning(String state, String obstacle, String nextStep, OptionalLong lag) {
 }

@@ -26,20 +26,20 @@ import kv.client.call.Caller;
 import kv.client.local.MemberCalls;
 
 /// Makes a full cluster writable again: removes the history, defragments one member after the
-/// other, and clears the alarm `NOSPACE`. In any other order the next write raises it again. The
-/// caller blocks.
+/// other, and clears the alarm `NOSPACE`. In any other order the next write raises the alarm again.
+/// The caller blocks.
 ///
-/// @param cluster its calls must have time for a defragmentation
+/// @param cluster calls the cluster; its timeout must allow for a defragmentation
 /// @param servicesOf returns the services of the member at a client URL
 /// @param exemptBytes returns [#keptTombstoneBytes] for the id of a member
 public record Reclaim(Caller cluster, Function<String, Services> servicesOf,
         LongUnaryOperator exemptBytes) {
 
-    /// What the user must agree to.
+    /// The question that the user must confirm before the history is removed.
     public static final String QUESTION = "Remove the history of all keys and defragment each"
             + " member? Earlier changes can then no longer be undone.";
 
-    /// The part of the quota above which the alarm would soon return.
+    /// The fraction of the quota above which the alarm would soon return.
     private static final double STILL_FULL = 0.95;
     private static final RangeRequest BARRIER = RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("health")).setCountOnly(true).build();
@@ -105,8 +105,9 @@ public record Reclaim(Caller cluster, Function<String, Services> servicesOf,
                 && excessBytes > Math.min(quotaBytes, exemptBytes.applyAsLong(member.id()));
     }
 
-    /// Asks a member for the size of the tombstones at the compact revision, which its quota leaves
-    /// out. Returns 0 if it does not tell, as etcd and kvd up to 0.5.0, whose quota counts them.
+    /// Asks a member for the size of the tombstones at the compact revision, which do not count
+    /// towards its quota. Returns 0 if the member does not report it, like etcd and kvd up to
+    /// 0.5.0, whose quota counts them.
     public static long keptTombstoneBytes(MemberCalls calls, long memberId) {
         return calls.askSome(id -> id == memberId, "integrity", IntegrityReport.class,
                         (_, report) -> report.keptTombstoneBytes())

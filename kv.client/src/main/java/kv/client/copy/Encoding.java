@@ -8,12 +8,14 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 
-/// How a record holds its fields `key` and `value`. kvsh and etcdctl use the same names.
+/// How a JSON record of an import file encodes its fields `key` and `value`. kvsh and etcdctl use
+/// the same field names.
 public enum Encoding {
 
-    /// As kvsh writes them.
+    /// Plain text, as kvsh writes keys and values.
     TEXT,
-    /// As `etcdctl get -w json` writes them, with leases in decimal and without empty values.
+    /// Base64, as `etcdctl get -w json` writes keys and values, with leases in decimal and without
+    /// empty values.
     BASE64;
 
     private static final int GROUP = 4;
@@ -21,7 +23,7 @@ public enum Encoding {
 
     /// Finds the encoding of a record; empty if it is ambiguous.
     ///
-    /// @param earlier that of the file's earlier records, which decides in case of doubt
+    /// @param earlier the encoding of the file's earlier records, which decides in case of doubt
     static Optional<Encoding> of(JsonObject record, Optional<Encoding> earlier) {
         Optional<ByteString> key = decoded(record.get("key")).filter(name -> !name.isEmpty());
         if (key.isEmpty() || record.has("value") && decoded(record.get("value")).isEmpty()
@@ -29,7 +31,7 @@ public enum Encoding {
                 || record.keySet().stream().anyMatch(name -> name.startsWith("value_"))) {
             return Optional.of(TEXT);
         }
-        // A word such as "name" is base64 too, but rarely that of a text.
+        // A word such as "name" is valid base64 too, but rarely decodes to printable text.
         boolean likely = isPadded(record.get("key")) || isPrintable(key.get());
         if (record.has("create_revision") && record.has("mod_revision")) {
             return likely ? Optional.of(BASE64) : earlier;
@@ -43,12 +45,13 @@ public enum Encoding {
     static boolean mayHaveEncodedValue(JsonObject record) {
         return !isOfKvsh(record) && !OWN_FIELDS.containsAll(record.keySet())
                 && decoded(record.get("value")).filter(bytes -> !bytes.isEmpty())
-                        // One group is often a word, such as "true".
+                        // Four base64 characters are often a plain word, such as "true".
                         .filter(bytes -> bytes.size() != GROUP - 1 || isPrintable(bytes))
                         .isPresent();
     }
 
-    /// The HTTP gateway writes all numbers as texts, kvsh only the lease.
+    /// Only kvsh writes the lease as a string and the revisions as numbers. The HTTP gateway writes
+    /// all numbers as strings.
     private static boolean isOfKvsh(JsonObject record) {
         return isText(record.get("lease")) && !isText(record.get("mod_revision"));
     }

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.io.Reader;
 import kv.api.text.SavedText;
 
-/// Reads the objects of a file one by one, whether they follow each other, are in a list, or in the
-/// list `kvs` of a response. Used by one thread.
+/// Reads the JSON objects of a file one by one, whether they follow each other, are in a list, or
+/// in the list `kvs` of a response. Used by one thread.
 final class JsonRecords {
 
     private final JsonReader reader;
@@ -22,7 +22,7 @@ final class JsonRecords {
 
     JsonRecords(Reader file) {
         reader = new JsonReader(file);
-        // A value has the usual limit, and is inside an object.
+        // A stored value may be nested as deeply as Gson allows, and its record adds one level.
         reader.setNestingLimit(reader.getNestingLimit() + 1);
     }
 
@@ -47,7 +47,7 @@ final class JsonRecords {
     private JsonObject read() throws IOException {
         JsonObject object = null;
         while (object == null) {
-            // Only this mode reads several objects in succession. Inside one, it would guess.
+            // Only lenient mode reads several top-level objects. Inside one, it accepts bad JSON.
             reader.setStrictness(inList ? Strictness.STRICT : Strictness.LENIENT);
             JsonToken token = reader.peek();
             reader.setStrictness(Strictness.STRICT);
@@ -80,7 +80,8 @@ final class JsonRecords {
                         || field.getValue().toString().matches("0|\"0\"|false"));
     }
 
-    /// Reads the rest of an object; null at the keys of a response, which may not fit in memory.
+    /// Reads the remaining fields of an object. Stops and returns null at the list `kvs` of a
+    /// response, which may not fit in memory.
     private JsonObject fields() throws IOException {
         JsonObject object = new JsonObject();
         while (reader.hasNext()) {
@@ -110,12 +111,12 @@ final class JsonRecords {
         return blank;
     }
 
-    /// Whether the last object was part of a response.
+    /// Whether the last object was in the list `kvs` of a range response.
     boolean inResponse() {
         return inResponse;
     }
 
-    /// Returns the line that was read last, for errors.
+    /// Returns the number of the current line, as a suffix for error messages.
     String place() {
         String where = reader.toString();
         return " (" + where.substring(where.indexOf("line")).replaceFirst(" column.*", "") + ")";

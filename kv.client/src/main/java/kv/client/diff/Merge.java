@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import kv.client.diff.Hunk.Kind;
 
-/// Two changes of one text, joined line by line. Where both have changed the same lines in
-/// different ways, the text has both versions between the marks that Git uses. Immutable.
+/// A line-based three-way merge of two versions of a text. Where both have changed the same lines
+/// in different ways, the result has both versions between Git's conflict markers. Immutable.
 ///
 /// @param text the text with both changes
-/// @param conflicts the number of marked places
+/// @param conflicts the number of marked conflicts
 public record Merge(String text, int conflicts) {
 
     /// Replaces the lines from `start` to before `end` of the original text.
@@ -60,7 +60,8 @@ public record Merge(String text, int conflicts) {
         });
     }
 
-    /// Edits that start at the same line overlap too: nobody knows which insertion comes first.
+    /// Takes the next group of overlapping edits. Edits that start at the same line overlap too,
+    /// because the order of two insertions is unknown.
     private static List<Edit> takeOverlapping(Deque<Edit> edits) {
         List<Edit> group = new ArrayList<>(List.of(edits.remove()));
         while (!edits.isEmpty() && (edits.element().start() < end(group)
@@ -74,7 +75,7 @@ public record Merge(String text, int conflicts) {
         return group.stream().mapToInt(Edit::end).max().orElseThrow();
     }
 
-    /// The lines that a group covers, with the edits of one side.
+    /// The lines that a group of edits covers, with only one side's edits applied.
     private static List<String> apply(List<String> original, List<Edit> group, boolean yours) {
         List<String> lines = new ArrayList<>();
         int done = group.getFirst().start();

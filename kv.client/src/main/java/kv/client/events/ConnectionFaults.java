@@ -7,7 +7,8 @@ import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
 import kv.client.local.MemberCalls;
 
-/// The members that depend on old connections, because new ones between them fail. Stateless.
+/// Finds pairs of members that depend on their old connections, because new connections between
+/// them fail. Stateless.
 public final class ConnectionFaults {
 
     private ConnectionFaults() {
@@ -24,7 +25,7 @@ public final class ConnectionFaults {
                 .values().stream().flatMap(List::stream).toList());
     }
 
-    /// Both members of a pair report a fault, in the same words.
+    /// Removes duplicates, because both members of a pair report a fault in the same words.
     static List<Verdict> verdicts(List<String> sentences) {
         return sentences.isEmpty() ? List.of() : List.of(new Verdict(Verdict.Level.CONCERN,
                 String.join("\n", sentences.stream().distinct().sorted().toList()),

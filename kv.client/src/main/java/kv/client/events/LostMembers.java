@@ -13,15 +13,17 @@ import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.local.MemberCalls;
 
-/// Since when the members that do not respond are down, as far as the others have seen them go.
+/// The time since which each unresponsive member has been down, as far as the other members have
+/// seen it.
 ///
-/// @param since by the members' ids, on the reader's clock
+/// @param since the time of each loss by member id, on the reader's clock
 public record LostMembers(Map<Long, Instant> since) {
 
-    /// For a cluster that says nothing about it.
+    /// The result if no member reports a lost member.
     public static final LostMembers UNKNOWN = new LostMembers(Map.of());
 
-    /// Asks only the members that have just returned their status, and only if another has not.
+    /// Asks only the members that have just returned their status, and only if some other member
+    /// has not.
     public static LostMembers read(MemberCalls calls, ClusterView view, InstantSource clock) {
         if (view.silentMembers().isEmpty()) {
             return UNKNOWN;
@@ -46,7 +48,7 @@ public record LostMembers(Map<Long, Instant> since) {
                         member -> now.minusMillis(report.lostMs().get(member.hexId()))));
     }
 
-    /// One for each member, in the order of their names.
+    /// A sentence for each lost member, in the order of their names.
     public List<String> sentences(ClusterView view, Instant now) {
         return since.entrySet().stream().map(lost ->
                 view.member(lost.getKey()).orElseThrow().shownName() + " has been down since "

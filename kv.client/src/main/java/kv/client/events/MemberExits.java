@@ -10,21 +10,22 @@ import java.util.Optional;
 import java.util.Set;
 import kv.api.events.EventKind;
 
-/// Explains lost contacts with what the lost member has recorded itself. The others cannot tell an
-/// orderly stop from a crash.
+/// Explains lost contacts with what the lost member has recorded itself. The other members cannot
+/// tell an orderly stop from a crash.
 ///
 /// @param lifecycle the starts, stops and failures of all members, the oldest first
 record MemberExits(List<Sighting> lifecycle) {
 
-    /// A loss has the time of the look before it, and clocks may differ a little.
+    /// How much earlier than a member's exit the loss of contact may be dated. A loss has the time
+    /// of the poll before it, and clocks may differ a little.
     private static final Duration MAX_EARLY = Duration.ofSeconds(1);
     private static final Set<EventKind> LIFECYCLE =
             Set.of(EventKind.START, EventKind.STOP, EventKind.FAILURE);
 
-    /// Leaves out the losses and returns that an orderly stop explains, and puts a loss behind the
-    /// failure that has caused it.
+    /// Removes the records of lost and regained contact that an orderly stop explains, and orders a
+    /// loss after the failure that has caused it.
     ///
-    /// @param all the oldest first, like the result
+    /// @param all the records of all members, the oldest first, like the result
     static List<Sighting> explain(List<Sighting> all) {
         var exits = new MemberExits(
                 all.stream().filter(one -> LIFECYCLE.contains(one.kind())).toList());
@@ -52,7 +53,8 @@ record MemberExits(List<Sighting> lifecycle) {
         };
     }
 
-    /// The stop or failure after which the member was down when it was lost.
+    /// The stop or failure that explains a loss of contact; empty if the lost member has recorded
+    /// none since its last start.
     private Optional<Sighting> before(Sighting loss) {
         return lifecycle.reversed().stream().filter(own -> own.subject().equals(loss.subject()))
                 .filter(own -> !own.time().isAfter(

@@ -9,17 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.client.events.Timeline.Event;
 
-/// Finds the events that are new in successive readings of a [Timeline]. An event waits for one
-/// more reading, in which its other witnesses and its cause may arrive. Used by one thread.
+/// Finds the events that are new in successive readings of a [Timeline]. An event is held back for
+/// one more reading, in which its other witnesses and its cause may arrive. Used by one thread.
 public final class NewEvents {
 
     private final Instant notBefore;
-    /// Includes the records of members that do not answer now, because they may come back.
+    /// The record ids of the events that were already returned. Includes those of members that do
+    /// not answer now, because they may come back.
     private final Set<String> returned = new HashSet<>();
     private Set<String> waiting = Set.of();
 
     /// @param known the events that need not be returned
-    /// @param notBefore older events are left out, as those of a member that comes back
+    /// @param notBefore older events are left out, such as those of a member that comes back
     public NewEvents(List<Event> known, Instant notBefore) {
         this.notBefore = notBefore;
         known.forEach(event -> returned.addAll(event.recordIds()));

@@ -8,7 +8,7 @@ import java.util.Set;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
 
-/// Words the events of a [Timeline].
+/// Turns the events of a [Timeline] into sentences.
 ///
 /// @param names the members' names by their ids
 /// @param removals when members were removed, by their ids
@@ -24,14 +24,16 @@ record Sentences(Map<String, String> names, Map<String, Instant> removals) {
                 seen.stream().map(Sighting::id).toList());
     }
 
-    /// A member that learns of an election late knows only of its own absence.
+    /// Picks the record that says most about an election's cause. A member that learns of an
+    /// election late knows only of its own absence.
     private Sighting bestOfElection(List<Sighting> seen) {
         return seen.stream().filter(seen.getFirst()::isNear).map(this::withoutGuess)
                 .max(Comparator.comparing(Sighting::cause).thenComparing(this::isAboutWitness))
                 .orElseThrow();
     }
 
-    /// Members of 0.5.0 have recorded a silence whenever they knew no other cause.
+    /// Removes the cause `SILENT` where it is only a guess: kvd 0.5.0 recorded it whenever it knew
+    /// no other cause.
     private Sighting withoutGuess(Sighting one) {
         boolean guessed = one.cause() == EventCause.SILENT
                 && (!isAboutWitness(one) || one.before().equals(one.subject()));
@@ -42,7 +44,8 @@ record Sentences(Map<String, String> names, Map<String, Instant> removals) {
         return one.witness().equals(name(one.subject()));
     }
 
-    /// After a handover, the removal may only seem to be earlier.
+    /// Whether an election was caused by the removal of the old leader. Never true after a
+    /// leadership transfer, where the removal may only seem to be earlier.
     private boolean followsRemoval(Sighting election) {
         return election.cause().compareTo(EventCause.TRANSFER) < 0
                 && !removals.getOrDefault(election.before(), Instant.MAX).isAfter(election.time());
@@ -145,7 +148,7 @@ record Sentences(Map<String, String> names, Map<String, Instant> removals) {
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
     }
 
-    /// A length of time, with two or three digits.
+    /// Formats a duration with two or three digits.
     static String span(long ms) {
         if (ms < 10_000) {
             return ms < 1_000 ? ms + " ms" : ms / 100 / 10.0 + " s";

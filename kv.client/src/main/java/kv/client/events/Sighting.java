@@ -8,24 +8,25 @@ import kv.api.events.EventCause;
 import kv.api.events.EventKind;
 import kv.api.report.EventRecord;
 
-/// One member's record of an event. Fields that its kind lacks are empty or 0.
+/// One member's record of an event. Fields that do not apply to its kind are empty or 0.
 ///
-/// @param id the same in each of that member's answers
-/// @param witness the name of the member that has recorded it
-/// @param kindName as it was recorded, perhaps by a later release
-/// @param subject the id of the member that it is about
+/// @param id identifies the record, and is the same each time the member is asked
+/// @param witness the name of the member that has recorded the event
+/// @param kindName the kind of event as it was recorded, perhaps by a later release
+/// @param subject the id of the member that the event is about
 /// @param name the name of that member, if the witness knew it
 /// @param before the id of the leader before an election; `0` if the witness knew none
-/// @param ms how long something has lasted
-/// @param entries the part of the log that has the change
+/// @param ms how long the reported condition has lasted
+/// @param entries the range of log indexes that contains the change
 record Sighting(String id, Instant time, String witness, String kindName, String subject,
         String name, String detail, EventCause cause, String before, long term, long ms,
         IndexRange entries) {
 
-    /// Members notice a silent member up to a timeout of their streams apart.
+    /// Records this close in time may describe the same event: members notice a silent peer up to
+    /// one stream timeout apart.
     private static final Duration NEAR = Duration.ofSeconds(10);
 
-    /// Both indexes are included.
+    /// A range of log indexes, with both ends included.
     record IndexRange(long first, long last) {
 
         boolean overlaps(IndexRange other) {
@@ -33,7 +34,7 @@ record Sighting(String id, Instant time, String witness, String kindName, String
         }
     }
 
-    /// Empty for a damaged record.
+    /// Converts a member's event record; empty if the record is damaged.
     ///
     /// @param ahead how far the clock of the witness is ahead
     static Optional<Sighting> of(EventRecord event, String witness, Duration ahead) {
@@ -63,8 +64,8 @@ record Sighting(String id, Instant time, String witness, String kindName, String
                 ms, entries);
     }
 
-    /// Whether another record of this kind is about the same event. Clocks decide only where
-    /// neither a term nor the log can.
+    /// Whether another record of this kind is about the same event. Times are compared only if
+    /// neither a term nor a log index identifies the event.
     boolean matches(Sighting other) {
         boolean same = subject.equals(other.subject);
         return switch (kind()) {

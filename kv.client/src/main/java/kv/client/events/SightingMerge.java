@@ -12,15 +12,16 @@ final class SightingMerge {
 
     private final List<List<Sighting>> events = new ArrayList<>();
     private final Map<EventKind, List<List<Sighting>>> byKind = new EnumMap<>(EventKind.class);
-    /// The newest beginning or end of each trouble of the whole cluster.
+    /// The records of the newest start or end of each cluster-wide fault, by topic.
     private final Map<String, List<Sighting>> clusterStates = new HashMap<>();
 
     private SightingMerge() {
     }
 
-    /// The records of each event.
+    /// Groups the records by event.
     ///
-    /// @param all the oldest first, like the result and each of its parts
+    /// @param all the records of all members, the oldest first, like the result and each group in
+    ///     it
     static List<List<Sighting>> merge(List<Sighting> all) {
         var merge = new SightingMerge();
         all.forEach(merge::add);
@@ -37,7 +38,8 @@ final class SightingMerge {
         }
     }
 
-    /// A trouble of the cluster lasts until any member sees its end, however many report it.
+    /// A cluster-wide fault is one event however many members report it, and lasts until any member
+    /// sees its end.
     private void addState(String topic, Sighting one) {
         List<Sighting> newest = clusterStates.get(topic);
         if (newest != null && newest.getFirst().kind() == one.kind()) {
@@ -66,7 +68,8 @@ final class SightingMerge {
         return events.getLast();
     }
 
-    /// A member sees an event once, except that it finds the leader again after each start.
+    /// Whether a record belongs to an event. A member records an event only once, except that it
+    /// records the current leader again after each start.
     private static boolean belongs(Sighting one, List<Sighting> event) {
         return event.getFirst().matches(one) && (one.term() > 0
                 || event.stream().noneMatch(other -> other.witness().equals(one.witness())));

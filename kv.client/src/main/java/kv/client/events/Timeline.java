@@ -15,7 +15,7 @@ import kv.client.local.Unknown;
 
 /// The events of a cluster, each once, from the records of all members that answer. Immutable.
 ///
-/// @param events the oldest first
+/// @param events the merged events, the oldest first
 /// @param clocks a sentence for each member whose times were corrected
 /// @param answered the number of members that have answered
 /// @param unknown the members whose records are missing
@@ -24,21 +24,23 @@ public record Timeline(
 
     private static final Duration TOLERANCE = Duration.ofMillis(500);
 
-    /// @param time when it was first seen, by the reader's clock
+    /// @param time when the event was first seen, by the reader's clock
     /// @param kind such as `election`
-    /// @param trouble whether something has gone wrong
-    /// @param witnesses the names of the members that have recorded it
-    /// @param recordIds tell it from other events in later readings, if they have one in common
+    /// @param trouble whether the event is a fault
+    /// @param witnesses the names of the members that have recorded the event
+    /// @param recordIds the ids of the members' records. Events of two readings are the same if
+    ///     they have an id in common
     public record Event(Instant time, String kind, boolean trouble, String sentence,
             List<String> witnesses, List<String> recordIds) {
     }
 
-    /// One member's answer.
+    /// The event records of one member.
     ///
-    /// @param ahead how far its clock is ahead of the reader's
+    /// @param ahead how far the member's clock is ahead of the reader's
     record Report(String member, Duration ahead, List<Sighting> sightings) {
 
-        /// A clock is taken to be right if its time lies between the question and the answer.
+        /// The member's clock counts as correct if its time lies between the request and the
+        /// response.
         static Report of(String member, EventsReport report, Instant asked, Instant answered) {
             Instant now = Instant.parse(report.now());
             Duration ahead = now.isBefore(asked.minus(TOLERANCE))

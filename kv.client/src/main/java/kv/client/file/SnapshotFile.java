@@ -12,18 +12,18 @@ import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.client.call.AwaitedStream;
 
-/// Saves a member's snapshot as a [PrivateFile]. The pieces are written on the thread that receives
+/// Saves a member's snapshot as a [PrivateFile]. The chunks are written on the thread that receives
 /// them, while the caller's thread waits for the end.
 public final class SnapshotFile {
 
     private static final int HASH_BYTES = 32;
     private static final int SECTOR = 512;
 
-    /// Is told how far a snapshot is, on the thread that receives it.
+    /// Receives the progress of a download, on the thread that receives the snapshot.
     @FunctionalInterface
     public interface Progress {
 
-        /// Called after each piece.
+        /// Called after each chunk of the snapshot is written.
         void saved(long bytes, long totalBytes);
     }
 
@@ -54,7 +54,7 @@ public final class SnapshotFile {
 
     /// Saves the snapshot. As in etcdctl, the target need not be a regular file.
     ///
-    /// @param call the call that requests it; it is canceled afterwards
+    /// @param call the call that requests the snapshot; it is canceled afterwards
     /// @return the storage version of the data; empty before etcd 3.6
     /// @throws NotSaved for the failures that etcdctl reports as an interruption
     /// @throws IOException for other failures of the file system

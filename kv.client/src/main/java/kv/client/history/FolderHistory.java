@@ -10,19 +10,20 @@ import kv.api.pb.mvccpb.Event;
 import kv.client.call.Caller;
 import kv.client.keys.KeyRange;
 
-/// The revisions that have changed a range of keys, each with the sums of its changes.
+/// The revisions that have changed a range of keys, each with the numbers of its created, changed
+/// and deleted keys.
 ///
-/// @param steps the newest ones, oldest first
+/// @param steps the newest revisions, the oldest of them first
 /// @param compacted the revision before which the server has no changes; 0 if it has them all
 /// @param omitted whether the server has older changes than these
 public record FolderHistory(List<Step> steps, long compacted, boolean omitted) {
 
     /// What one revision has done to the keys.
     ///
-    /// @param key the first key that it has changed
+    /// @param key the first key that the revision has changed
     public record Step(long revision, long created, long changed, long deleted, ByteString key) {
 
-        /// The number of keys.
+        /// The number of keys that the revision has created, changed or deleted.
         public long keys() {
             return created + changed + deleted;
         }
@@ -37,10 +38,10 @@ public record FolderHistory(List<Step> steps, long compacted, boolean omitted) {
         }
     }
 
-    /// Which steps to list.
+    /// Selects the revisions to list.
     ///
-    /// @param most the maximum number
-    /// @param deletions whether to list only those that have deleted keys
+    /// @param most the maximum number of revisions
+    /// @param deletions whether to list only revisions that have deleted keys
     public record Selection(Period period, int most, boolean deletions) {
     }
 
@@ -66,7 +67,7 @@ public record FolderHistory(List<Step> steps, long compacted, boolean omitted) {
         return new FolderHistory(steps.stream().skip(omitted).toList(), compacted, omitted > 0);
     }
 
-    /// Keeps one step more than is wanted, which shows that there are older ones.
+    /// Keeps one step more than the maximum, to show that older steps exist.
     private static void endStep(Deque<Step> steps, Selection wanted) {
         if (wanted.deletions() && !steps.isEmpty() && steps.getLast().deleted() == 0) {
             steps.removeLast();

@@ -12,16 +12,17 @@ import kv.api.report.RevisionTimesReport;
 
 /// What one member knows about the times of revisions. Immutable.
 ///
-/// @param now the member's time
+/// @param now the current time on the member's clock
 /// @param complete no revision after the spans was made before this time
-/// @param spans by the last revision of each
+/// @param spans the time spans in which runs of revisions were made, by the last revision of each
+///     run
 record MemberTimeline(Instant now, Instant complete, NavigableMap<Long, TimeSpan> spans) {
 
     /// The last revision that was certainly made by a time.
     ///
     /// @param revision 0 if none is known
-    /// @param doubt for how long before that time later revisions may have been made
-    /// @param next the time of the next revisions; empty if the member has seen none
+    /// @param doubt how long before the requested time later revisions may already have been made
+    /// @param next the time span of the next revisions; empty if the member has seen none
     record Found(long revision, Duration doubt, Optional<Map.Entry<Long, TimeSpan>> next) {
     }
 

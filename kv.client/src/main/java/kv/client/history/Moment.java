@@ -15,10 +15,10 @@ import java.util.function.UnaryOperator;
 import kv.api.KvException;
 import kv.api.text.GoDuration;
 
-/// A point in the history as people name it: a revision or a time. Immutable.
+/// A point in the key history as users name it: a revision or a time. Immutable.
 public sealed interface Moment {
 
-    /// Examples for messages.
+    /// Examples of the accepted forms, for error messages.
     String FORMS = "a revision such as @12, an age such as @5m, or a time such as @14:05 or"
             + " @2026-03-01T14:05";
 
@@ -28,7 +28,7 @@ public sealed interface Moment {
     /// @throws KvException if the members do not know the revision at this time
     long revision(Supplier<RevisionTimes> times);
 
-    /// A revision.
+    /// A moment that is given as a revision.
     record Revision(long number) implements Moment {
 
         @Override
@@ -37,9 +37,9 @@ public sealed interface Moment {
         }
     }
 
-    /// A time.
+    /// A moment that is given as a time or an age.
     ///
-    /// @param fromNow finds it, given the current time of a member
+    /// @param fromNow computes the time, given the current time of a member
     record Time(UnaryOperator<Instant> fromNow, ZoneId zone) implements Moment {
 
         @Override
@@ -48,10 +48,10 @@ public sealed interface Moment {
         }
     }
 
-    /// Reads one of the [#FORMS], without the `@`. A time of day is the last one that has passed.
+    /// Reads one of the [#FORMS], without the `@`. A time of day means its most recent occurrence.
     ///
     /// @param zone for a time without an offset
-    /// @return empty if the text is none of them
+    /// @return empty if the text has none of these forms
     static Optional<Moment> parse(String text, ZoneId zone) {
         if (text.matches("[0-9]{1,18}")) {
             return Optional.of(new Revision(Long.parseLong(text)));

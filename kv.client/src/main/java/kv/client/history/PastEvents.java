@@ -19,10 +19,11 @@ import kv.client.call.PulledStream;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
-/// Reads the changes of keys that have happened, with little memory however many there are.
+/// Reads the past changes of a key range through a watch, with little memory however many there
+/// are.
 ///
-/// Only a watcher gets deletions and the changes before them. The server reports its progress as
-/// soon as the watcher has received them all. Used by one thread, which blocks.
+/// Only a watch returns deletions and the changes before them. The server's progress notification
+/// shows that the watcher has received them all. Used by one thread, which blocks.
 public final class PastEvents {
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
@@ -34,14 +35,14 @@ public final class PastEvents {
     private final Caller caller;
     private final KeyRange range;
     private final long last;
-    /// The revision of a change that is known to come; 0 if there is none.
+    /// The revision of a change that the watch is known to deliver; 0 if none is known.
     private final long expected;
     private long received;
     private int reports;
 
-    /// Fixes the end of the changes.
+    /// Determines the last revision to read.
     ///
-    /// @param caller its time limit applies to all changes together
+    /// @param caller calls the cluster; its timeout applies to all changes together
     /// @param to the last revision; 0 for the current one
     /// @throws KvException if the server refuses
     public PastEvents(Caller caller, KeyRange range, long to) {
@@ -53,7 +54,7 @@ public final class PastEvents {
         expected = end.getKvsList().stream().mapToLong(KeyValue::getModRevision).max().orElse(0);
     }
 
-    /// The last revision.
+    /// The last revision whose changes are read.
     public long last() {
         return last;
     }
@@ -61,7 +62,7 @@ public final class PastEvents {
     /// Reads the changes, the oldest first.
     ///
     /// @param first the first revision
-    /// @param previous whether events have the value that they have replaced
+    /// @param previous whether events include the previous value of their key
     /// @return the revision of a compaction that has removed some of the changes; otherwise 0
     /// @throws KvException if the server refuses or the time limit has passed
     public long read(long first, boolean previous, Consumer<Event> events) {

@@ -5,16 +5,17 @@ import java.util.function.LongPredicate;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.mvccpb.KeyValue;
 
-/// Decides which lease a key gets with an earlier value, so that no lock or registration outlives
-/// its owner. A key that has a lease keeps it. Any other gets its earlier lease if that exists.
+/// Decides which lease a key gets when an earlier value is restored, so that no lock or
+/// registration outlives its owner. A key that has a lease keeps it. Any other key gets its earlier
+/// lease if that lease still exists.
 ///
-/// @param leaseExists asks the cluster
-/// @param permanent whether a deleted key whose lease has ended returns without one
+/// @param leaseExists asks the cluster whether a lease exists
+/// @param permanent whether a deleted key whose lease has ended is restored without a lease
 public record Restoration(LongPredicate leaseExists, boolean permanent) {
 
     /// Creates the request that restores a value.
     ///
-    /// @param now the key as it is; the default instance if it is deleted
+    /// @param now the current state of the key; the default instance if it is deleted
     /// @return empty if the key stays deleted, because its lease has ended
     public Optional<PutRequest> put(KeyValue earlier, KeyValue now) {
         long lease = now.getLease();

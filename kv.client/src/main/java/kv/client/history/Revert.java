@@ -26,8 +26,8 @@ import kv.client.keys.PagedRange;
 import kv.client.keys.Tally;
 import kv.client.keys.WriteCheck;
 
-/// Undoes what a period has done to a range of keys. A key that was changed after the period is
-/// left as it is: each write compares the key's revision.
+/// Undoes the changes that a period of revisions has made to a range of keys. A key that was
+/// changed after the period is left as it is: each write compares the key's revision.
 ///
 /// The keys at both ends of the period are read in pages and written in many transactions, so
 /// other clients can see a part of the result, and a second run completes an interrupted one. Used
@@ -46,19 +46,19 @@ public final class Revert {
     private final List<Difference> batch = new ArrayList<>();
     private long batchBytes;
 
-    /// What happens to a key.
+    /// What a revert does to a key.
     public enum Effect implements Tally.Worded {
-        /// It was deleted, and returns.
+        /// The key was deleted, and is restored.
         RESTORED("restored"),
-        /// It gets its earlier value or lease.
+        /// The key gets its earlier value or lease.
         REVERTED("set back"),
-        /// It was created, and is deleted.
+        /// The key was created, and is deleted.
         DELETED("deleted"),
-        /// It already is as it was before the period.
+        /// The key is already as it was before the period.
         SAME("already back"),
-        /// It was changed again after the period, and stays as it is.
+        /// The key was changed again after the period, and stays as it is.
         CONFLICT("changed later"),
-        /// It stays deleted, because its lease has ended.
+        /// The key stays deleted, because its lease has ended.
         EXPIRED("lease ended");
 
         private final String words;
@@ -72,20 +72,21 @@ public final class Revert {
             return words;
         }
 
-        /// Whether the key is written.
+        /// Whether this effect writes or deletes the key.
         public boolean writes() {
             return this == RESTORED || this == REVERTED || this == DELETED;
         }
     }
 
-    /// A key that the period has changed. A missing key is the default instance.
+    /// The result for one key that the period has changed. A state in which the key does not exist
+    /// is the default `KeyValue`.
     ///
     /// @param earlier the key before the period
     /// @param now the key before it is reverted
     public record Outcome(Effect effect, ByteString key, KeyValue earlier, KeyValue now) {
     }
 
-    /// Fixes the end of the period.
+    /// Resolves an open end of the period to the current revision.
     ///
     /// @param maxOperations maximum number of operations in a transaction
     /// @throws KvException if the server refuses, or the period ends before it begins
@@ -103,14 +104,14 @@ public final class Revert {
         }
     }
 
-    /// The period, with the revision of its end.
+    /// The period that is undone, with its last revision resolved.
     public Period period() {
         return period;
     }
 
-    /// Finds what would happen, and changes nothing.
+    /// Reports what the revert would do to each key, and changes nothing.
     ///
-    /// @param outcomes receives them in the order of the keys
+    /// @param outcomes receives the results in the order of the keys
     public void preview(Consumer<Outcome> outcomes) {
         each(_ -> true, outcomes);
     }
@@ -125,7 +126,7 @@ public final class Revert {
 
     /// Reverts the keys.
     ///
-    /// @param outcomes receives them after their transaction
+    /// @param outcomes receives each key's result after its transaction
     public void run(Consumer<Outcome> outcomes) {
         each(this::commit, outcomes);
     }
@@ -214,7 +215,7 @@ public final class Revert {
         return difference.added() ? Effect.DELETED : exists ? Effect.REVERTED : Effect.RESTORED;
     }
 
-    /// Returns false if a key has changed or a lease has ended since the plan.
+    /// Returns false if a key has changed or a lease has ended since the transaction was planned.
     private boolean commit(TxnRequest request) {
         try {
             return keys.txn(request).getSucceeded();

@@ -13,11 +13,13 @@ import kv.api.StatusCode;
 import kv.api.report.RevisionTimesReport;
 import kv.client.local.MemberCalls;
 
-/// When revisions were made, approximately. Each kvd member has its own notes, which are vague for
-/// the times in which it was away; the most exact answer of any member counts. Immutable.
+/// The approximate times at which revisions were made. Each kvd member keeps its own record, which
+/// is imprecise for the times when it was away; the most exact answer of any member is used.
+/// Immutable.
 public final class RevisionTimes {
 
-    /// Members keep old times only to about this part of their age.
+    /// Members keep the time of an old revision only to a precision of about its age divided by
+    /// this number.
     private static final int PARTS_OF_AGE = 25;
 
     private final List<MemberTimeline> members;
@@ -39,12 +41,12 @@ public final class RevisionTimes {
                 .collect(Collectors.joining("; ")));
     }
 
-    /// Creates the times that could not be read.
+    /// Creates an instance without times, for when they could not be read.
     public static RevisionTimes unknown(String reason) {
         return new RevisionTimes(List.of(), reason);
     }
 
-    /// Why no times are known; empty if a member has told its times.
+    /// Why no times are known; empty if a member has reported its times.
     public Optional<String> unknown() {
         return members.isEmpty() ? Optional.of(reasons) : Optional.empty();
     }
@@ -58,9 +60,9 @@ public final class RevisionTimes {
     /// Finds the last revision that was certainly made by a time. So a change that was made after
     /// that time is never part of it.
     ///
-    /// @param time finds the time, given the current one of a member
+    /// @param time computes the time, given the current time of a member
     /// @param zone for the times in an error
-    /// @throws KvException if no member can tell it closely enough
+    /// @throws KvException if no member knows the revision precisely enough
     long revisionAt(UnaryOperator<Instant> time, ZoneId zone) {
         MemberTimeline best = members.stream()
                 .min(Comparator.comparing(member -> member.at(time.apply(member.now())).doubt()))

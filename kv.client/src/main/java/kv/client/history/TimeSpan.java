@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The times between which a revision was made. Immutable.
 ///
-/// @param earliest empty if no member knows one
+/// @param earliest empty if no member knows a lower bound
 public record TimeSpan(Optional<Instant> earliest, Instant latest) {
 
     /// A span up to this length is written as one time.
@@ -17,7 +17,7 @@ public record TimeSpan(Optional<Instant> earliest, Instant latest) {
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
     private static final int DAY = "2026-03-01 ".length();
 
-    /// The length; longer than any other without an earliest time.
+    /// The length of the span. A span without an earliest time is longer than any other.
     Duration length() {
         return Duration.between(earliest.orElse(Instant.EPOCH), latest);
     }

@@ -31,7 +31,8 @@ public final class ValueAtRevision {
                 .orElseThrow(() -> new KvException(ErrorCode.COMPACTED)));
     }
 
-    /// Searches for the oldest readable revision by bisection, because a read does not report it.
+    /// Searches for the oldest readable revision by bisection, because a read does not report the
+    /// compact revision.
     private static Optional<KeyValue> kept(KeySpace keys, ByteString key, long revision) {
         RangeResponse oldest = keys.range(KeyRange.key(key).request().build());
         long compacted = revision;

@@ -36,7 +36,7 @@ public final class KeySearch {
         this.hidden = hidden;
     }
 
-    /// Continues after a key.
+    /// Makes the search continue after this key.
     public void skipTo(ByteString key) {
         last = key;
     }
@@ -61,7 +61,7 @@ public final class KeySearch {
         return found;
     }
 
-    /// In this encoding each byte is a character, so binary values are compared exactly.
+    /// In ISO 8859-1 each byte is one character, so binary values are compared exactly.
     private boolean matches(ByteString bytes) {
         return bytes.toString(StandardCharsets.ISO_8859_1).contains(text);
     }

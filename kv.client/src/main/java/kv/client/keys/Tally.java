@@ -6,17 +6,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Counts what a change of many keys has done so far. Used by one thread.
+/// Counts the keys of a bulk change by their outcome. Used by one thread.
 ///
-/// @param <E> what can happen to a key
+/// @param <E> the possible outcomes for a key
 public final class Tally<E extends Enum<E> & Tally.Worded> {
 
     private final SortedMap<E, Long> counts = new TreeMap<>();
 
-    /// Something that happens to a key.
+    /// An outcome for a key that has a label for people.
     public interface Worded {
 
-        /// The words for people. The name of the constant is the word for programs.
+        /// The label in output for people. Output for programs uses the name of the constant.
         String words();
     }
 
@@ -30,7 +30,7 @@ public final class Tally<E extends Enum<E> & Tally.Worded> {
         return counts.getOrDefault(outcome, 0L);
     }
 
-    /// The number of keys with any of some outcomes.
+    /// The number of keys whose outcome matches the predicate.
     public long sum(Predicate<E> which) {
         return counts.entrySet().stream().filter(count -> which.test(count.getKey()))
                 .mapToLong(Map.Entry::getValue).sum();

@@ -15,15 +15,15 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 /// which only reads, so the result is exact for that revision. Immutable.
 ///
 /// @param holds whether all comparisons hold
-/// @param revision the revision at which they were evaluated
-/// @param compared for each comparison its key, if [Detail#comparedKeys] requests them
+/// @param revision the revision at which the comparisons were evaluated
+/// @param compared the current state of each comparison's key, if [Detail#comparedKeys] requests it
 /// @param steps the operations that would run
 public record TxnPreview(
         boolean holds, long revision, List<RangeResponse> compared, List<Step> steps) {
 
     /// How much a preview reads.
     ///
-    /// @param sample the number of keys that are read of each operation; all are counted
+    /// @param sample the number of keys that are read for each operation; all its keys are counted
     /// @param rangeValues whether the keys of a get or delete are read with their values
     /// @param comparedKeys whether the key of each comparison is read
     public record Detail(int sample, boolean rangeValues, boolean comparedKeys) {

@@ -11,21 +11,21 @@ import kv.client.traffic.Clients;
 /// A user or an address that causes most of a heavy load.
 ///
 /// @param subject the client
-/// @param row its numbers
-/// @param share its part of the load, from 0 to 1
+/// @param row the client's traffic
+/// @param share the client's fraction of the load, from 0 to 1
 public record Flood(Limit.Subject subject, Clients.Row row, double share) {
 
     private static final double MOST = 0.75;
     /// A load, in requests plus KiB per second, that is heavy for any cluster.
     private static final double HEAVY = 20_000;
-    /// A load that is heavy if the members are always busy with several of its calls.
+    /// A lower load that counts as heavy if several calls of the client are always in progress.
     private static final double NOTABLE = 2_000;
     private static final double BUSY_CALLS = 2;
     private static final int KIB = 1024;
     private static final int SUGGESTED_PART = 10;
 
-    /// Finds a flood. It names the user if there is one, because a client may change its address.
-    /// Many clients may share `root`, so then it prefers the address.
+    /// Finds a client that floods the cluster. Names the user if there is one, because a client may
+    /// change its address. For `root`, which many clients may use, prefers the address.
     public static Optional<Flood> find(Clients clients) {
         Optional<Flood> user = find(clients.users(), Limit.Kind.USER);
         return user.filter(flood -> !flood.subject.name().equals("root"))
@@ -40,7 +40,8 @@ public record Flood(Limit.Subject subject, Clients.Row row, double share) {
                         new Flood(new Limit.Subject(kind, row.name()), row, servedLoad(row) / all));
     }
 
-    /// Leaves out failed calls, so that a client under a limit is not reported again.
+    /// A client's load without its failed calls, so that a client under a limit is not reported
+    /// again.
     private static double servedLoad(Clients.Row row) {
         double served = row.requests() == 0 ? 1 : Math.max(0, 1 - row.errors() / row.requests());
         return (row.requests() + row.receivedBytes() / KIB) * served + row.sentBytes() / KIB;
@@ -54,7 +55,8 @@ public record Flood(Limit.Subject subject, Clients.Row row, double share) {
         return row.receivedBytes() + row.sentBytes();
     }
 
-    /// A limit of about a tenth of what the client uses most, bytes or requests.
+    /// Suggests a limit of about a tenth of the client's bytes or requests, whichever causes more
+    /// load.
     public Limit suggested() {
         int parts = SUGGESTED_PART * Math.max(1, row.members().size());
         return bytes() / KIB > row.requests()

@@ -4,14 +4,15 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import kv.api.report.LimitRecord;
 
-/// What a user or an address may use at each member.
+/// A rate limit: the requests and bytes per second that a user or an address may use at each
+/// member.
 ///
 /// @param subject the clients that share the limit
-/// @param requestsPerSecond empty for any number; 0 refuses all calls
-/// @param bytesPerSecond of requests and responses together; empty for any number
+/// @param requestsPerSecond empty if unlimited; 0 refuses all calls
+/// @param bytesPerSecond the bytes of requests and responses together; empty if unlimited
 public record Limit(Subject subject, OptionalLong requestsPerSecond, OptionalLong bytesPerSecond) {
 
-    /// What the name of a [Subject] is.
+    /// Whether a [Subject] is a user or an address.
     public enum Kind {
         USER, ADDRESS;
 

@@ -12,19 +12,20 @@ import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 import kv.client.local.Unknown;
 
-/// The limits of all members. Each member keeps its own, so they differ if one has missed a change.
-/// The methods need no quorum, return the limits after the change, and throw a
+/// The rate limits of all members. Each member keeps its own, so they differ if one has missed a
+/// change. The methods need no quorum, return the limits after the change, and throw a
 /// [kv.api.KvException] if the caller is not root or the limit is invalid.
 ///
 /// @param entries users first, then addresses, by name
-/// @param members those that have answered
-/// @param unknown those that have not answered, or cannot save their limits
+/// @param members the members that have answered
+/// @param unknown the members that have not answered, or cannot save their limits
 public record Limits(List<Entry> entries, List<String> members, List<Unknown> unknown) {
 
-    /// One limit.
+    /// One limit, combined over the members that have it.
     ///
-    /// @param members those that have it
-    /// @param refused the calls that they have refused since it was set, or since their start
+    /// @param members the members that have the limit
+    /// @param refused the number of calls refused since the limit was set, or since the members'
+    ///     start
     public record Entry(Limit limit, List<String> members, long refused) {
 
         private Entry plus(Entry other) {
@@ -33,12 +34,12 @@ public record Limits(List<Entry> entries, List<String> members, List<Unknown> un
         }
     }
 
-    /// Asks all members.
+    /// Reads the limits of all members.
     public static Limits read(MemberCalls calls) {
         return ask(calls, "limits", MemberCalls.NO_REQUEST);
     }
 
-    /// Sets a limit at all members, in place of the one that its subject has.
+    /// Sets a limit at all members, replacing any earlier limit for the same user or address.
     public static Limits set(MemberCalls calls, Limit limit) {
         return ask(calls, "set-limit", limit.toRecord());
     }

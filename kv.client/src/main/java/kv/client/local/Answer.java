@@ -2,12 +2,12 @@ package kv.client.local;
 
 import java.util.Optional;
 
-/// What one member has answered.
+/// One member's answer to one of kvd's own calls, or the reason why there is none.
 ///
 /// @param id the member's id
-/// @param member its name, or its id if it has none
-/// @param value empty if it has not answered
-/// @param unknown the reason if it has not answered
+/// @param member the member's name, or its id if it has none
+/// @param value empty if the member has not answered
+/// @param unknown the reason if the member has not answered
 /// @param <T> the content of an answer
 public record Answer<T>(long id, String member, Optional<T> value, Optional<String> unknown) {
 }

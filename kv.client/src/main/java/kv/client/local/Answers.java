@@ -2,9 +2,9 @@ package kv.client.local;
 
 import java.util.List;
 
-/// What the members of a cluster have answered.
+/// The answers of a cluster's members to one of kvd's own calls.
 ///
-/// @param all one for each member, in the order of their names
+/// @param all one answer for each member, in the order of their names
 /// @param <T> the content of an answer
 public record Answers<T>(List<Answer<T>> all) {
 

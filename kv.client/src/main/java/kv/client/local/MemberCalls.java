@@ -28,22 +28,23 @@ import kv.api.service.ClusterService;
 import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
 
-/// Makes one of kvd's own calls at all members at once. It needs no quorum, and a hung member costs
-/// two seconds after the first answer. The caller blocks. Thread-safe.
+/// Makes one of kvd's own calls at all members at once. It needs no quorum, and a hung member is
+/// awaited for only two seconds after the first answer. The caller blocks. Thread-safe.
 ///
 /// @param session connects to the members
-/// @param endpoints those that the user has named; they are tried for a member whose advertised
-///     URLs cannot be reached from here
+/// @param endpoints the endpoints that the user has named; they are tried for a member whose
+///     advertised URLs cannot be reached from here
 /// @param context creates the context of a call, with the user's token or [#password]
-/// @param logsInAgain whether the caller repeats a call with a new token. It is then refused if any
-///     member does not know the token, as after its restart
-/// @param limit the time for the list of members, and again for their answers
+/// @param logsInAgain whether the caller repeats a call with a new token. If so, the call is
+///     refused if any member does not know the token, as after its restart
+/// @param limit the timeout for listing the members, and again for their answers
 public record MemberCalls(ClientSession session, List<String> endpoints,
         Supplier<ClientCall> context, boolean logsInAgain, Duration limit) {
 
-    /// A first call also loads classes and connects, which is slow on a busy machine.
+    /// The default timeout. A first call also loads classes and connects, which is slow on a busy
+    /// machine.
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(10);
-    /// For a call that takes no parameters.
+    /// The request of a call that takes no parameters.
     public static final Object NO_REQUEST = Map.of();
 
     private static final long AFTER_FIRST_MS = 2_000;
@@ -51,7 +52,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
             ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
             ErrorCode.PERMISSION_DENIED, ErrorCode.USER_NOT_FOUND);
 
-    /// For a caller that cannot log in again by itself.
+    /// Creates an instance for a caller that cannot log in again by itself.
     public MemberCalls(
             ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
         this(session, endpoints, context, false, DEFAULT_LIMIT);
@@ -69,7 +70,8 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     /// @param name the path after `/kvd/`
     /// @param request a record of [kv.api.report], or [#NO_REQUEST]
     /// @param type the record of a member's answer
-    /// @param convert is given a member's name and its answer. If it throws, the member is unknown
+    /// @param convert is given a member's name and its answer. If it throws, the member counts as
+    ///     not having answered
     /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
     ///     caller or the request
     public <R, T> Answers<T> askAll(
@@ -118,7 +120,8 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
         return all;
     }
 
-    /// etcd lists its members only through gRPC, and that takes no password.
+    /// Lists the members. With a password, it uses kvd's HTTP call: etcd lists its members only
+    /// through gRPC, which takes no password.
     private List<Member> members(ClientCall call) {
         Supplier<ClientCall> limited = () -> ClientCall.within(limit).with(call.metadata());
         if (call.metadata("authorization").isEmpty() || endpoints.isEmpty()) {
@@ -152,7 +155,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 .toList();
     }
 
-    /// Tries the URLs of a member, and then the endpoints, until the time is over.
+    /// Tries the URLs of a member, and then the endpoints, until the timeout.
     private String ask(Member member, String name, Object request, ClientCall call) {
         if (member.getClientURLsCount() == 0) {
             throw new KvException(StatusCode.UNAVAILABLE, "it has not started yet");

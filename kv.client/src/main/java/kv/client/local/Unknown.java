@@ -1,9 +1,9 @@
 package kv.client.local;
 
-/// A member that cannot tell what it was asked.
+/// A member whose answer to a call is missing, with the reason.
 ///
-/// @param member its name, or its id if it has none
-/// @param reason such as that it runs etcd, or does not respond
+/// @param member the member's name, or its id if it has none
+/// @param reason for example, that the member runs etcd, or does not respond
 public record Unknown(String member, String reason) {
 
     @Override

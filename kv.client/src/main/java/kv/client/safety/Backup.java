@@ -13,11 +13,11 @@ import kv.client.local.MemberCalls;
 
 /// The state of the continuous backup, as one member with `--backup-url` reports it.
 ///
-/// @param writing whether the member writes the backup; if not, the other values say nothing
-/// @param age that of the newest moment that can be restored; empty until a new leader has reached
-///     the target
+/// @param writing whether the member writes the backup; if not, the other values have no meaning
+/// @param age the age of the newest moment that can be restored; empty until a new leader has
+///     reached the target
 /// @param maxLag the age that the member aims to stay below
-/// @param revision the newest that can be restored; 0 before the first snapshot
+/// @param revision the newest revision that can be restored; 0 before the first snapshot
 /// @param error why the target fails; empty if it works
 /// @param differs whether the member stores no snapshots, because its data differs
 /// @param snapshot the time of the newest snapshot that was read back; empty if it is not known
@@ -25,18 +25,20 @@ import kv.client.local.MemberCalls;
 public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
         String error, boolean differs, Optional<Instant> snapshot, Optional<Instant> checked) {
 
-    /// A change of the leader or one slow request stays below this.
+    /// How far the backup's age may exceed `maxLag` before it is a concern. A leader change or one
+    /// slow request stays below this.
     private static final Duration TOLERATED = Duration.ofSeconds(30);
-    /// The same for a first snapshot. It needs a limit too: a target that hangs reports no error.
+    /// How far the age may exceed `maxLag` before the first snapshot is stored. That needs a limit
+    /// too: a target that hangs reports no error.
     private static final Duration TOLERATED_AT_FIRST = Duration.ofMinutes(5);
 
-    /// The state at a member that has read nothing back.
+    /// Creates the state of a member that has not read the backup back.
     public Backup(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
             String error, boolean differs) {
         this(writing, age, maxLag, revision, error, differs, Optional.empty(), Optional.empty());
     }
 
-    /// Tells the member that writes the backup to store a snapshot now.
+    /// Orders the member that writes the backup to store a snapshot now.
     ///
     /// @return whether there is such a member
     public static boolean orderSnapshot(MemberCalls calls) {
@@ -56,7 +58,7 @@ public record Backup(boolean writing, Optional<Duration> age, Duration maxLag, l
                 .filter(_ -> unixMs > 0);
     }
 
-    /// The state in a sentence.
+    /// Judges the state of the backup, and describes it in a sentence.
     public Verdict verdict() {
         if (!writing) {
             return concern("Nothing is backed up: no member writes the continuous backup.",

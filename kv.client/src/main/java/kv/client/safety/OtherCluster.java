@@ -9,7 +9,7 @@ import kv.client.cluster.Verdict;
 import kv.client.local.MemberCalls;
 
 /// Finds the members whose `--join` names another cluster. Their operator may take them for members
-/// of that one, although their writes never reach it. Stateless.
+/// of that cluster, although their writes never reach it. Stateless.
 public final class OtherCluster {
 
     private OtherCluster() {
@@ -17,7 +17,7 @@ public final class OtherCluster {
 
     /// Asks the members that have just returned their status.
     ///
-    /// @throws kv.api.KvException if they refuse the caller
+    /// @throws kv.api.KvException if the members refuse the caller
     public static List<Verdict> read(MemberCalls calls, ClusterView view) {
         return calls.askSome(id -> view.member(id).flatMap(MemberView::status).isPresent(), "join",
                 JoinStatusReport.class, OtherCluster::finding).values().stream()

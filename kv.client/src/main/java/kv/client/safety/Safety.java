@@ -17,18 +17,19 @@ import kv.client.cluster.Verdict.Level;
 import kv.client.local.Answers;
 import kv.client.local.MemberCalls;
 
-/// What the members say about the safety of the data. Immutable.
+/// The state of the backup, and any damage to data, as the members report them. Immutable.
 ///
-/// @param backup the report of the member that writes, or else of any that could; empty if none has
-///     `--backup-url`
+/// @param backup the report of the member that writes the backup, or else of any that could; empty
+///     if no member has `--backup-url`
 /// @param damage one verdict for each finding
 public record Safety(Optional<Backup> backup, List<Verdict> damage) {
 
-    /// For a cluster that says nothing about it.
+    /// The result if no member reports on the backup or on damage.
     public static final Safety UNKNOWN = new Safety(Optional.empty(), List.of());
 
-    /// Asks the members that have just returned their status, so that a hung one costs no further
-    /// time. Without a responding leader it asks none, because that is then the incident.
+    /// Asks only the members that have just returned their status, so that a hung member costs no
+    /// further time. Asks none if no leader responds, because the missing leader is then the
+    /// problem to report.
     public static Safety read(MemberCalls calls, ClusterView view) {
         LongPredicate responding = id -> view.member(id).flatMap(MemberView::status).isPresent();
         if (!responding.test(view.leaderId())) {
@@ -92,12 +93,13 @@ public record Safety(Optional<Backup> backup, List<Verdict> damage) {
                         List.of("endpoint hashkv --cluster"))).filter(_ -> !members.isEmpty());
     }
 
-    /// Damage, and then the state of the backup, also if that is healthy.
+    /// The verdicts on damage, followed by the verdict on the backup, even if the backup is
+    /// healthy.
     public List<Verdict> verdicts() {
         return Stream.concat(damage.stream(), backup.map(Backup::verdict).stream()).toList();
     }
 
-    /// What needs attention, the most urgent first.
+    /// The verdicts that are not healthy, the most urgent first.
     public List<Verdict> concerns() {
         return verdicts().stream().filter(verdict -> verdict.level() != Level.HEALTHY).toList();
     }

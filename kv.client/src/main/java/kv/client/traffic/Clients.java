@@ -13,29 +13,30 @@ import kv.client.local.Unknown;
 
 /// The requests at all members in the last 10 to 20 seconds, and their watchers now.
 ///
-/// @param users by user; the empty name stands for callers without a login
-/// @param addresses by host; the empty name stands for plugins and the embedding program
-/// @param prefixes by the first two folders of a request's first key
+/// @param users the traffic by user; the empty name stands for callers without a login
+/// @param addresses the traffic by host; the empty name stands for plugins and the embedding
+///     program
+/// @param prefixes the traffic by the first two folders of a request's first key
 /// @param answered the number of members that have answered
 /// @param unknown the members whose requests are missing
 public record Clients(Table users, Table addresses, Table prefixes,
         int answered, List<Unknown> unknown) {
     private static final double NS_PER_SECOND = 1e9;
 
-    /// The names with the most load.
+    /// The users, addresses or prefixes with the most load.
     ///
     /// @param rows the highest [Row#load()] first
-    /// @param errorPerSecond the load that any name may lack, also one without a row. It is 0
-    ///     unless a member has seen more names than it can keep
+    /// @param errorPerSecond by how much the load of any name may be undercounted, also of a name
+    ///     without a row. It is 0 unless a member has seen more names than it can keep
     public record Table(List<Row> rows, double errorPerSecond) {
     }
 
-    /// The numbers of one user, address or prefix. All but `watchers` are per second.
+    /// The traffic of one user, address or prefix. All numbers but `watchers` are per second.
     ///
     /// @param busySeconds the time from request to response, of all its calls together
-    /// @param user that of the latest request, at the member with the most load
-    /// @param address that of the same request
-    /// @param members those that it uses
+    /// @param user the user of the latest request, at the member with the most load
+    /// @param address the address of the same request
+    /// @param members the members that have served this traffic
     public record Row(String name, double requests, double receivedBytes, double sentBytes,
             double busySeconds, double errors, long watchers, String user, String address,
             List<String> members) {
@@ -54,7 +55,7 @@ public record Clients(Table users, Table addresses, Table prefixes,
         }
     }
 
-    /// Asks all members.
+    /// Reads and adds up the traffic of all members.
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static Clients read(MemberCalls calls) {

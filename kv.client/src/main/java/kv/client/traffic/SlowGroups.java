@@ -17,7 +17,7 @@ import kv.client.local.Unknown;
 /// keeps a group for an hour after its latest request.
 ///
 /// @param groups the highest total time first
-/// @param dropped the number of slow requests whose groups had to make room for newer ones
+/// @param dropped the number of slow requests whose groups were evicted by newer groups
 /// @param answered the number of members that have answered
 /// @param unknown the members whose requests are missing
 public record SlowGroups(List<Group> groups, long dropped,
@@ -26,9 +26,9 @@ public record SlowGroups(List<Group> groups, long dropped,
     /// The slow requests of one kind from one client.
     ///
     /// @param call such as `KV/Range`
-    /// @param stages where `total` went, in this order: `waiting`, `consensus` (with the disk),
-    ///     `apply`, `read` and `sending`
-    /// @param members those that have served them
+    /// @param stages `total` divided by stage, in this order: `waiting`, `consensus` (with the
+    ///     disk), `apply`, `read` and `sending`
+    /// @param members the members that have served the requests
     public record Group(String call, String prefix, String user, String address, long count,
             Duration total, Duration longest, Instant latest, Map<String, Duration> stages,
             List<String> members) {
@@ -43,7 +43,7 @@ public record SlowGroups(List<Group> groups, long dropped,
         }
     }
 
-    /// Asks all members.
+    /// Reads and merges the slow requests of all members.
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static SlowGroups read(MemberCalls calls) {

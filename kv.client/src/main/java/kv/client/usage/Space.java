@@ -20,9 +20,12 @@ import kv.client.keys.Separator;
 /// what a storage engine adds or saves. Immutable.
 ///
 /// @param total all keys that were read
-/// @param folders the folders below, in the order of their names, also those that were deleted
-/// @param omitted whether there are more folders; they are part of those above them
-/// @param longest the keys with the most history, with its bytes; these can be too low
+/// @param folders the folders below the prefix, in the order of their names, also those that were
+///     deleted
+/// @param omitted whether there are more folders than those listed; their bytes count in their
+///     parent folders
+/// @param longest the keys with the most history, each with the bytes of its history, which may be
+///     undercounted
 /// @param largest the keys with the largest current values
 public record Space(Folder total, List<Folder> folders, boolean omitted,
         List<ChangeCounts.Count> longest, List<LargestKeys.Size> largest) {
@@ -31,7 +34,7 @@ public record Space(Folder total, List<Folder> folders, boolean omitted,
     private static final int COUNTERS = 10_000;
     private static final int LONGEST = 5;
 
-    /// The space of a folder, with the folders in it.
+    /// The space that a folder takes, including its subfolders.
     ///
     /// @param keys the number of current keys
     public record Folder(ByteString name, long keys, long valueBytes, long historyBytes) {
@@ -44,8 +47,8 @@ public record Space(Folder total, List<Folder> folders, boolean omitted,
 
     /// Which folders to add up.
     ///
-    /// @param prefix the beginning of all keys
-    /// @param depth the number of levels below it
+    /// @param prefix the common prefix of the keys
+    /// @param depth the number of folder levels below the prefix
     public record Scope(ByteString prefix, Separator separator, int depth) {
     }
 

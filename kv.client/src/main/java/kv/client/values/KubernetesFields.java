@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Converts messages of Kubernetes to maps, lists, texts and numbers, in the shape that `kubectl`
-/// shows. Fields that the descriptors lack have their numbers. Stateless.
+/// shows. Fields that are missing in the descriptors are named by their numbers. Stateless.
 final class KubernetesFields {
 
     private static final int MAX_DEPTH = 20;
-    /// The year 9999.
+    /// The end of the year 9999, in seconds since 1970.
     private static final long MAX_SECONDS = 253_402_300_799L;
-    /// Fields whose own fields stand in their place in Kubernetes' JSON.
+    /// Message fields that Kubernetes' JSON inlines into their parent.
     private static final Set<String> INLINE = Set.of("volumeSource", "persistentVolumeSource",
             "localObjectReference", "handler", "ephemeralContainerCommon", "ingressRuleValue",
             "rule", "ruleWithOperations", "deviceConfiguration");
@@ -31,7 +31,7 @@ final class KubernetesFields {
     }
 
     /// Converts the fields of a message. Empty texts and [UnsetFields] are omitted, because
-    /// Kubernetes also stores those that were never set.
+    /// Kubernetes also stores fields that were never set.
     static Map<String, Object> of(Message message) {
         var fields = new TreeMap<String, Object>();
         message.getAllFields().forEach((field, value) -> {
@@ -64,7 +64,7 @@ final class KubernetesFields {
         };
     }
 
-    /// Some messages stand for a single value.
+    /// Converts a nested message. Some types, such as `Time` and `Quantity`, become a single value.
     private static Object message(Message message) {
         return switch (message.getDescriptorForType().getName()) {
             case "Time", "MicroTime" -> message.getAllFields().isEmpty() ? ""
@@ -78,7 +78,7 @@ final class KubernetesFields {
         };
     }
 
-    /// Empty for a time that is no date.
+    /// Formats a timestamp; empty if it is outside the years 1970 to 9999.
     private static String time(long seconds, int nanos) {
         return seconds < 0 || seconds > MAX_SECONDS ? ""
                 : Instant.ofEpochSecond(seconds, nanos).toString();
@@ -99,8 +99,8 @@ final class KubernetesFields {
         return values.size() == 1 ? values.getFirst() : values;
     }
 
-    /// The format does not say whether bytes are text or a message. Text is tried first, because a
-    /// message rarely consists of printable characters.
+    /// Protobuf's wire format does not say whether bytes are text or a message. Text is tried
+    /// first, because a message rarely consists of printable characters.
     private static Object plain(ByteString bytes, int depth) {
         if (ValueForms.isPrintable(bytes)) {
             return bytes.toStringUtf8();
@@ -114,7 +114,7 @@ final class KubernetesFields {
                 return message;
             }
         } catch (InvalidProtocolBufferException e) {
-            // These are other bytes.
+            // The bytes are neither text nor a message.
         }
         return "(" + bytes.size() + " bytes)";
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 final class KubernetesTypes {
 
     private static final String RESOURCE = "kubernetes.descriptors";
-    /// By the last two parts of their protobuf package, such as `apps.v1`.
+    /// The descriptor files, by the last two parts of their protobuf package, such as `apps.v1`.
     private static final Map<String, FileDescriptor> FILES = read();
 
     private KubernetesTypes() {

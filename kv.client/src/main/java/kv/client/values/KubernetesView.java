@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// An object of Kubernetes for readers: in protobuf, or a custom resource, which is stored as JSON.
-/// Like `kubectl`, it folds `metadata.managedFields` away, which is often longer than the rest.
-/// Immutable.
+/// A readable view of a Kubernetes object that is stored as protobuf, or as JSON if it is a custom
+/// resource. Like `kubectl`, it hides `metadata.managedFields`, which is often longer than the
+/// rest. Immutable.
 public final class KubernetesView {
 
     private static final String METADATA = "metadata";
     private static final String MANAGED = "managedFields";
-    /// These change together with others.
+    /// Fields that change whenever others do, and are therefore reported only if no other field has
+    /// changed.
     private static final List<String> BOOKKEEPING =
             List.of("metadata.generation", "metadata.managedFields");
 
@@ -29,7 +30,8 @@ public final class KubernetesView {
         this.fields = fields;
     }
 
-    /// Decodes a value; empty if it is no such object. JSON is one only with `managedFields`.
+    /// Decodes a value; empty if it is no Kubernetes object. JSON counts as one only if it has
+    /// `managedFields`.
     public static Optional<KubernetesView> of(ByteString value) {
         return ofProtobuf(value).or(() -> Optional.of(value)
                 .filter(json -> json.toString(StandardCharsets.ISO_8859_1).contains(MANAGED))

@@ -5,12 +5,13 @@ import com.google.protobuf.Message;
 import java.util.Set;
 
 /// The fields of Kubernetes in which 0 or false means that they are not set, and which `kubectl`
-/// then leaves out. The descriptors do not tell: in Go, they have `omitempty` and are no pointers.
-/// All others are shown, since `replicas: 0` or `runAsUser: 0` matters. Stateless.
+/// then leaves out. The descriptors do not mark these fields: in Go, they have `omitempty` and are
+/// no pointers. All others are shown, since `replicas: 0` or `runAsUser: 0` matters. Stateless.
 final class UnsetFields {
 
     private static final Set<Object> ZEROS = Set.of(0, 0L, false);
-    /// Names of fields, with their message if they are unset only in that one.
+    /// The names of the fields. A name is qualified by its message if the rule holds only in that
+    /// message.
     private static final Set<String> NAMES = Set.of("""
             active availableReplicas chapAuthDiscovery chapAuthSession clusterScope currentReplicas
             deprecatedCount failed failureThreshold fullyLabeledReplicas globalDefault

@@ -22,7 +22,7 @@ final class YamlText extends StandardRepresenter {
             | [-+]? [0-9_:]*+ ( \\.[0-9_]*+ )? ( (?<=[0-9_.]) e[-+]?[0-9_]++ )?
             | [0-9]{4}-[0-9]{1,2}-[0-9]{1,2} ( [t\\s].* )?
             """, Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
-    /// Only YAML 1.1 ends a line with these. They need quotes, in which they can be escaped.
+    /// Characters that end a line only in YAML 1.1. They need quotes, in which they can be escaped.
     private static final Pattern LINE_END = Pattern.compile("[\\x85\\p{Zl}\\p{Zp}]");
 
     private YamlText() {
@@ -37,7 +37,7 @@ final class YamlText extends StandardRepresenter {
     @Override
     protected Node representScalar(Tag tag, String value, ScalarStyle style) {
         if (tag.equals(Tag.FLOAT) && !value.contains(".")) {
-            // A float of YAML 1.1 needs its point.
+            // A float of YAML 1.1 needs a decimal point.
             return super.representScalar(tag, value.replaceFirst("E|$", ".0$0"), style);
         }
         boolean quoted = tag.equals(Tag.STR)

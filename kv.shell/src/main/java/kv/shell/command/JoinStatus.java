@@ -9,7 +9,8 @@ import kv.client.safety.OtherCluster;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 
-/// What `status` says about joins, also if the cluster has a more severe problem.
+/// The findings of the command `status` about stuck or misdirected joins. They are shown even if
+/// the cluster has a more severe problem.
 final class JoinStatus {
 
     private JoinStatus() {

@@ -29,8 +29,8 @@ final class LoadStatus {
     private LoadStatus() {
     }
 
-    /// Returns nothing if there is none, and to a caller who is not root. Nor does it ask while a
-    /// member is silent or there is no leader, because that is then the incident.
+    /// Returns the findings about clients; none for a caller who is not root. Asks nothing while a
+    /// member is silent or there is no leader, because that outage is then the problem to report.
     static List<Verdict> of(Connection connection, Place place, ClusterView view) {
         if (view.leaderId() == 0 || !view.silentMembers().isEmpty()) {
             return List.of();

@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// The commands by their subject, for the help and for completion. Stateless.
+/// Groups the commands by subject, for the help and for completion. Stateless.
 public final class CommandGroups {
 
     private static final String OTHER = "Other";
@@ -23,7 +23,7 @@ public final class CommandGroups {
                     + " snapshot downgrade make-mirror"),
             new Group("Access", "auth user role audit"));
 
-    /// @param names of the commands, with blanks between them
+    /// @param names the names of the commands, separated by spaces
     private record Group(String title, String names) {
 
         List<String> commands() {

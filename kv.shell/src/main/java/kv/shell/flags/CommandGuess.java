@@ -21,8 +21,8 @@ public final class CommandGuess {
     private CommandGuess() {
     }
 
-    /// Returns the commands that the user may mean: the one with this name elsewhere, those that
-    /// begin with the word, or the one that differs by a typing error.
+    /// Returns the commands that the user may mean: the one that other tools call by this word,
+    /// those that begin with the word, or the one that differs by a typing error.
     public static List<String> of(String word, Collection<String> commands) {
         if (commands.contains(ELSEWHERE.getOrDefault(word, ""))) {
             return List.of(ELSEWHERE.get(word));

@@ -5,8 +5,8 @@ import kv.shell.line.TypedBytes;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/// Refuses bytes that are not UTF-8 where the protocol or the system takes only text. They would be
-/// replaced, so that two names or passwords became one. Stateless.
+/// Refuses bytes that are not UTF-8 where the protocol or the system takes only text. Such bytes
+/// would be replaced, so that two names or passwords became one. Stateless.
 public final class TextArguments {
 
     private TextArguments() {

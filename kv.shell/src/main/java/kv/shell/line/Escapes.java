@@ -5,7 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Quoted text in which a backslash stands for bytes, as in `$'a\xff\n'`. Stateless.
+/// Decodes backslash escapes in quoted text, as in `$'a\xff\n'`. Stateless.
 final class Escapes {
 
     /// The quotes of a POSIX shell in which escapes are replaced.

@@ -4,11 +4,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Text that consists of JSON's tokens and of variables, from a bracket to the one that closes it.
-/// Their order is hardly checked: JSON with a surplus comma must keep its quotes too.
+/// A JSON value in a command line: JSON tokens and variables, from a bracket to the one that closes
+/// it. The order of the tokens is hardly checked, because JSON with a surplus comma must keep its
+/// quotes too.
 ///
 /// @param end index after the last token
-/// @param depth the number of brackets that are open there
+/// @param depth the number of brackets that are still open at `end`
 public record JsonWord(int end, int depth) {
 
     private static final String STRING = "\"(?:[^\"\\\\\n]|\\\\.)*+\"";

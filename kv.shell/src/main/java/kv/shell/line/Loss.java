@@ -1,12 +1,13 @@
 package kv.shell.line;
 
-/// What the rules for quotes take from a word, although its writer probably meant it as text.
+/// Characters that the quoting rules remove from a word, although the user probably meant them as
+/// text.
 public enum Loss {
 
-    /// As in `C:\temp`.
+    /// A backslash before a letter, as in `C:\temp`.
     BACKSLASH("a backslash before a letter was dropped: put single quotes around the text to keep"
             + " it"),
-    /// As in `{"a":yes}`.
+    /// The quotes of malformed JSON, as in `{"a":yes}`.
     QUOTES("the value is not JSON, so its quotes were dropped: put single quotes around it to keep"
             + " them"),
     /// All but the first line of malformed JSON. Such a command does not run.
@@ -18,7 +19,7 @@ public enum Loss {
         this.message = message;
     }
 
-    /// What has happened, and how to avoid it.
+    /// A message that says what was dropped, and how to avoid that.
     public String message() {
         return message;
     }

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class Formulas {
 
     /// A spreadsheet that expects another separator than the comma also starts a cell after a
-    /// semicolon, a tab or a line break. It takes the full-width signs for the others.
+    /// semicolon, a tab or a line break. It treats the full-width forms of `-`, `=`, `+` and `@`
+    /// like the ASCII ones.
     private static final Pattern START = Pattern.compile(
             "(^|[;\\t\\r\\n])(?=[ \"]*+[-=+@\\uff0d\\uff1d\\uff0b\\uff20])");
     private static final Pattern NUMBER = Pattern.compile("-[0-9]+(\\.[0-9]+)?");

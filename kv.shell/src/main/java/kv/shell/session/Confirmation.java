@@ -3,7 +3,7 @@ package kv.shell.session;
 import java.util.Optional;
 import java.util.Set;
 
-/// The question before a change that is hard to undo. Stateless.
+/// Asks the user to confirm a change that is hard to undo. Stateless.
 public final class Confirmation {
 
     private static final Set<String> YES = Set.of("yes", "y");
@@ -11,15 +11,15 @@ public final class Confirmation {
     private Confirmation() {
     }
 
-    /// Whether an answer agrees.
+    /// Whether the user's answer means yes.
     public static boolean isYes(String answer) {
         return YES.contains(answer.strip());
     }
 
-    /// Asks, and returns only if the user agrees.
+    /// Asks a question, and returns only if the user answers yes.
     ///
-    /// @param declined the error otherwise, such as `nothing was deleted`
-    /// @throws CommandFailure with this text
+    /// @param declined the error message for any other answer, such as `nothing was deleted`
+    /// @throws CommandFailure with the message `declined`
     public static void require(UserInput input, String question, String declined) {
         Optional<String> answer = input.answer(question + " (yes/no) ");
         if (answer.filter(Confirmation::isYes).isEmpty()) {

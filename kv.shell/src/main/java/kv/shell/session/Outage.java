@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 
-/// Lets commands that last go on after their member has restarted, hung or lost its quorum. They
-/// do so only after a first response, so that a wrong endpoint is reported at once. Stateless.
+/// Lets long-running commands continue after their member has restarted, hung or lost its quorum.
+/// Commands retry only after a first response, so that a wrong endpoint is reported at once.
+/// Stateless.
 public final class Outage {
 
     /// The pause between two attempts.
@@ -20,7 +21,7 @@ public final class Outage {
     private Outage() {
     }
 
-    /// Whether a call may succeed later, with a new login if there is a user.
+    /// Whether a failed call may succeed later, with a new login if there is a user.
     public static boolean passes(Connection connection, RuntimeException failure) {
         return switch (failure) {
             case KvException refusal -> PASSING.contains(refusal.status())
@@ -31,7 +32,8 @@ public final class Outage {
         };
     }
 
-    /// Repeats a step until no outage fails it. The command needs an [Interrupt].
+    /// Repeats a step for as long as it fails with a transient error. The command needs an
+    /// [Interrupt].
     ///
     /// @param step must be safe to repeat
     /// @throws KvException with the status `CANCELED` after Ctrl-C

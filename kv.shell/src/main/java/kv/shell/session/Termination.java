@@ -11,8 +11,8 @@ import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jline.utils.Signals;
 
-/// The end of the process at SIGTERM and SIGHUP. Each command that has an [Interrupt] cleans up as
-/// after Ctrl-C, and no later one starts. The state is that of the process. Thread-safe.
+/// Shuts the process down at SIGTERM and SIGHUP. Each command that has an [Interrupt] cleans up as
+/// after Ctrl-C, and no later command starts. The state is global to the process. Thread-safe.
 public final class Termination {
 
     /// The exit codes that shells report for the signals.
@@ -22,9 +22,10 @@ public final class Termination {
     private static final Set<Interrupt> COMMANDS = ConcurrentHashMap.newKeySet();
     private static final Set<CompletableFuture<Void>> PROGRAMS = ConcurrentHashMap.newKeySet();
 
-    /// Null in a process that does not belong to kvsh, and once the handlers are registered.
+    /// Ends the process with an exit code. Null in a process that does not belong to kvsh, and once
+    /// the signal handlers are registered.
     private static IntConsumer exit;
-    /// The signal that has arrived; empty before.
+    /// The signal that has arrived; empty until one arrives.
     private static volatile String signal = "";
     /// Whether the signal is the regular way to end the command that has got it.
     private static volatile boolean regular;
@@ -32,7 +33,7 @@ public final class Termination {
     private Termination() {
     }
 
-    /// Says that the process belongs to kvsh. The signals are handled only from the first
+    /// Declares that the process belongs to kvsh. The signals are handled only from the first
     /// [Interrupt] on, because most commands have nothing to clean up and should start fast.
     ///
     /// @param end ends the process with a code
@@ -45,13 +46,13 @@ public final class Termination {
         return !signal.isEmpty();
     }
 
-    /// Returns the exit code of the process, given that of its commands.
+    /// Returns the exit code of the process, given the exit code of its commands.
     public static int exitCode(int ofCommands) {
         return requested() && !regular ? CODES.get(signal) : ofCommands;
     }
 
-    /// Runs a program under a lock. The process does not end before it, because the lock would
-    /// pass to another client while the program still runs.
+    /// Runs a child program that holds a lock, and delays the end of the process until the program
+    /// has ended. Otherwise the lock would pass to another client while the program still runs.
     ///
     /// @param program must not start the program once its [Interrupt] is pressed
     public static int notBefore(IntSupplier program) {
@@ -91,7 +92,7 @@ public final class Termination {
         COMMANDS.remove(command);
     }
 
-    /// Runs on a thread of its own. Only the first signal counts.
+    /// Handles a signal, on a thread of its own. Only the first signal counts.
     private static void handle(String name, IntConsumer end) {
         begin(name).ifPresent(commands -> {
             awaitPrograms();
@@ -100,8 +101,8 @@ public final class Termination {
         });
     }
 
-    /// The thread of a command in the background ends with it. That of any other is the main
-    /// thread, which ends the process itself.
+    /// Waits for the threads of the commands. A background command's thread ends with the command.
+    /// Any other command runs on the main thread, which ends the process itself.
     private static void awaitThreads(Set<Interrupt> commands) {
         long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(GRACE_S);
         try {

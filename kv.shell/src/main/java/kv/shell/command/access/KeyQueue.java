@@ -21,7 +21,7 @@ import kv.shell.session.Outage;
 import kv.shell.session.WatchSession;
 
 /// The place of a command in the queue of a lock or an election: the keys `NAME/LEASE`, of which
-/// the oldest has the turn. Used by the command's thread.
+/// the oldest holds the lock. Used by the command's thread.
 ///
 /// The client waits itself, as etcdctl does. A server's `Lock` and `Campaign` cannot be resumed:
 /// they delete the key when their call ends, which loses the place, and a late deletion would take
@@ -40,15 +40,15 @@ final class KeyQueue {
         key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     }
 
-    /// The key of this command.
+    /// The key that holds this command's place in the queue.
     ByteString key() {
         return key;
     }
 
-    /// Puts the key, and waits until no older one is left.
+    /// Puts this command's key, and waits until no older key is left in the queue.
     ///
     /// @param lost the error message if the key is deleted first
-    /// @return a revision at which the key had the turn
+    /// @return a revision at which the key held the lock
     long awaitTurn(ByteString value, String lost) {
         long created = Outage.outlast(connection, () -> enter(value));
         while (true) {
@@ -68,7 +68,7 @@ final class KeyQueue {
         }
     }
 
-    /// Reads the key.
+    /// Reads this command's key.
     RangeResponse read() {
         return Outage.outlast(connection, () -> connection.call(KvService.class,
                 (service, call, reply) ->
@@ -114,7 +114,7 @@ final class KeyQueue {
         }
     }
 
-    /// Ends a session at its first event, or if a compaction may have removed that.
+    /// Ends a watch session at its first event, or if a compaction may have removed that event.
     private static final class Deletion implements WatchSession.Listener {
 
         private volatile WatchSession session;

@@ -12,7 +12,7 @@ import kv.shell.render.Listing;
 
 /// Prints the result of `top --clients`: three tables for people, and one for programs.
 ///
-/// @param limit the most rows by user, by address and by prefix
+/// @param limit the maximum number of rows in each of the tables by user, by address and by prefix
 record ClientTables(Invocation kvsh, int limit) {
     private static final int MS_PER_SECOND = 1_000;
 

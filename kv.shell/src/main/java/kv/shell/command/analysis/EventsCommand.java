@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 public final class EventsCommand implements Callable<Integer> {
 
     private static final Duration POLL = Duration.ofMillis(500);
-    /// A trouble is recorded when it has lasted a while, with the time of its beginning.
+    /// How old a newly recorded event may be. A member records a fault only when it has lasted a
+    /// while, with the time of its beginning.
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final Invocation kvsh;

@@ -6,15 +6,15 @@ import kv.shell.command.access.Invocation;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 
-/// What the commands share that print the reports of all members. Stateless.
+/// Common output of the commands that print the reports of all members. Stateless.
 final class MemberReports {
     private MemberReports() {
     }
 
-    /// Names the members whose reports are missing.
+    /// Prints the members whose reports are missing to standard error.
     ///
-    /// @param what such as `requests`
-    /// @throws CommandFailure if no member has answered, so that an empty result is no fact
+    /// @param what the subject of the reports, such as `requests`
+    /// @throws CommandFailure if no member has answered, because an empty result would then mislead
     static void tellUnknown(Invocation kvsh, String what, List<Unknown> unknown, int answered) {
         unknown.forEach(one -> kvsh.err().println(
                 "The " + what + " of " + one.member() + " are unknown: " + one.reason()));
@@ -23,7 +23,8 @@ final class MemberReports {
         }
     }
 
-    /// A user, an address or a prefix for people.
+    /// Makes a user, an address or a prefix printable: replaces control characters, and an empty
+    /// name by `(none)`.
     static String shown(String name) {
         return name.isEmpty() ? "(none)" : name.replaceAll("\\p{Cc}", "?");
     }

@@ -7,7 +7,7 @@ import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 
-/// Prints the bytes of current values and of history for each folder, and what releases them.
+/// Prints the bytes of current values and of history for each folder, and how to free that space.
 record SpacePrinter(Invocation kvsh) {
 
     private static final String LINE = "%8s %8s %10s  %s";

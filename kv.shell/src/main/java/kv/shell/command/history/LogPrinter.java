@@ -37,11 +37,11 @@ final class LogPrinter {
 
     private final Invocation kvsh;
 
-    /// A revision.
+    /// The output for one revision.
     ///
-    /// @param text its changes for people
-    /// @param cells the same for programs
-    /// @param fields what has changed in an object of Kubernetes; otherwise empty
+    /// @param text the revision's changes, for people
+    /// @param cells the revision's changes, for programs
+    /// @param fields the changed fields of a Kubernetes object; otherwise empty
     private record Row(long revision, String text, List<Object> cells, String fields) {
     }
 
@@ -98,7 +98,7 @@ final class LogPrinter {
     }
 
     private void print(List<String> columns, List<Row> rows) {
-        // Both at once, so that a hung member is waited for once.
+        // Reads authors and times in parallel, so that a hung member is waited for only once.
         var asked = CompletableFuture.supplyAsync(() -> authors(rows), Thread::startVirtualThread);
         RevisionTimes times = rows.isEmpty() ? RevisionTimes.unknown("") : Moments.times(kvsh);
         AuditTrail authors = asked.join();
@@ -123,7 +123,8 @@ final class LogPrinter {
                         + member.member() + " are unknown: " + member.reason() + ".")));
     }
 
-    /// Only root may read the audit, and others get their history without it.
+    /// Reads the audit records of the revisions. Only root may; other users get their history
+    /// without authors.
     private AuditTrail authors(List<Row> rows) {
         var none = new AuditTrail(List.of(), 0, 0, List.of());
         try {

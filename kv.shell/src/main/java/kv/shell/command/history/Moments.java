@@ -15,16 +15,16 @@ import kv.shell.command.access.Invocation;
 /// `@12` and `@5m`.
 ///
 /// @param names the keys, folders or files
-/// @param moments as typed
+/// @param moments the revisions or times, as typed
 public record Moments(List<String> names, List<String> moments) {
 
     private static final String MOMENT = "@-?[0-9][0-9a-zA-Z:.+-]*";
-    /// Marks a name that looks like a moment.
+    /// The prefix that marks an argument as a name although it looks like a revision or time.
     private static final String HERE = "./";
 
-    /// Divides arguments.
+    /// Divides arguments into names and trailing revisions or times.
     ///
-    /// @param names the number of arguments that are names in any case
+    /// @param names the number of leading arguments that are always names
     public static Moments of(List<String> arguments, int names) {
         int first = arguments.size();
         while (first > names && isMoment(arguments.get(first - 1), first == 1)) {
@@ -35,8 +35,8 @@ public record Moments(List<String> names, List<String> moments) {
                 arguments.subList(first, arguments.size()));
     }
 
-    /// Divides the arguments of `get` and `watch`, whose second one may be the end of a range. It
-    /// is, if the key begins with `@` too.
+    /// Divides the arguments of `get` and `watch`, whose second one may be the end of a range. A
+    /// second argument with `@` is the end of a range if the key begins with `@` too.
     public static Moments afterKey(List<String> arguments) {
         return of(arguments, arguments.size() == 2 && arguments.getFirst().startsWith("@") ? 2 : 1);
     }
@@ -83,7 +83,7 @@ public record Moments(List<String> names, List<String> moments) {
         return period;
     }
 
-    /// Returns the revision of each moment, and tells the user which one a time stands for.
+    /// Returns the revision of each moment, and tells the user which revision a time stands for.
     public List<Long> revisions(Invocation kvsh) {
         return moments.stream().map(typed -> {
             Moment moment = parse(typed).orElseThrow(() -> Invocation.badArguments(
@@ -97,7 +97,7 @@ public record Moments(List<String> names, List<String> moments) {
         }).toList();
     }
 
-    /// Reads the times for a command that also works without them.
+    /// Reads the times of revisions, for a command that also works without them.
     static RevisionTimes times(Invocation kvsh) {
         try {
             return kvsh.connection().atMembers(RevisionTimes::read);

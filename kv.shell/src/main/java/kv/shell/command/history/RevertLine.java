@@ -8,24 +8,24 @@ import kv.client.history.Period;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.Place;
 
-/// Writes the command that undoes a period, so that the user can copy it.
+/// Writes the `revert` command that undoes a period of revisions, so that the user can copy it.
 public final class RevertLine {
 
     private RevertLine() {
     }
 
-    /// Returns the command.
+    /// Returns the `revert` command for a key or a range.
     ///
     /// @param typed the key, and the end of a range if there is one
-    /// @param flags each after a blank
+    /// @param flags further flags, each after a space
     public static String of(Place place, List<String> typed, String flags, Period period) {
         List<String> keys = place.keys(typed);
         // Only a key that begins with a slash means the same in every folder.
         return of(keys.stream().allMatch(key -> key.startsWith("/")) ? keys : typed, flags, period);
     }
 
-    /// Returns the command for the whole beginning of keys. If that would be relative to the
-    /// current folder, it first returns to the top.
+    /// Returns the `revert` command for a complete key prefix. If the prefix would be read as
+    /// relative to the current folder, the command first changes to the top folder.
     public static String ofPrefix(Place place, String prefix, Period period) {
         return (place.key(prefix).equals(prefix) ? "" : "cd; ")
                 + of(List.of(prefix), " --prefix", period);

@@ -27,9 +27,9 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
 
     /// Which keys are printed.
     enum Detail {
-        /// None; the first of each effect are kept for [RevertReport#sample()].
+        /// No keys are printed; the first keys of each effect are kept for [RevertReport#sample()].
         SAMPLE,
-        /// Those that are not reverted. Programs get all.
+        /// Only the keys that cannot be reverted are printed. Formats for programs get all keys.
         LEFT_OUT,
         ALL
     }

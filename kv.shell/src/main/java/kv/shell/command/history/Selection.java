@@ -41,7 +41,7 @@ final class Selection {
         return folder ? KeyRange.prefix(key) : KeyRange.key(key);
     }
 
-    /// Returns the flag that selects the same keys again, after a blank; empty if there is none.
+    /// Returns the flag that selects the same keys again, after a space; empty if there is none.
     String flag() {
         return prefix ? " --prefix" : fromKey ? " --from-key" : "";
     }

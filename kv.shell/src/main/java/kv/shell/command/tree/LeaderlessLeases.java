@@ -5,8 +5,8 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.client.copy.Leases;
 
-/// The leases of a cluster that may have lost its quorum. Only a leader knows their times, so after
-/// the first failure they are all unknown. Used by one thread.
+/// The leases of a cluster that may have lost its quorum. Only a leader knows their TTLs, so after
+/// the first failed request all TTLs count as unknown. Used by one thread.
 final class LeaderlessLeases implements Leases {
 
     private final Leases cluster;

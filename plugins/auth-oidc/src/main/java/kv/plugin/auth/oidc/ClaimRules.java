@@ -12,9 +12,9 @@ import kv.api.spi.authentication.Verdict;
 ///
 /// @param audiences the token must be meant for one of them
 /// @param usernameClaim the claim that names the user
-/// @param prefix put before that name
-/// @param required claims that must have these texts
-/// @param clockSkew how far the issuer's clock may be ahead. It never prolongs a token
+/// @param prefix the text that is put before the user's name
+/// @param required claims that a token must have, with their values
+/// @param clockSkew how far the issuer's clock may be ahead. The skew never prolongs a token
 record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
         Map<String, String> required, Duration clockSkew) {
 
@@ -47,7 +47,7 @@ record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
         if (audiences.stream().noneMatch(claims.getAudience()::contains)) {
             return Optional.of("is for " + claims.getAudience() + ", not for one of " + audiences);
         }
-        // Issuers that know only verified addresses leave the claim out.
+        // Issuers that know only verified addresses leave `email_verified` out.
         if (usernameClaim.equals("email") && claims.getClaims().containsKey(EMAIL_VERIFIED)
                 && !Boolean.TRUE.equals(claims.getClaim(EMAIL_VERIFIED))) {
             return Optional.of("has an address that is not verified");

@@ -34,7 +34,7 @@ import kv.transport.tls.file.TlsFile;
 /// of the files, which Kubernetes replaces. Redirects are not followed.
 ///
 /// @param discovery the URL of the discovery document
-/// @param keys the URL of the keys; empty for that in the discovery document
+/// @param keys the URL of the keys; empty to use the URL in the discovery document
 /// @param caFile the authorities to trust; empty for those of the system
 /// @param tokenFile contains a bearer token for both requests
 record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<Path> caFile,
@@ -45,9 +45,9 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
     /// kube-apiserver serves its keys only with the type of RFC 7517, and other issuers as JSON.
     private static final String TYPES = "application/json, application/jwk-set+json";
     private static final int TIMEOUT_MS = 10_000;
-    /// A token without a key id is verified with each key.
+    /// Limits the issuer's keys, because a token without a key id is verified with each key.
     private static final int MAX_KEYS = 100;
-    /// RFC 7518 §3.3.
+    /// The minimum size of an RSA key (RFC 7518 §3.3).
     private static final int MIN_RSA_BITS = 2_048;
 
     /// @throws IllegalArgumentException if a file cannot be used
@@ -91,7 +91,8 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
         }
     }
 
-    /// A key that cannot be used does not spoil the others (RFC 7517 §5).
+    /// Parses a signing key. An unusable key is skipped, so that the others still work (RFC 7517
+    /// §5).
     private static Stream<JWK> usable(Object listed) {
         try {
             Map<String, Object> fields = JSONObjectUtils.getJSONObject(Map.of("", listed), "");

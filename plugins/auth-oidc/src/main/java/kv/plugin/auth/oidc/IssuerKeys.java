@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import kv.api.spi.plugin.PluginLog;
 
-/// The keys of the issuer. They are fetched again when they are old, so that a withdrawn key ends,
-/// and when none fits a token, so that a new key works. Any thread.
+/// Caches the signing keys of the issuer. They are fetched again when they are old, so that a
+/// withdrawn key stops working, and when none fits a token, so that a new key works. Any thread.
 ///
 /// Fetches run one at a time and with a pause, whatever tokens arrive. A fetch that fails is
 /// repeated after the pause until one succeeds. Meanwhile the last keys stay in use, and at most
@@ -26,7 +26,8 @@ final class IssuerKeys {
     static final Duration MAX_AGE = Duration.ofMinutes(5);
     static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /// Below a member's default request timeout, so that old keys can still serve the call.
+    /// The longest wait for a fetch. It is below a member's default request timeout, so that old
+    /// keys can still serve the call.
     private static final int MAX_WAIT_MS = 5_000;
 
     private final Callable<List<JWK>> source;
@@ -38,8 +39,8 @@ final class IssuerKeys {
     private CompletableFuture<Fetch> running = CompletableFuture.completedFuture(last);
     private boolean closed;
 
-    /// @param keys those of the last fetch that succeeded
-    /// @param failure why this one did not
+    /// @param keys the keys of the last fetch that succeeded
+    /// @param failure why this fetch has failed; empty if it has succeeded
     private record Fetch(List<JWK> keys, Instant ended, Optional<String> failure) {
     }
 
@@ -84,7 +85,7 @@ final class IssuerKeys {
         return false;
     }
 
-    /// A clock that is set back must not stop the fetches.
+    /// Uses the absolute age, because a clock that is set back must not stop the fetches.
     private boolean older(Fetch fetch, Duration age) {
         return Duration.between(fetch.ended(), clock.instant()).abs().compareTo(age) >= 0;
     }
@@ -100,14 +101,14 @@ final class IssuerKeys {
         return running;
     }
 
-    /// Another fetch since the failed one has its own repetition.
+    /// Retries a failed fetch, unless another fetch has run since, which has its own retry.
     private synchronized void repeat(Fetch failed) {
         if (!closed && last == failed && running.isDone()) {
             running = CompletableFuture.supplyAsync(this::fetch, executor);
         }
     }
 
-    /// Ends the repetitions.
+    /// Stops retrying failed fetches.
     synchronized void close() {
         closed = true;
     }

@@ -32,7 +32,8 @@ import kv.api.spi.authentication.Verdict;
 record OidcAuthenticator(String issuer, List<String> algorithms, IssuerKeys keys, ClaimRules rules,
         Executor executor, InstantSource clock) implements Authenticator {
 
-    /// Header, claims and signature. Nimbus would skip other characters.
+    /// The form of a JWT: header, claims and signature in base64url. The Nimbus library would skip
+    /// other characters.
     private static final Pattern FORM = Pattern.compile("[\\w-]++\\.([\\w-]++)\\.[\\w-]*+");
 
     @Override

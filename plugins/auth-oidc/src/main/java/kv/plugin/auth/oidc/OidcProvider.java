@@ -19,7 +19,7 @@ import kv.api.spi.plugin.Setting;
 import kv.net.FileThreads;
 import kv.net.Url;
 
-/// The plugin `oidc`. Until it is configured, no other class of it is loaded.
+/// The plugin `oidc`. Until it is configured, no other class of the plugin is loaded.
 public final class OidcProvider implements AuthenticatorProvider {
 
     private static final Setting<String> ISSUER = Setting.of("issuer",
@@ -73,7 +73,7 @@ public final class OidcProvider implements AuthenticatorProvider {
     }
 
     /// @param fetches runs the fetches of keys, which read files
-    /// @param afterPause starts the repetition of a fetch that has failed
+    /// @param afterPause starts the retry of a fetch that has failed
     static Authenticator create(
             PluginContext context, Executor fetches, Executor afterPause, InstantSource clock) {
         if (context.setting(KEYS_URL).isPresent() && context.setting(DISCOVERY_URL).isPresent()) {
@@ -94,7 +94,8 @@ public final class OidcProvider implements AuthenticatorProvider {
                 issuer, context.setting(ALGORITHMS), keys, claims, context.executor(), clock);
     }
 
-    /// Keys that arrive without TLS would let everybody on the way sign tokens.
+    /// Requires https, because keys that arrive without TLS would let anybody on the network path
+    /// sign tokens.
     static URI https(String text) {
         Url url = Url.parse(text);
         if (!url.scheme().equals("https") || url.host().isEmpty() || url.user().isPresent()) {

@@ -10,7 +10,7 @@ import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.PluginLog;
 import kv.api.spi.plugin.Setting;
 
-/// A context with the texts of settings, whose executor runs tasks at once.
+/// A plugin context with given settings, whose executor runs tasks at once.
 record GivenSettings(Map<String, String> texts) implements PluginContext {
 
     @Override

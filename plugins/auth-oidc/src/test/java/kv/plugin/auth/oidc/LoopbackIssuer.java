@@ -22,8 +22,8 @@ import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TlsFile;
 
-/// An issuer with TLS on a free port. A path without a document gets the status 503. Like
-/// kube-apiserver, it has no keys for a client that does not accept their type.
+/// An OpenID Connect issuer with TLS on a free port. A path without a document gets the status 503.
+/// Like kube-apiserver, it has no keys for a client that does not accept their type.
 final class LoopbackIssuer implements AutoCloseable {
 
     static final String DISCOVERY = "/.well-known/openid-configuration";

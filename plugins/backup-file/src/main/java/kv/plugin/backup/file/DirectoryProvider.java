@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import kv.api.spi.backup.BackupProvider;
 import kv.api.spi.backup.BackupTarget;
 
-/// The plugin for `file:///PATH`.
+/// The backup plugin for `file:///PATH`.
 public final class DirectoryProvider implements BackupProvider {
 
     @Override

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 
-/// Objects as files below a directory. Each is written to a hidden folder, synced and then renamed.
-/// Only its owner can read it.
+/// Stores backup objects as files below a directory. Each file is written to a hidden folder,
+/// synced and then renamed. Only its owner can read it.
 ///
 /// The directory itself is never created: if its volume is not mounted, the backups would fill the
 /// disk below the mount point. Any thread.
@@ -37,7 +37,8 @@ record DirectoryTarget(Path root) implements BackupTarget {
     /// An unfinished file that has not grown for this long was left by a crash.
     private static final Duration ABANDONED = Duration.ofHours(1);
 
-    /// How often a file is moved into a folder that a deletion removes at the same moment.
+    /// Maximum number of attempts to move a file into its folder, which a concurrent deletion may
+    /// remove.
     private static final int MOVES = 10;
 
     @Override
@@ -62,7 +63,8 @@ record DirectoryTarget(Path root) implements BackupTarget {
         }
     }
 
-    /// Takes the time from a new file, because the clock of a file server may differ from ours.
+    /// Deletes unfinished files that a crash has left. Takes the current time from a new file,
+    /// because the clock of a file server may differ from ours.
     private static void deleteAbandoned(Path created) throws IOException {
         Instant limit = Files.getLastModifiedTime(created).toInstant().minus(ABANDONED);
         for (Path file : entries(created.getParent())) {
@@ -102,7 +104,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
                 }
             }
         }
-        // Also folders that existed: whoever created them may not have synced them yet.
+        // Syncs existing folders too: whoever created them may not have synced them yet.
         for (Path path = file; !path.equals(root); path = path.getParent()) {
             try (FileChannel folder = FileChannel.open(path.getParent())) {
                 folder.force(true);
@@ -190,7 +192,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
                 Files.deleteIfExists(folder);
             }
         } catch (DirectoryNotEmptyException _) {
-            // only empty folders go
+            // only empty folders are deleted
         }
     }
 
@@ -202,7 +204,8 @@ record DirectoryTarget(Path root) implements BackupTarget {
         return root.resolve(name);
     }
 
-    /// Excludes what file systems keep in a directory, such as `lost+found` and `.snapshot`.
+    /// Whether a text is a valid segment of an object's name. Excludes what file systems keep in a
+    /// directory, such as `lost+found` and `.snapshot`.
     private static boolean isPart(String part) {
         return PART.matcher(part).matches();
     }

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// Sends requests to a bucket, each within a time limit. Any thread.
+/// Sends requests to an S3 bucket, each within a time limit. Any thread.
 ///
 /// A request runs on a virtual thread, whose interrupt closes the socket. Nothing else ends a write
 /// to a server that has stopped reading.

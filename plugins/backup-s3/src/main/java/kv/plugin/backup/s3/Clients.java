@@ -21,16 +21,16 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/// Configures the SDK's client.
+/// Creates and configures the S3 client of the AWS SDK.
 final class Clients {
 
     private Clients() {
     }
 
-    /// May block, to ask the machine for its region.
+    /// Creates the client. May block, because the SDK may ask the machine for its region.
     static S3Client create(S3Url url, Duration timeout, Optional<Path> caFile,
             Credentials credentials) throws IOException {
-        // A silent connection leaves time for two more attempts.
+        // A connection that stays silent times out early enough for two more attempts.
         var http = UrlConnectionHttpClient.builder().connectionTimeout(timeout.dividedBy(10))
                 .socketTimeout(timeout.dividedBy(3));
         if (caFile.isPresent()) {

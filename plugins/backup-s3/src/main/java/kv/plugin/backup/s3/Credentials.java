@@ -10,8 +10,8 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
-/// The SDK's usual sources of credentials. Some are files, which the virtual thread of a request
-/// must leave to one of the [FileThreads]. Any thread.
+/// Loads credentials from the AWS SDK's default sources. Some are files, so they are read on one of
+/// the [FileThreads] and not on the virtual thread of a request. Any thread.
 final class Credentials implements AwsCredentialsProvider, AutoCloseable {
 
     private final ExecutorService reader = FileThreads.serial("kvd-s3-files");

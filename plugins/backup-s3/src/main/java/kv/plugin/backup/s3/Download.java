@@ -9,8 +9,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// Reads one object in ranges. So a broken connection repeats one range, and none stays open while
-/// the reader is busy. One thread.
+/// Reads one S3 object in byte ranges. So a broken connection repeats only one range, and no
+/// connection stays open while the reader is busy. One thread.
 final class Download extends InputStream {
 
     /// The first range is short, because some readers need only a header.
@@ -18,8 +18,8 @@ final class Download extends InputStream {
     private static final int LATER_BYTES = 3 << 20;
     private static final int RANGE_NOT_SATISFIABLE = 416;
 
-    /// @param end the offset after it
-    /// @param size that of the whole object
+    /// @param end the offset after the range
+    /// @param size the size of the whole object
     /// @param tag the object's ETag
     private record Range(ByteBuffer bytes, long end, long size, String tag) {
     }
@@ -57,7 +57,8 @@ final class Download extends InputStream {
         return range.bytes().hasRemaining();
     }
 
-    /// @param tag that of earlier ranges, so that two writes of a name are not mixed; or null
+    /// @param tag the ETag of earlier ranges, so that two versions of the object are not mixed; or
+    ///     null
     private Range fetch(S3Client s3, long from, int length, String tag) {
         try {
             return s3.getObject(request -> request.bucket(bucket.name()).key(bucket.key(name))

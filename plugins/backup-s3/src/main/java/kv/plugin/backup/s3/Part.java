@@ -10,11 +10,11 @@ import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/// The bytes of one request, in small arrays: a small object takes little memory, and a large one
-/// needs no contiguous heap. One thread fills it before others read it.
+/// Buffers the body of one upload request in small arrays: a small object takes little memory, and
+/// a large one needs no contiguous heap. One thread fills it before others read it.
 final class Part {
 
-    /// With S3's 10,000 parts, an object can have 78 GiB.
+    /// The size of a full part. With S3's limit of 10,000 parts, an object can have 78 GiB.
     static final int MAX_BYTES = 8 << 20;
     private static final int CHUNK_BYTES = 32 << 10;
 
@@ -25,7 +25,7 @@ final class Part {
         return size == MAX_BYTES;
     }
 
-    /// Takes some of the bytes, and returns their number. The part must not be full.
+    /// Copies some of the bytes into the part, and returns how many. The part must not be full.
     int add(byte[] bytes, int offset, int length) {
         int used = size % CHUNK_BYTES;
         if (used == 0) {
@@ -37,7 +37,7 @@ final class Part {
         return count;
     }
 
-    /// A body that the SDK can send again.
+    /// A request body that the SDK can send again in a retry.
     RequestBody body() {
         return RequestBody.fromContentProvider(this::stream, size, "application/octet-stream");
     }

@@ -10,8 +10,8 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.Setting;
 
-/// The plugin for `s3://BUCKET/PATH`. It uses no class of the SDK, because every list of plugins
-/// loads it.
+/// The backup plugin for `s3://BUCKET/PATH`. It uses no class of the SDK, because every list of
+/// plugins loads it.
 public final class S3Provider implements BackupProvider {
 
     private static final Setting<Duration> TIMEOUT =

@@ -10,7 +10,7 @@ import kv.api.spi.backup.StoredObject;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
-/// The objects below one path of a bucket. Any thread.
+/// Stores backup objects below one path of an S3 bucket. Any thread.
 record S3Target(Bucket bucket) implements BackupTarget {
 
     private static final int PAGE = 1000;

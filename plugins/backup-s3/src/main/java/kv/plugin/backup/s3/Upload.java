@@ -7,8 +7,8 @@ import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
-/// Writes one object. It holds one [Part]; an object that needs more becomes a multipart upload.
-/// One thread.
+/// Writes one S3 object. It buffers one [Part]; an object that needs more becomes a multipart
+/// upload. One thread.
 final class Upload extends OutputStream {
 
     private final Bucket bucket;

@@ -21,7 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/// The calls of S3 that the plugin makes, for the bucket `b`. A page of a list has three keys.
+/// A fake S3 server on loopback, with the calls that the plugin makes, for the bucket `b`. A page
+/// of a list has three keys.
 final class LoopbackS3 implements AutoCloseable {
 
     final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
@@ -30,7 +31,8 @@ final class LoopbackS3 implements AutoCloseable {
     /// How many of the next responses with an object end in the middle.
     final AtomicInteger breaks = new AtomicInteger();
 
-    /// Whether a list that goes on lacks its token, and whether it then ignores `start-after`.
+    /// Whether a truncated list omits its continuation token, and whether the server ignores
+    /// `start-after`.
     volatile boolean omitsTokens;
     volatile boolean repeatsPages;
 

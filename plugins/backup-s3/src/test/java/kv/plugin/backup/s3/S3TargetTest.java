@@ -30,7 +30,7 @@ class S3TargetTest extends BackupTargetContract {
 
     private LoopbackS3 server;
 
-    /// With these, the SDK asks no other host.
+    /// With these properties, the SDK contacts no other host for credentials.
     @BeforeAll
     static void giveCredentials() {
         System.setProperty("aws.disableEc2Metadata", "true");

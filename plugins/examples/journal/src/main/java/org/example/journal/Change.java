@@ -10,12 +10,13 @@ import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 
-/// A change of the rows, as the file has it.
+/// A put of one row or a deletion of a range of rows, as the journal file stores it.
 ///
-/// @param put whether it sets the row `key` to `other`, or deletes the rows from `key` to `other`
+/// @param put whether the change sets the row `key` to the value `valueOrEnd`, or deletes the rows
+///     from `key` to `valueOrEnd`
 record Change(boolean put, byte[] key, byte[] other) {
 
-    /// Copies the changes, because the arrays of a batch are only lent.
+    /// Copies the changes of a batch, because the batch only lends its arrays.
     static List<Change> of(WriteBatch batch) {
         List<Change> changes = new ArrayList<>();
         batch.forEach(new WriteBatch.Visitor() {

@@ -17,9 +17,10 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import kv.api.spi.storage.CommitPoint;
 
-/// A file of changes. Its header says where the synced ones end, and has their checksum and commit
-/// point. So what a crash leaves after that end is ignored, and any fault before it is damage. The
-/// header lies in one sector, which a disk writes completely or not at all.
+/// An append-only file of row changes. Its header says where the synced changes end, and has their
+/// checksum and commit point. So what a crash leaves after that end is ignored, and any fault
+/// before it is damage. The header lies in one sector, which a disk writes completely or not at
+/// all.
 final class Journal implements Closeable {
 
     private static final int HEADER_BYTES = 32;
@@ -29,7 +30,7 @@ final class Journal implements Closeable {
     private final DataOutputStream out;
     private volatile long end = HEADER_BYTES;
 
-    /// Opens or creates the file. Changes are written after the header, or after those that
+    /// Opens or creates the file. Changes are written after the header, or after the changes that
     /// [#replay] has read.
     Journal(Path path) throws IOException {
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,

@@ -131,7 +131,7 @@ final class JournalEngine implements StorageEngine {
         }
     }
 
-    /// A new name is only durable once its directory is synced.
+    /// Replaces the journal by the draft. The rename is durable only once the directory is synced.
     private void switchTo(Journal draft) throws IOException {
         try (Journal _ = journal; FileChannel directory = FileChannel.open(path.getParent())) {
             journal = draft;

@@ -35,7 +35,7 @@ final class LinesProtocol implements NettyProtocol {
         return "lines";
     }
 
-    /// Before HTTP/1.1, which would take `get` for the name of a method.
+    /// This protocol is tried before HTTP/1.1, which would take `get` for the name of a method.
     @Override
     public int order() {
         return 1;

@@ -22,8 +22,9 @@ import kv.api.spi.transport.Endpoint;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyTransport;
 
-/// URLs such as `registry://m1`, for members on one machine that need no fixed ports. A listener
-/// takes a free port and writes it to the file `m1` in a folder, where the others look it up.
+/// A transport with URLs such as `registry://m1`, for members on one machine that need no fixed
+/// ports. A listener takes a free port and writes it to the file `m1` in a folder, where the others
+/// look it up.
 public final class RegistryTransport implements NettyTransport {
 
     private static final Setting<Path> FOLDER =
@@ -84,7 +85,7 @@ public final class RegistryTransport implements NettyTransport {
         Files.deleteIfExists(file(endpoint.url()));
     }
 
-    /// kvd asks for each new connection, so it finds a member that has restarted.
+    /// kvd calls this method for each new connection, so it finds a member that has restarted.
     @Override
     public List<SocketAddress> addresses(URI url, EventLoops loops) throws IOException {
         String port = Files.readString(file(url));

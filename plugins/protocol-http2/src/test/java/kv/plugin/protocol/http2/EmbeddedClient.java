@@ -78,7 +78,7 @@ final class EmbeddedClient {
         }
     }
 
-    /// Lets the server's clock tick.
+    /// Advances the server's clock by this many seconds.
     void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             channel.pipeline().get(Connection.class).tick();

@@ -7,13 +7,13 @@ import org.mapdb.Store;
 /// Merges the nodes of a tree that deletions have left nearly empty. MapDB never does, and
 /// revisions are never used again, so their empty nodes would in the end fill the quota.
 ///
-/// A node takes in its right sibling. So no link to it changes, and neither do the first nodes of
-/// the levels, which MapDB keeps in memory. Only the engine's thread.
+/// A node absorbs its right sibling. So no link to the node changes, and neither do the first nodes
+/// of the levels, which MapDB keeps in memory. Used only by the engine's thread.
 ///
 /// @param rootPointer the record that contains the number of the root's record
 record NodeMerger(Store store, long rootPointer) {
 
-    /// Well below the size at which a node is split again.
+    /// Maximum size of a merged node, well below the size at which MapDB splits a node again.
     private static final int MOST_RECORDS = 20;
 
     /// Merges nodes along the paths to deleted keys. Ascending keys need one descent for each leaf.
@@ -26,7 +26,7 @@ record NodeMerger(Store store, long rootPointer) {
         }
     }
 
-    /// @return the leaf of the key, as it was before
+    /// @return the leaf of the key, as it was before the merges
     private TreeNode mergeBelow(long record, byte[] key) {
         TreeNode node = read(record);
         if (!node.isBranch()) {
@@ -55,7 +55,7 @@ record NodeMerger(Store store, long rootPointer) {
             return parent;
         }
         if (joined.isBranch()) {
-            // The children at the seam have had different parents until now.
+            // The two children that are now adjacent had different parents, and may merge too.
             joined = mergeWithNext(joined, left.records().size() - 1);
         }
         store.update(parent.records().get(child), joined, TreeNode.FORMAT);

@@ -9,12 +9,12 @@ import org.mapdb.DataInput2;
 import org.mapdb.DataOutput2;
 import org.mapdb.Serializer;
 
-/// A node of a MapDB tree, in MapDB's format. Its own class for nodes is not accessible.
+/// A node of a MapDB tree, in MapDB's format. MapDB's own class for nodes is not accessible.
 ///
 /// @param next the record of the next node on this level; 0 for the last
 /// @param keys in ascending order. They begin with the node's lower bound, which is exclusive,
 ///     unless it is the first on its level. They end with its upper bound, unless it is the last
-/// @param records those of the children, or in a leaf those of the values
+/// @param records the record ids of the children, or in a leaf those of the values
 record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
 
     static final Serializer<TreeNode> FORMAT = new Format();
@@ -22,7 +22,7 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
     private static final int BRANCH = 8;
     private static final int FIRST = 4;
     private static final int LAST = 2;
-    /// The upper bound of a leaf is also the key of its last value.
+    /// Flag: the upper bound of a leaf is also the key of its last value.
     private static final int BOUND_HAS_VALUE = 1;
     private static final int FLAG_BITS = 4;
 
@@ -61,7 +61,7 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
         return new TreeNode(flags & FIRST | right.flags, right.next, allKeys, allRecords);
     }
 
-    /// This branch after a child has taken in the next one.
+    /// This branch after a child has absorbed its right sibling.
     TreeNode withoutChildAfter(int child) {
         List<byte[]> fewerKeys = new ArrayList<>(keys);
         fewerKeys.remove(upperBoundOf(child));

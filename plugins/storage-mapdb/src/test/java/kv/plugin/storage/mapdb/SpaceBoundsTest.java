@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The bounds of docs/maintenance.md, under seeded mixes of sizes and lifetimes. `kvd.seed` repeats
-/// one mix.
+/// Tests the bounds on disk space in docs/maintenance.md, under seeded mixes of sizes and
+/// lifetimes. `kvd.seed` repeats one mix.
 class SpaceBoundsTest {
 
     private static final int BUFFER_BYTES = 1 << 20;
@@ -39,7 +39,8 @@ class SpaceBoundsTest {
     private static final int GRAIN_BYTES = 16;
     private static final int PIECE_BYTES = 64 << 10;
     private static final int ROUNDS = 20;
-    /// What 4,000 rows move the end of MapDB's data by, and so the error of a lowest value.
+    /// How far one round of 4,000 rows moves the end of MapDB's data, which is the error of a
+    /// measured minimum.
     private static final int ROUND_BYTES = 4_000 * TRACE_BYTES;
 
     @TempDir
@@ -127,7 +128,7 @@ class SpaceBoundsTest {
         Arrays.setAll(mostOfEachSize, size -> Math.max(mostOfEachSize[size], now[size]));
     }
 
-    /// At most what the live rows take when they are written freshly.
+    /// A lower bound for the size of the live rows in a freshly written store.
     private static long freshBytes(MixedRows rows) {
         return rows.liveSizes().mapToLong(bytes -> bytes + ROW_BYTES).sum();
     }

@@ -7,13 +7,13 @@ import kv.plugin.storage.rocksdb.FileMap.Blobs;
 import kv.plugin.storage.rocksdb.FileMap.TableFile;
 import org.rocksdb.RocksDBException;
 
-/// Frees the space of deleted values in blob files that also have live ones, by moving those to new
-/// files, oldest first. A step is one compaction of a few tables that refer to the oldest files, so
-/// its size does not depend on that of the store. One step may run at a time.
+/// Frees the space of deleted values in blob files that also have live values, by moving the live
+/// ones to new files, oldest first. A step is one compaction of a few tables that refer to the
+/// oldest files, so its size does not depend on the size of the store. One step may run at a time.
 ///
 /// RocksDB's garbage collection does the moving, but is on only during a step. Left on, it would
-/// move the oldest files in every compaction, even if they have no garbage. Its own trigger looks
-/// only at the oldest files, and it knows neither the free space nor a limit in bytes.
+/// move the oldest files in every compaction, even if they have no garbage. Its own trigger checks
+/// only the oldest files, and it knows neither the free space nor a limit in bytes.
 ///
 /// @param targetBytes the size that the files should stay below
 record BlobCleaning(
@@ -22,23 +22,24 @@ record BlobCleaning(
     /// Number of blob files that are tolerated however small they are. Each one stays open.
     static final int FEW_FILES = 128;
 
-    /// The tolerated share of garbage in all files. If values die at random, each is then written
-    /// 1.5 times on average; if they die in order, once.
+    /// The tolerated fraction of garbage in all files. If values die at random, each is then
+    /// written 1.5 times on average; if they die in order, once.
     private static final double GARBAGE_SHARE = 0.4;
-    /// The share on a disk that is nearly full, and the least that a target size can ask for. Each
-    /// value may then be written ten times.
+    /// The tolerated fraction of garbage on a disk that is nearly full, and the lowest that a
+    /// target size can ask for. Each value may then be written ten times.
     private static final double TIGHT_SHARE = 0.1;
-    /// A step moves about this part of a small store, so that it is not cleaned too early.
+    /// In a small store, a step moves about the size in use divided by this number, so that files
+    /// are not cleaned too early.
     private static final int STEPS_PER_STORE = 8;
 
-    /// The values that these tables have in the oldest blob files are moved.
+    /// One cleaning step, which moves the values that these tables have in the oldest blob files.
     ///
-    /// @param share the part of all blob files that counts as the oldest
-    /// @param bytes the most that the step writes
+    /// @param share the fraction of all blob files that counts as the oldest
+    /// @param bytes the maximum number of bytes that the step writes
     record Step(List<TableFile> tables, Blobs oldest, double share, long bytes) {
     }
 
-    /// Whether there is too much garbage, or there are too many small files.
+    /// Whether a cleaning is due, because of too much garbage or too many small blob files.
     boolean due() throws RocksDBException {
         Scale scale = files.scale();
         long bytes = files.blobBytes() + files.tableBytes();
@@ -62,14 +63,17 @@ record BlobCleaning(
         return targetBytes.get() - files.inUseBytes();
     }
 
-    /// Whether a step would only add files, because a long scan keeps the old ones.
+    /// Whether a step would only add files, because a long scan keeps the replaced files on the
+    /// disk.
     boolean futile() throws RocksDBException {
         return files.heldBytes() > files.scale().stepBytes();
     }
 
-    /// The largest step for which the disk has spare room, or else the smallest possible one.
+    /// Plans the largest step for which the disk has spare space, or else the smallest possible
+    /// step.
     ///
-    /// @param newest number of the last file to take, so that a cleaning ends under any load
+    /// @param newest the number of the last blob file to clean, so that a cleaning ends under any
+    ///     load
     /// @return empty if no such file is left
     Optional<Step> plan(long newest) throws RocksDBException {
         FileMap map = files.map();
@@ -101,10 +105,11 @@ record BlobCleaning(
                 live + tables.stream().mapToLong(TableFile::bytes).sum()));
     }
 
-    /// Takes a step, if there is one that fits. RocksDB's own compactions pause meanwhile, because
-    /// they would take its tables away, and move values too.
+    /// Runs one cleaning step, if there is one that fits on the disk. RocksDB's own compactions
+    /// pause meanwhile, because they would take its tables away, and move values too.
     ///
-    /// @return false if it has rewritten tables but moved no value, so that another would not help
+    /// @return false if the step has rewritten tables but moved no value, so that another step
+    ///     would not help
     boolean step(long newest) throws RocksDBException {
         boolean stuck = false;
         set(true, 0);

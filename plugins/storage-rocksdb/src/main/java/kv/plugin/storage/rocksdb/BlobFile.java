@@ -14,8 +14,9 @@ import java.util.zip.CRC32C;
 import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 
-/// Checks a file of large values. RocksDB checks a value only when it is read, and then does not
-/// name the file. The format is described in its `blob_log_format.h`. Stateless.
+/// Verifies a RocksDB blob file, which holds large values. RocksDB checks a value only when it is
+/// read, and then does not name the file. The format is described in its `blob_log_format.h`.
+/// Stateless.
 final class BlobFile {
 
     private static final int MAGIC = 0x248f37;
@@ -32,7 +33,7 @@ final class BlobFile {
         return file.toString().endsWith(".blob");
     }
 
-    /// Checks only that the file exists and has its end.
+    /// Checks only that the file exists and ends with a valid footer.
     static void requireWhole(Path file) throws RocksDBException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             require(in.length() >= HEADER_BYTES + FOOTER_BYTES, "length", in.length());
@@ -69,8 +70,8 @@ final class BlobFile {
                 .put((byte) 0).put(CompressionType.LZ4_COMPRESSION.getValue()).clear();
     }
 
-    /// A record's head begins with the lengths of key and value, and ends with its own checksum and
-    /// theirs.
+    /// A record's head begins with the lengths of key and value, and ends with the checksum of the
+    /// head and that of key and value.
     ///
     /// @return the size of the record
     private static long verifyRecord(DataInput in, long at, byte[] buffer) throws IOException {

@@ -18,7 +18,8 @@ final class CleaningOptions {
     }
 
     /// @param paused whether RocksDB starts no compactions itself
-    /// @param oldestShare the part of all blob files from which compactions move the values
+    /// @param oldestShare the fraction of all blob files, oldest first, from which compactions move
+    ///     the values
     static MutableColumnFamilyOptions of(boolean paused, double oldestShare) {
         BigDecimal share = BigDecimal.valueOf(oldestShare);
         String[] values = {Boolean.toString(paused), Boolean.toString(oldestShare > 0),

@@ -32,20 +32,20 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
                 .sorted(Comparator.comparingLong(DataFiles::number)).toList();
     }
 
-    /// A newer file has a higher number.
+    /// The number in a file's name. A newer file has a higher number.
     static long number(Path file) {
         String name = file.getFileName().toString();
         return Long.parseLong(name, 0, name.indexOf('.'), 10);
     }
 
-    /// Finds missing and cut blob files. RocksDB checks only the table files when it opens.
+    /// Finds missing and truncated blob files. RocksDB checks only the table files when it opens.
     void requireWhole() throws RocksDBException {
         for (Path file : blobs()) {
             unlessReplaced(file, () -> BlobFile.requireWhole(file));
         }
     }
 
-    /// Verifies all files, and reports the bytes done after each.
+    /// Verifies all files, and reports the verified bytes after each file.
     void verify(Progress progress) throws RocksDBException {
         List<Path> files = live();
         long[] sizes = files.stream().mapToLong(file -> file.toFile().length()).toArray();
@@ -63,7 +63,8 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
         }
     }
 
-    /// The message of a failure. If it reports damage without a file, the blob files are searched.
+    /// The message of a failure. If RocksDB reports corruption without naming a file, the blob
+    /// files are verified to find the damaged one.
     String explain(RocksDBException e) {
         if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Corruption
                 || e.getMessage().contains(db.getName())) {
@@ -92,7 +93,8 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
                 ? () -> verifyTable(file) : () -> BlobFile.verify(file, blobFamily.getID()));
     }
 
-    /// A compaction may delete a file at any time. It has then checked all rows that it kept.
+    /// Runs a check, and ignores its failure if a compaction has deleted the file meanwhile. That
+    /// compaction has checked all rows that it kept.
     private void unlessReplaced(Path file, RocksEngine.NativeCall check) throws RocksDBException {
         try {
             check.run();

@@ -8,23 +8,26 @@ import kv.api.spi.storage.WriteBatch;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 
-/// Weighs the rows whose deletions may wait in an upper level. Such rows count as in use until the
-/// levels are merged, and RocksDB knows only their number. Commits and syncs come from the engine's
-/// thread; the turns of [Upkeep] ask what is due.
+/// Estimates the bytes of deleted rows whose tombstones may wait in an upper level of RocksDB. Such
+/// rows count as in use until the levels are merged, and RocksDB knows only their number. Commits
+/// and syncs come from the engine's thread; [Upkeep] asks in each turn whether a merge is due.
 ///
 /// A deletion does not say how large its row is, so a random sample of the rows is read before they
 /// are deleted. Nothing is read while the tables are in one level, where no deletion waits.
 final class DeletedBytes implements WriteBatch.Visitor {
 
-    /// Stands for deletions that were not weighed, such as those before the start.
+    /// A size above any threshold. It stands for deletions that were not sampled, such as those
+    /// before the start.
     private static final long UNKNOWN = 1L << 40;
-    /// A merge is due when this part of the size in use is deleted. So it writes at most this many
-    /// bytes for each deleted one, which is less than RocksDB's own merges of full levels do.
+    /// A merge is due when the deleted bytes reach the size in use divided by this number. So a
+    /// merge writes at most this many bytes per deleted byte, which is less than RocksDB's own
+    /// merges of full levels do.
     private static final int PARTS = 8;
-    /// The same for a store that has reached two thirds of its target size. A small compaction must
-    /// then free its space, or the mode `space` would remove more history.
+    /// The divisor for a store that has reached two thirds of its target size. Even a small
+    /// compaction of the history must then free its space, or the mode `space` would remove more
+    /// history.
     private static final int PARTS_NEAR_TARGET = 40;
-    /// So many of the largest rows are expected in the sample when a merge is due.
+    /// Target number of large rows sampled per merge.
     private static final int HITS = 32;
     private static final int LARGE_ROW_BYTES = 1 << 20;
 
@@ -43,15 +46,16 @@ final class DeletedBytes implements WriteBatch.Visitor {
 
     /// A sync of the engine.
     ///
-    /// @param commitSequence the last commit that it has flushed
-    /// @param writeSequence RocksDB's number of that commit's last write
+    /// @param commitSequence the last commit that the sync has flushed
+    /// @param writeSequence RocksDB's sequence number of that commit's last write
     record Sync(long commitSequence, long writeSequence) {
     }
 
     /// Flushed deletions for which a merge is due.
     ///
-    /// @param sequence RocksDB's number of the last write before it became due. Later deletions do
-    ///     not raise it, or snapshots that overlap each other would put the merge off for ever.
+    /// @param sequence RocksDB's sequence number of the last write before the merge became due.
+    ///     Later deletions do not raise it, or snapshots that overlap each other would put the
+    ///     merge off for ever.
     record Due(long bytes, long sequence) {
     }
 
@@ -61,7 +65,7 @@ final class DeletedBytes implements WriteBatch.Visitor {
         this.files = files;
     }
 
-    /// Called before a batch is committed.
+    /// Samples the sizes of the rows that a batch deletes. Called before the batch is committed.
     void weigh(WriteBatch batch) {
         if (unflushed < limitBytes) {
             try (ReadOptions options = new ReadOptions()) {
@@ -73,7 +77,7 @@ final class DeletedBytes implements WriteBatch.Visitor {
 
     /// Called after the start and after a sync.
     void synced(long commitSequence) throws RocksDBException {
-        // The weighing has stopped at the limit, which may be higher by now.
+        // Sampling stops at the threshold, which may be higher by now, so the sum is then unknown.
         flushed.addAndGet(unflushed < limitBytes ? unflushed : UNKNOWN);
         unflushed = files.layered() ? 0 : UNKNOWN;
         limitBytes = limitBytes();

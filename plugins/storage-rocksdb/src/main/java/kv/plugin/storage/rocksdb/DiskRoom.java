@@ -3,8 +3,8 @@ package kv.plugin.storage.rocksdb;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
-/// Decides whether a compaction fits on the disk. It deletes its old files only after the new ones
-/// are written, and RocksDB rejects all writes after one has failed. Any thread.
+/// Decides whether a compaction fits on the disk. A compaction deletes its old files only after the
+/// new ones are written, and RocksDB rejects all writes after a write has failed. Any thread.
 ///
 /// @param free returns the free bytes of the disk
 record DiskRoom(Scale scale, LongSupplier free) {
@@ -19,8 +19,8 @@ record DiskRoom(Scale scale, LongSupplier free) {
     }
 
     /// The free space that is missing for a step that cannot be smaller; 0 if it fits. Such a step
-    /// may borrow from the room of the log, because the disk fills up without it. It always leaves
-    /// room for two flushes, and as much as it takes.
+    /// may borrow from the space kept for the log, because the disk fills up without the step. It
+    /// always leaves space for two flushes plus its own size, up to one log segment.
     long missingFor(long bytes) {
         long needed = bytes + Math.min(scale.logBytes(), bytes + 2 * scale.fileBytes());
         return Math.max(0, needed - free.getAsLong());

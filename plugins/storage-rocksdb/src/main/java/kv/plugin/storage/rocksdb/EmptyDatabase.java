@@ -27,13 +27,15 @@ import org.rocksdb.RocksMemEnv;
 final class EmptyDatabase {
 
     private static final String CURRENT = "CURRENT";
-    /// The folder for the copy. After a crash it may remain beside an unfinished database.
+    /// The folder into which the database is first copied. After a crash it may remain beside an
+    /// unfinished database.
     private static final String STAGING = "creating";
 
     private EmptyDatabase() {
     }
 
-    /// Whether the directory is empty. RocksDB itself completes what a crash has left.
+    /// Whether the directory is empty. If a crash has left files, RocksDB itself completes the
+    /// database.
     static boolean fits(Path directory) {
         String[] names = directory.toFile().list();
         return names != null && names.length == 0;

@@ -7,20 +7,20 @@ import org.rocksdb.RocksDBException;
 /// Which table files refer to which blob files, at one moment. RocksDB's Java API has this only as
 /// the text of the property `sstables` (`Version::DebugString`).
 ///
-/// @param tables by level, and then by key
-/// @param blobs oldest first
+/// @param tables the table files by level, and then by key
+/// @param blobs the blob files, oldest first
 record FileMap(List<TableFile> tables, List<Blobs> blobs) {
 
     private static final String LEVEL = "--- level ";
     private static final String BLOBS = "blob_file_number: ";
     private static final String OLDEST_BLOBS = "] blob_file:";
 
-    /// @param oldestBlobs number of the oldest blob file that it refers to; the highest possible
-    ///     number if there is none
+    /// @param oldestBlobs number of the oldest blob file that the table file refers to; the highest
+    ///     possible number if there is none
     record TableFile(long number, int level, long bytes, long oldestBlobs) {
     }
 
-    /// A blob file. A newer one has a higher number.
+    /// The size and the garbage of a blob file. A newer file has a higher number.
     record Blobs(long number, long bytes, long garbageBytes) {
 
         long liveBytes() {
@@ -77,10 +77,11 @@ record FileMap(List<TableFile> tables, List<Blobs> blobs) {
         return blobs.isEmpty() ? 0 : blobs.getLast().number();
     }
 
-    /// A table that refers to the oldest blob file, and those after it in its level that refer to
-    /// files up to `lastBlobs`. Empty if only tables that were just flushed refer to it.
+    /// The tables for one cleaning step: a table that refers to the oldest blob file, and the
+    /// following tables in its level that refer to blob files up to `lastBlobs`. Empty if only
+    /// tables in level 0 refer to the oldest blob file.
     ///
-    /// @param mostBytes limits the tables, except the first
+    /// @param mostBytes the maximum total size of the tables; the first table is taken in any case
     List<TableFile> neighbours(long lastBlobs, long mostBytes) {
         List<TableFile> run = new ArrayList<>();
         long bytes = 0;

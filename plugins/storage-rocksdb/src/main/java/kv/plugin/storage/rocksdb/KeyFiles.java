@@ -30,8 +30,9 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
         return property("live-blob-file-garbage-size");
     }
 
-    /// If a compaction ends between the two questions, this order makes the result too small rather
-    /// than too large, which could raise an alarm.
+    /// The bytes of live values in blob files. The garbage is read first: if a compaction ends
+    /// between the two reads, the result is then too small rather than too large, which could raise
+    /// an alarm.
     long liveBlobBytes() throws RocksDBException {
         long garbage = garbageBytes();
         return Math.max(0, blobBytes() - garbage);
@@ -56,10 +57,10 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
         return hasSnapshots() && property("oldest-snapshot-sequence") < sequence;
     }
 
-    /// Has RocksDB remove the deleted rows that a snapshot has kept in the last level. It looks for
-    /// them only when a snapshot is released. So it forgets them in a restart, and misses those of
-    /// a merge that ends after the release. It then rewrites files without deletions too, so it is
-    /// not asked in vain.
+    /// Makes RocksDB remove the deleted rows that a snapshot has kept in the last level. RocksDB
+    /// checks for such rows only when a snapshot is released. So it forgets them in a restart, and
+    /// misses those of a merge that ends after the release. The check makes it rewrite files
+    /// without deletions too, so it is triggered only if the last level has deletions.
     void dropKeptRows() throws RocksDBException {
         Map<String, TableProperties> tables = db.getPropertiesOfAllTables(family);
         if (db.getColumnFamilyMetaData(family).levels().get(LAST_LEVEL).files().stream()
@@ -74,12 +75,12 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
         return property("base-level") < LAST_LEVEL;
     }
 
-    /// The number of flushed files that are not merged into a level yet.
+    /// The number of files in level 0: flushed, but not yet merged into a lower level.
     int flushed() throws RocksDBException {
         return Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
     }
 
-    /// Whether RocksDB has compactions of its own to do.
+    /// Whether RocksDB has automatic compactions pending or running.
     boolean unsettled() throws RocksDBException {
         return property("compaction-pending") + property("num-running-compactions") > 0;
     }

@@ -1,21 +1,23 @@
 package kv.plugin.storage.rocksdb;
 
-/// The sizes that bound the work on files. All are multiples of the size of a file, so that tests
-/// reach with megabytes what takes a server gigabytes.
+/// The sizes that bound the work on RocksDB's files. All derive from the size of one file, so that
+/// tests reach with megabytes what takes a server gigabytes.
 ///
 /// @param fileBytes size of a table file and of a blob file
 record Scale(long fileBytes) {
 
-    /// As small as the files of flushes. A sync of the member's log may have to wait while the disk
-    /// syncs or discards a whole file.
+    /// The sizes in production. Files are as small as those of flushes, because a sync of the
+    /// member's log may have to wait while the disk syncs or discards a whole file.
     static final Scale REAL = new Scale(8L << 20);
 
-    /// Tables up to this size are in one level. More get a second one above it.
+    /// The total size of table files that fits in one level. A larger store gets a second level
+    /// above it.
     long levelBytes() {
         return 16 * fileBytes;
     }
 
-    /// The most that a merge of two levels writes, or a cleaning moves, before it frees files.
+    /// The maximum number of bytes that a merge of two levels writes, or a cleaning moves, before
+    /// it frees files.
     long stepBytes() {
         return 8 * fileBytes;
     }
@@ -30,7 +32,7 @@ record Scale(long fileBytes) {
         return fileBytes / 8;
     }
 
-    /// A segment of the member's log, which may be on the same disk.
+    /// The size of a segment of the member's log, which may be on the same disk.
     long logBytes() {
         return 8 * fileBytes;
     }

@@ -23,7 +23,7 @@ final class SmallFiles {
                     .takeWhile(file -> file.size() < smallBytes && !file.beingCompacted())
                     .map(SstFileMetaData::fileName).toList();
             if (level.level() > 0 && small.size() >= COUNT) {
-                // The oldest, so that no others are left behind the merged file.
+                // Merges the oldest small files, so that none is left behind the merged file.
                 files.rewrite(small.subList(small.size() - COUNT, small.size()), level.level());
             }
         }

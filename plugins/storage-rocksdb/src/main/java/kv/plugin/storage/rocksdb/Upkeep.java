@@ -16,8 +16,9 @@ import kv.plugin.storage.rocksdb.UpkeepThread.Next;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 
-/// Gives the space of deleted rows back: in the background when enough has gathered, and all of it
-/// in a defragmentation. Both take the same bounded steps, and only those that fit on the disk.
+/// Frees the disk space of deleted rows: in the background when enough garbage has gathered, and
+/// all of it in a defragmentation. Both take the same bounded steps, and only steps that fit on the
+/// disk.
 final class Upkeep {
 
     private final RocksReads reads;
@@ -27,13 +28,14 @@ final class Upkeep {
     private final BlobCleaning cleaning;
     private final DeletedBytes deleted;
     private final UpkeepThread thread;
-    /// Held during a defragmentation or a turn.
+    /// Held during a defragmentation or a turn of the background thread.
     private final Lock working = new ReentrantLock(true);
     /// Whether a snapshot was closed, for which a running flush or merge may still keep rows.
     private final AtomicBoolean snapshotClosed = new AtomicBoolean();
-    /// The last blob file that the present cleaning takes; 0 before it has begun.
+    /// The number of the last blob file that the current cleaning includes; 0 before the cleaning
+    /// has begun.
     private long newest;
-    /// The free space that the steps of this turn have lacked.
+    /// The free disk space that was missing for the steps of the current turn.
     private long lackedBytes;
     private volatile Garbage garbage = Garbage.NONE;
 
@@ -69,7 +71,8 @@ final class Upkeep {
         thread.wake();
     }
 
-    /// Takes up the work that the last run has left, for which an idle member brings no sync.
+    /// Resumes the work left from before the restart. An idle member would make no sync that
+    /// triggers it.
     void start(CommitPoint point) throws RocksDBException {
         files.dropKeptRows();
         synced(point);
@@ -86,13 +89,14 @@ final class Upkeep {
         thread.wake();
     }
 
-    /// Called when a snapshot was closed, whose deleted rows can go now. Any thread.
+    /// Called when a snapshot was closed, so that the deleted rows that it has kept can be removed.
+    /// Any thread.
     void onSnapshotClosed() {
         snapshotClosed.set(true);
         thread.wake();
     }
 
-    /// Ends all work soon and for good. Any thread.
+    /// Cancels the running work, and prevents any further work. Any thread.
     void cancel() {
         compactions.cancel();
         thread.stop();
@@ -118,7 +122,7 @@ final class Upkeep {
         boolean held = files.hasSnapshotBefore(sync.writeSequence());
         awaitFlushed();
         dropReleasedRows();
-        // Asked first, because a compaction that ends during the turn may leave garbage.
+        // Checked first, because a compaction that ends during the turn may leave garbage.
         boolean unsettled = files.unsettled();
         if (room.missingFor(files.scale().fileBytes()) == 0) {
             SmallFiles.merge(files);
@@ -133,8 +137,8 @@ final class Upkeep {
         return next == Next.REST && waits ? Next.LATER : next;
     }
 
-    /// Lets RocksDB merge the flushed deletions, which turns their values into garbage. Steps that
-    /// follow each other at once would keep it from that.
+    /// Waits for RocksDB to merge the flushed deletions, which turns their values into garbage.
+    /// Cleaning steps without a pause between them would prevent that merge.
     private void awaitFlushed() throws RocksDBException {
         int before = files.flushed();
         compactions.await(() -> files.flushed() < Math.max(1, before) || !files.unsettled());
@@ -144,7 +148,7 @@ final class Upkeep {
         if (!snapshotClosed.getAndSet(false)) {
             return;
         }
-        // In this order, because a flush ends with a merge that is pending.
+        // Flushes are checked first, because a flush that ends leaves a pending merge.
         if (files.property("num-running-flushes") > 0 || files.unsettled()) {
             snapshotClosed.set(true);
         } else {
@@ -158,7 +162,7 @@ final class Upkeep {
         if (due == null) {
             return true;
         }
-        // Asked first, because a flushed file may be the first that goes to a new upper level.
+        // Checked first, because a flushed file may be the first that goes to a new upper level.
         boolean flushed = files.flushed() > 0;
         if (files.layered()) {
             if (!mayMerge(due)) {
@@ -172,8 +176,9 @@ final class Upkeep {
         return true;
     }
 
-    /// An older snapshot keeps the deleted rows. The scan of a newer one keeps a copy of all merged
-    /// tables, which must leave room for the other work.
+    /// Whether a due merge may run now. A snapshot from before the deletions would keep the deleted
+    /// rows. A scan of a newer snapshot keeps a copy of all merged tables, which must leave free
+    /// space for the other work.
     private boolean mayMerge(DeletedBytes.Due due) throws RocksDBException {
         long tables = files.tableBytes();
         return fits(mergeBytes(tables)) && !files.hasSnapshotBefore(due.sequence())
@@ -181,7 +186,8 @@ final class Upkeep {
                         || room.free().getAsLong() >= tables + files.scale().workingBytes());
     }
 
-    /// A step of a merge may exceed its limit by the file at either end.
+    /// The disk space for one step of a merge, which may exceed its limit by one file at either
+    /// end.
     private long mergeBytes(long tableBytes) {
         return Math.min(tableBytes, files.scale().stepBytes() + 2 * files.scale().fileBytes());
     }
@@ -207,7 +213,8 @@ final class Upkeep {
         return missing == 0;
     }
 
-    /// Reports a disk that is too small for the usual garbage, which is long before no step fits.
+    /// Publishes the garbage and the missing disk space. Space is reported as missing once the disk
+    /// is too small for the usual garbage, which is long before no step fits.
     private void publish() throws RocksDBException {
         long wanted = cleaning.growthBytes()
                 + Math.min(files.scale().workingBytes(), files.inUseBytes());

@@ -15,7 +15,7 @@ final class UpkeepThread {
     /// When the next turn is due, unless [#wake()] comes first.
     enum Next { NOW, LATER, REST }
 
-    /// A bounded piece of work.
+    /// One iteration of the thread's loop, with a bounded amount of work.
     interface Turn {
 
         /// @param woken whether [#wake()] was called since the last turn

@@ -18,14 +18,15 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The bounds of docs/maintenance.md, under seeded mixes of sizes and lifetimes. Their constants
-/// are multiples of the size of a file. `kvd.seed` repeats one mix, and `kvd.space.seeds` sets the
-/// number of small ones.
+/// Tests the bounds on disk space in docs/maintenance.md, under seeded mixes of sizes and
+/// lifetimes. Their constants are multiples of the size of a file. `kvd.seed` repeats one mix, and
+/// `kvd.space.seeds` sets the number of small ones.
 @EnabledOnOs(OS.LINUX)
 class SpaceBoundsTest {
 
     private static final Scale SMALL = new Scale(256 << 10);
-    /// The 32 MB of the space in use and of the files at rest, and the 256 MB of the disk.
+    /// The manual's allowances, counted in files: 32 MB for the space in use and for the files at
+    /// rest, and 256 MB for the disk.
     private static final int SLACK_FILES = 4;
     private static final int DISK_FILES = 32;
     /// A third of the bytes are small values, so the tables need more than one level.
@@ -98,7 +99,7 @@ class SpaceBoundsTest {
         await(() -> engine.sizes().inUseBytes() >= fresh, state);
     }
 
-    /// At most what the live rows take when they are written freshly.
+    /// A lower bound for the size of the live rows in a freshly written store.
     private static long freshBytes(MixedRows rows) {
         return rows.liveSizes().mapToLong(bytes -> bytes + ROW_BYTES).sum();
     }

@@ -216,7 +216,7 @@ class UpkeepTest {
         StorageSnapshot older = engine.snapshot();
         delete(IntStream.range(0, 190));
         try (StorageSnapshot _ = engine.snapshot()) {
-            // Each of these waits for a turn of the upkeep, which follows the merge.
+            // Each round waits for a turn of the reclaimer, which follows the merge.
             for (int files : new int[] {0, 1_000, 0, 1_000}) {
                 disk.leaveFree(files);
                 engine.sync();

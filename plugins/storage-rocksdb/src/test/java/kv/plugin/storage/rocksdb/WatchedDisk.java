@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 
-/// A directory that the engine takes for a disk of a certain size. A thread notes the most that its
-/// files of rows ever take.
+/// A directory that the engine takes for a disk of a certain size. A thread records the peak size
+/// of its table and blob files.
 final class WatchedDisk implements AutoCloseable {
 
     private static final long POLL_NS = 5_000_000;
-    /// Larger files take longer to write, so they are looked at less often.
+    /// Larger files take longer to write, so their size is polled less often.
     private static final long NS_PER_BYTE = 5;
 
     private final Path directory;
@@ -49,7 +49,7 @@ final class WatchedDisk implements AutoCloseable {
                 false, new DiskRoom(scale, () -> sizeBytes - usedBytes()));
     }
 
-    /// What a crash would leave of an engine at rest.
+    /// Copies the files as a crash would leave them while the engine is idle.
     WatchedDisk copyTo(Path other) throws IOException {
         for (File file : directory.toFile().listFiles()) {
             try {
@@ -77,14 +77,14 @@ final class WatchedDisk implements AutoCloseable {
         return peak.get();
     }
 
-    /// What this process has written to any file. Linux only.
+    /// The bytes that this process has written to any file. Linux only.
     static long writtenBytes() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/io")).stream()
                 .filter(line -> line.startsWith("wchar: "))
                 .mapToLong(line -> Long.parseLong(line.split(" ")[1])).sum();
     }
 
-    /// Waits for the minute that the manual promises.
+    /// Waits for a condition, at most for the minute that the manual promises for freeing space.
     static void await(BooleanSupplier condition, Supplier<String> state) {
         assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
             while (!condition.getAsBoolean() && !Thread.interrupted()) {

@@ -18,9 +18,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 
-/// One end of a connection. It writes into a bounded queue of the other end, so a slow reader holds
-/// the writer back, as over TCP. Netty's `LocalChannel` does not, needs event loops of its own, and
-/// keeps its addresses in a static map.
+/// One end of an in-memory connection. It writes into a bounded queue of the other end, so a slow
+/// reader holds the writer back, as over TCP. Netty's `LocalChannel` has no such back pressure,
+/// needs event loops of its own, and keeps its addresses in a static map.
 ///
 /// Confined to its event loop, except for the queue and the volatile fields.
 final class MemoryChannel extends AbstractChannel {
@@ -39,7 +39,7 @@ final class MemoryChannel extends AbstractChannel {
     private volatile boolean reset;
     private boolean reading;
 
-    /// @param port the port that accepts it; null if it dials
+    /// @param port the port that accepts this channel; null for the end that dials
     MemoryChannel(MemoryNetwork network, String node, MemoryPort port) {
         super(port);
         this.network = network;
@@ -76,7 +76,8 @@ final class MemoryChannel extends AbstractChannel {
         wake();
     }
 
-    /// Lets this end look for new bytes, for room at its peer, and for the end of the connection.
+    /// Makes this end check for new bytes, for free space in its peer's queue, and for the end of
+    /// the connection.
     private void wake() {
         later(this, () -> {
             receive();
@@ -215,7 +216,7 @@ final class MemoryChannel extends AbstractChannel {
             }
         }
 
-        /// Writes what was flushed while the peer had no room.
+        /// Writes what was flushed while the peer's queue was full.
         void resume() {
             flush0();
         }

@@ -62,7 +62,8 @@ public final class MemoryNetwork {
         ports.remove(address, port);
     }
 
-    /// Gives a channel its peer, which then waits at the port with this address.
+    /// Connects a channel to a new peer channel, which then waits to be accepted at the port with
+    /// this address.
     synchronized void connect(MemoryChannel caller, SocketAddress address) throws ConnectException {
         MemoryPort port = ports.get(address);
         if (port == null) {

@@ -9,8 +9,8 @@ import java.net.SocketAddress;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Accepts the connections to one address. As with a socket, they wait while it does not read.
-/// Confined to its event loop, except for [#offer].
+/// Accepts the connections to one address. As with a socket, connections wait in a queue while the
+/// port does not read. Confined to its event loop, except for [#offer].
 final class MemoryPort extends AbstractServerChannel {
 
     private final ChannelConfig config = new DefaultChannelConfig(this);

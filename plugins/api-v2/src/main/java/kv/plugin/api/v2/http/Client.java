@@ -15,18 +15,19 @@ import kv.api.service.CallGate;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 
-/// A client of the v2 API.
+/// A client of the v2 API, whose requests pass the member's gate.
 ///
-/// @param call identifies it to the member
-/// @param allowed returns whether it may use the API now
+/// @param call identifies the client to the member
+/// @param allowed returns whether the client may use the API now
 record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
 
     /// Takes a request through the member's gate. The transaction that stores its change is the
-    /// member's own and serves several clients, so only here can it be counted, limited and audited
-    /// for its sender.
+    /// member's own and serves several clients, so only here can the request be counted, limited
+    /// and audited for its sender.
     ///
-    /// @param like the v3 request that is most like it
-    /// @param serve must complete or fail its argument, which only informs the gate
+    /// @param like the v3 request that is closest to the v2 request
+    /// @param serve serves the request. It must complete or fail its argument, which only informs
+    ///     the gate
     /// @param refuse runs instead if the gate refuses
     void pass(HttpExchange exchange, MessageLite like, Consumer<Reply<BytesValue>> serve,
             Consumer<KvException> refuse) {
@@ -46,12 +47,12 @@ record Client(CallGate gate, CallContext call, BooleanSupplier allowed) {
         return "v2/" + exchange.method();
     }
 
-    /// A response as the gate gets it, which needs only its size.
+    /// Wraps a response body as a message for the gate, which needs only its size.
     static BytesValue message(byte[] response) {
         return BytesValue.of(UnsafeByteOperations.unsafeWrap(response));
     }
 
-    /// The v3 request that is most like a request for keys.
+    /// The v3 request that is closest to a v2 request for keys.
     ///
     /// @param key the path of the key
     /// @param subtree whether a deletion includes everything below the key

@@ -2,8 +2,8 @@ package kv.plugin.protocol.gateway.json;
 
 import java.io.ByteArrayOutputStream;
 
-/// Cuts a body that arrives in arbitrary pieces at the ends of its JSON objects. It only follows
-/// braces and strings; [RequestReader] finds the errors. Not thread-safe.
+/// Splits a request body that arrives in arbitrary chunks at the ends of its JSON objects. It only
+/// follows braces and strings; [RequestReader] finds the errors. Not thread-safe.
 public final class ObjectCutter {
 
     private ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
@@ -11,7 +11,7 @@ public final class ObjectCutter {
     private boolean inString;
     private boolean escaped;
 
-    /// Adds a piece.
+    /// Adds the next chunk of the body.
     ///
     /// @return the text up to the beginning of an incomplete object; may be empty
     public byte[] add(byte[] piece) {
@@ -42,7 +42,7 @@ public final class ObjectCutter {
         }
     }
 
-    /// Size of the incomplete object.
+    /// The number of buffered bytes of the incomplete object.
     public int keptBytes() {
         return kept.size();
     }

@@ -9,17 +9,18 @@ import kv.transport.netty.NettyTransport;
 import kv.transport.netty.Transports;
 import kv.transport.netty.UnixTransport;
 
-/// Where a client reaches a member.
+/// The URL and the transport with which a client reaches a member.
 ///
-/// @param url its scheme says whether TLS is used
-/// @param transport dials it
+/// @param url the member's URL, whose scheme says whether TLS is used
+/// @param transport the transport that dials the URL
 record Endpoint(Url url, NettyTransport transport) {
 
-    /// Parses the endpoints of one channel. As with etcd's client, the first decides about TLS.
+    /// Parses the endpoints of one channel. As with etcd's client, the first endpoint decides about
+    /// TLS.
     ///
     /// @param certificates whether any certificate file is set
-    /// @throws IllegalArgumentException if there is none, one is invalid, or they have different
-    ///     transports
+    /// @throws IllegalArgumentException if there is no endpoint, one is invalid, or they have
+    ///     different transports
     static List<Endpoint> all(List<String> texts, boolean certificates, Transports transports) {
         List<Endpoint> all =
                 texts.stream().map(text -> parse(text, certificates, transports)).toList();
@@ -70,7 +71,7 @@ record Endpoint(Url url, NettyTransport transport) {
     }
 
     /// The name that the server's certificate must have, with an optional port. As with etcd's
-    /// client, that of a socket is the name of its file.
+    /// client, the authority of a Unix socket is the name of its file.
     String authority() {
         return socket().map(socket -> socket.getPath().getFileName().toString())
                 .map(file -> file.matches("[-\\w.]+(:[0-9]+)?") ? file : "localhost")

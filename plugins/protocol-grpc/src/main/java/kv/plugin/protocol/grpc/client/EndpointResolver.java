@@ -40,14 +40,14 @@ final class EndpointResolver extends NameResolverProvider {
         this.loops = loops;
     }
 
-    /// Begins a channel to this endpoint, on these event loops.
+    /// Returns a builder of a channel to this endpoint, on these event loops.
     @SuppressWarnings("deprecation") // the replacement is a registry for the whole JVM
     static NettyChannelBuilder channel(Endpoint endpoint, EventLoops loops) {
         NettyChannelBuilder channel = NettyChannelBuilder.forTarget(SCHEME + ":///members")
                 .nameResolverFactory(new EndpointResolver(endpoint, loops))
                 .eventLoopGroup(loops.group());
         ChannelFactory<Channel> channels = () -> endpoint.transport().newChannel(loops);
-        // gRPC sets an option that only TCP has, and whose transport sets it anyway.
+        // gRPC sets SO_KEEPALIVE, which only TCP has, and the TCP transport sets it anyway.
         return channel.withOption(ChannelOption.SO_KEEPALIVE, null)
                 .channelFactory(channels, addressType(endpoint));
     }

@@ -19,8 +19,8 @@ import kv.api.pb.health.HealthCheckResponse;
 import kv.api.service.AwaitedReply;
 
 /// A channel to whichever of several endpoints responds. It stays with an endpoint as long as that
-/// one does. A member that hangs keeps its connections open, so an endpoint that has been quiet for
-/// a while must respond to a probe before it gets a call. Thread-safe.
+/// endpoint responds. A member that hangs keeps its connections open, so an endpoint that has been
+/// quiet for a while must respond to a probe before it gets a call. Thread-safe.
 final class Failover extends Channel {
 
     private static final long PROBE_LIMIT_S = 3;
@@ -32,12 +32,13 @@ final class Failover extends Channel {
     private long trustedUntilNs = System.nanoTime();
     private CompletableFuture<ManagedChannel> search = CompletableFuture.completedFuture(null);
 
-    /// How a probe has ended, the most promising first.
+    /// The result of probing an endpoint, the most promising first.
     private enum End {
         /// Any response counts, also `Unimplemented`.
         RESPONSE,
         SILENCE,
-        /// Something is there, but has another certificate or protocol. The user must learn that.
+        /// A server is listening, but has another certificate or protocol. The user must see that
+        /// error.
         MISMATCH,
         NO_CONNECTION;
 
@@ -52,7 +53,7 @@ final class Failover extends Channel {
     }
 
     /// @param endpoints in the order in which they are tried
-    /// @param patience how long silence is no reason to try the next endpoint
+    /// @param patience how long an endpoint may be silent before the next one is tried
     Failover(List<ManagedChannel> endpoints, Duration patience) {
         this.endpoints = endpoints;
         this.patience = patience;
@@ -77,14 +78,14 @@ final class Failover extends Channel {
         return patience;
     }
 
-    /// Notes a response.
+    /// Records a response of an endpoint, which makes a probe unnecessary for a while.
     synchronized void heard(ManagedChannel endpoint) {
         if (endpoint == current) {
             trustedUntilNs = System.nanoTime() + patience.toNanos();
         }
     }
 
-    /// Notes that an endpoint could not serve a call. The next search tries it last.
+    /// Records that an endpoint could not serve a call. The next search tries it last.
     synchronized void failed(ManagedChannel endpoint) {
         if (endpoint == current) {
             current = endpoints.get((endpoints.indexOf(endpoint) + 1) % endpoints.size());
@@ -92,8 +93,8 @@ final class Failover extends Channel {
         }
     }
 
-    /// Finds an endpoint that responds. If none does, the result is one that may still do so, or
-    /// else the one whose error says most, which the call then gets.
+    /// Finds an endpoint that responds. If none does, the result is an endpoint that may still
+    /// respond, or else the one with the most informative error, which the call then gets.
     CompletableFuture<ManagedChannel> responding() {
         CompletableFuture<ManagedChannel> found = new CompletableFuture<>();
         List<ManagedChannel> order = new ArrayList<>(endpoints);
@@ -121,7 +122,7 @@ final class Failover extends Channel {
 
     /// Probes the endpoints in their order, without giving up on the earlier ones.
     ///
-    /// @param probes how the probes so far have ended, or will end
+    /// @param probes the results of the probes that were started so far
     private void probeNext(List<ManagedChannel> order, List<CompletableFuture<End>> probes,
             CompletableFuture<ManagedChannel> found) {
         if (found.isDone()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// A call that waits for an endpoint that responds. A read is repeated at the next one if its
+/// A call that waits for an endpoint that responds. A read is repeated at the next endpoint if its
 /// endpoint fails or falls silent before the first response. Any other call is sent only once,
 /// because it may have had its effect. Thread-safe: all state belongs to one serializing executor.
 ///
@@ -26,7 +26,8 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
     private final CallOptions options;
     private final SynchronizationContext serial = new SynchronizationContext(
             (_, failure) -> cancel("the call has failed", failure));
-    /// What the caller has done, as long as another attempt may have to do it again.
+    /// The caller's operations on this call, kept for as long as another attempt may have to replay
+    /// them.
     private final List<Consumer<ClientCall<Q, R>>> steps = new ArrayList<>();
     private final Metadata headers = new Metadata();
     private Listener<R> listener;
@@ -47,7 +48,7 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         serial.execute(() -> {
             listener = responses;
             headers.merge(metadata);
-            // Until the request shows that it is no read.
+            // The call counts as repeatable until its request turns out not to be a read.
             repeatable = method.getType().clientSendsOneMessage();
             awaitEndpoint();
         });
@@ -134,7 +135,7 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         return repeatable && attempts < failover.size();
     }
 
-    /// The call at one endpoint.
+    /// One attempt of the call, at one endpoint.
     private final class Attempt extends Listener<R> {
 
         private final ManagedChannel endpoint;
@@ -147,8 +148,8 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
             call = endpoint.newCall(method, options);
         }
 
-        /// A large read may take long. It is given up only if its endpoint misses a probe, too, and
-        /// another one responds.
+        /// Schedules a check of the endpoint. A large read may take long, so the attempt is given
+        /// up only if its endpoint also misses a probe and another endpoint responds.
         void checkLater() {
             if (mayRepeat()) {
                 settled = new CompletableFuture<Boolean>().completeOnTimeout(

@@ -31,7 +31,7 @@ class StreamedAnswersTest {
         });
     }
 
-    /// Is full after each message.
+    /// A receiver that is full after each message.
     private static final class Receiver implements ReplyStream<SnapshotResponse> {
 
         private Runnable whenReady = () -> { };

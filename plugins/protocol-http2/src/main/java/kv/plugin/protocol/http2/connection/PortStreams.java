@@ -3,7 +3,8 @@ package kv.plugin.protocol.http2.connection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What the [StreamQuota]s of all connections of a port share. Any thread.
+/// The count of open HTTP/2 streams on a port, which the [StreamQuota]s of all its connections use.
+/// Also limits how often refusals are logged. Any thread.
 public final class PortStreams {
 
     private static final long LOG_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
@@ -23,7 +24,8 @@ public final class PortStreams {
         open.addAndGet(streams);
     }
 
-    /// Whether a refusal gets a line in the log. Thousands of connections may be refused at once.
+    /// Whether a refused stream may be logged now. One is logged per minute, because thousands of
+    /// connections may be refused at once.
     synchronized boolean logs(long nowNs) {
         if (nowNs - nextLineNs < 0) {
             return false;

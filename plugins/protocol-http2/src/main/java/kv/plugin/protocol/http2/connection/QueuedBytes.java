@@ -24,17 +24,18 @@ final class QueuedBytes {
         permitted += sending.permittedChange();
     }
 
-    /// The bytes that the windows of their streams permit.
+    /// The queued bytes that the flow-control windows of their streams permit to send.
     long permitted() {
         return permitted;
     }
 
-    /// Whether the bytes take memory that others wait for.
+    /// Whether the queued bytes hold memory that other responses wait for.
     boolean block() {
         return all.blocks();
     }
 
-    /// Whether they take memory, and that of all connections has run out.
+    /// Whether the queued bytes hold memory while the response budget of all connections is
+    /// overdrawn.
     boolean overdraw() {
         return all.counts() && responses.overdrawn();
     }

@@ -35,7 +35,7 @@ public final class Receiving {
         return promisedBytes;
     }
 
-    /// Counts a piece of the body.
+    /// Counts received bytes of the body against `content-length`.
     ///
     /// @return false if the length of the body does not match `content-length`
     boolean arrived(int bytes, boolean last) {
@@ -48,8 +48,8 @@ public final class Receiving {
 
     /// Counts a DATA frame against the window.
     ///
-    /// @return false if the client has exceeded it, and also the default window that it may use
-    ///     before it has seen the settings
+    /// @return false if the client has exceeded the stream's window, and also the default window
+    ///     that it may use before it has seen the settings
     boolean take(int frameBytes) {
         window -= frameBytes;
         int usual = connection.limits().streamWindowBytes();
@@ -69,7 +69,7 @@ public final class Receiving {
         return increment;
     }
 
-    /// Reserves memory for the request, unless it has some.
+    /// Reserves memory for the request, unless it already has a reservation.
     ///
     /// @param granted called on the event loop if the request had to wait, unless the stream has
     ///     ended by then
@@ -99,7 +99,7 @@ public final class Receiving {
         return waits;
     }
 
-    /// Whether the request has memory.
+    /// Whether the request's memory reservation has been granted.
     public boolean reserved() {
         return reservation != null && !waits;
     }
@@ -109,7 +109,8 @@ public final class Receiving {
         reservation.resize(bytes);
     }
 
-    /// Called when the service gets the request, so that the client no longer delays it.
+    /// Called when the service gets the request, after which its memory no longer depends on the
+    /// client's speed.
     public void served() {
         served = true;
     }
@@ -123,14 +124,16 @@ public final class Receiving {
         }
     }
 
-    /// Whether the request has memory that others wait for, and waits for its client.
+    /// Whether the request holds memory that other requests wait for, while it still waits for
+    /// bytes from its client.
     boolean blocks() {
         return reserved() && !served && connection.limits().memory().requests().scarce();
     }
 
     /// Sets the memory that the request uses without a reservation, besides its header fields.
     ///
-    /// @return false if it has grown, and the requests of all connections have too much of it
+    /// @return false if this memory has grown while the unreserved memory of all connections is
+    ///     scarce
     boolean keep(long bytes) {
         long change = headBytes + bytes - keptBytes;
         keptBytes += change;

@@ -2,14 +2,14 @@ package kv.plugin.protocol.http2.connection;
 
 /// Decides whether a connection may open another stream. Confined to its event loop.
 ///
-/// All connections of a port share the memory for streams. One may have as many as are still free,
-/// so a client that leaks them leaves half to the others. A dozen such clients leave nothing, so
-/// connections with few streams have a reserve.
+/// All connections of a port share the memory for streams. A connection may have as many streams as
+/// are still free, so a client that leaks streams leaves half to the others. A dozen such clients
+/// leave nothing, so connections with few streams have a reserve.
 final class StreamQuota {
 
-    /// A connection may always have a call beside a watch.
+    /// The number of streams that a connection may always have: a call beside a watch.
     private static final int FEWEST = 2;
-    /// A connection with fewer streams may use the reserve.
+    /// A connection with fewer streams than this may use the port's reserve.
     private static final int FEW = 32;
     private static final System.Logger LOG = System.getLogger(StreamQuota.class.getName());
 

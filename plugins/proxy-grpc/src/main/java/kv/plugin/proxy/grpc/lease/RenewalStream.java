@@ -19,9 +19,9 @@ import kv.plugin.proxy.grpc.member.MemberResponses;
 import kv.plugin.proxy.grpc.member.Members;
 import kv.plugin.proxy.grpc.member.Refusals;
 
-/// The renewals of clients with the same permissions, which share one stream to a member. Requests
-/// for the same lease are combined if no response has arrived yet. If the member fails, pending
-/// requests are sent to another one. Confined to the executor.
+/// Sends the lease renewals of clients with the same permissions over one stream to a member.
+/// Requests for the same lease are combined if no response has arrived yet. If the member fails,
+/// pending requests are sent to another member. Confined to the executor.
 final class RenewalStream {
 
     private static final long RETRY_MS = 200;

@@ -9,7 +9,7 @@ import kv.api.service.ReplyStream;
 /// Receives the responses of a stream that the proxy keeps open to a member. Only a member that
 /// stops ends such a stream, so its end is a failure too. Called on the session's thread.
 ///
-/// It never asks the member to pause, so `received` must limit the memory that it holds.
+/// It never asks the member to pause, so `onResponse` must limit the memory that it holds.
 public record MemberResponses<M extends MessageLite>(
         Consumer<M> received, Consumer<KvException> failed) implements ReplyStream<M> {
 
