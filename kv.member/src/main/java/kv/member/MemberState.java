@@ -26,10 +26,11 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.wal.WalDirectory;
 
-/// The state of a member, which its loops own.
+/// The components that hold a member's state. The member's loops own them.
 ///
 /// @param recoveredLog the log as it was found on disk
-/// @param engines the storage engine, and those that snapshots replace it with
+/// @param engines the current storage engine, and the engines that replace it when snapshots are
+///     installed
 /// @param store keys, leases and users
 /// @param cluster members and versions
 /// @param alarms active alarms
@@ -41,8 +42,8 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
         Cluster cluster, Alarms alarms, Tokens tokens, Headers headers, ProposalRegistry registry,
         RequestMeters meters) {
 
-    /// Reads the log and the engine. They stay unchanged, unless the member is new or is forced to
-    /// be a cluster of its own.
+    /// Opens the state from the write-ahead log and the storage engine. Neither is changed, unless
+    /// the member is new or is forced to be a cluster of its own.
     ///
     /// @param raft returns the view of the Raft loop, which is created from this state
     static MemberState open(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
@@ -56,7 +57,7 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
             Headers headers = new Headers(found.clusterId(), found.memberId(), raft);
             MvccStore store = MvccStore.open(engines.current(),
                     indexFile.read(found, world.memory().plan()), options(config, world), headers);
-            if (forced) { // it writes to the log, so invalid options must be refused before
+            if (forced) { // forcing writes to the log, so refuse invalid token options first
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
                         .stopReloading();
             }

@@ -44,11 +44,12 @@ import kv.transport.peer.PeerVersion;
 
 /// Runs a [Member] on threads.
 ///
-/// A cluster with one voter runs raft, log and apply on a single thread, because passing work
-/// between threads would cost more there than running them in parallel saves. As soon as there is a
-/// second voter, raft runs on the thread that serves the links to other members, and the log and
-/// apply have a thread each. The storage engine always has its own thread, because its commits may
-/// wait for the disk. So have the leases, because their time runs whatever the others are doing.
+/// A cluster with one voter runs the Raft, WAL and apply loops on a single thread, because passing
+/// work between threads would cost more there than running them in parallel saves. As soon as there
+/// is a second voter, the Raft loop runs on the thread that serves the links to other members, and
+/// the WAL and apply loops have a thread each. The storage engine always has its own thread,
+/// because its commits may wait for the disk. So does the lease loop, because leases must expire
+/// whatever the other loops are doing.
 public final class ThreadedMember implements RunningMember {
 
     /// How long a removed member continues to run, so that it can send pending responses and the
@@ -67,7 +68,7 @@ public final class ThreadedMember implements RunningMember {
     private final LoopThread engine;
     private final LoopThread leases;
     private final Optional<HostedLoop> besideLinks;
-    /// These wake the loops that change their thread.
+    /// The wake-ups of the three loops that move to other threads when a second voter is added.
     private final LoopCall raftCall;
     private final LoopCall walCall;
     private final LoopCall applyCall;
@@ -124,7 +125,7 @@ public final class ThreadedMember implements RunningMember {
     /// Called before [#start()].
     ///
     /// @param converts whether this start converts a directory of etcd
-    /// @throws kv.member.config.RefusedStart if it cannot
+    /// @throws kv.member.config.RefusedStart if the release of another member is incompatible
     public void requireCompatiblePeers(ClusterBootstrap bootstrap, boolean converts) {
         if (bootstrap.joins()) {
             services.versions().agreement().join(bootstrap.others());
@@ -149,7 +150,7 @@ public final class ThreadedMember implements RunningMember {
 
     /// Makes this member write the continuous backup while it leads. Called before [#start()].
     ///
-    /// @param target the caller closes it after [#close()]
+    /// @param target where the backup is stored; the caller closes it after [#close()]
     public void backUpTo(BackupTarget target, Clock clock) {
         backup = Optional.of(new BackupThreads(
                 (calls, thread) -> member.backUpTo(target, calls, thread), clock,
@@ -163,14 +164,14 @@ public final class ThreadedMember implements RunningMember {
         behind.add(member.sampler());
         engine.start(behind);
         leases.start(List.of(services.leases()));
-        separateThreads(membership()); // before the first round, which may apply a large entry
+        separateThreads(membership()); // before the first turn, which may apply a large entry
         raftThread.start(member.loopsOfOneThread());
         backup.ifPresent(BackupThreads::start);
         member.publish(ready);
     }
 
-    /// Separates the loops once there is a second voter: the leader has to send heartbeats even
-    /// while the disk is slow or a large change is applied.
+    /// Moves the loops to separate threads once there is a second voter: the leader has to send
+    /// heartbeats even while the disk is slow or a large change is applied.
     private void separateThreads(Membership now) {
         if (now.voters().size() > 1 && separated.compareAndSet(false, true)) {
             raftThread.part(this::moveLoops);
@@ -204,12 +205,12 @@ public final class ThreadedMember implements RunningMember {
         return services.localCalls();
     }
 
-    /// The audit, which has no sinks until the caller adds them.
+    /// The member's audit log, which has no sinks until the caller adds them.
     public Audit audit() {
         return services.gate().audit();
     }
 
-    /// Drops the numbers about clients so far, so that a warm-up does not appear as one.
+    /// Clears the traffic statistics of clients, so that the warm-up does not appear as a client.
     public void forgetClients() {
         services.gate().traffic().clear();
     }

@@ -34,7 +34,8 @@ public final class MemberTables {
                         .map(id -> Long.parseUnsignedLong(id, 16)).toList());
     }
 
-    /// The row with [Membership#unmarked()], if there are such learners. It may outlive them.
+    /// The row that lists the learners which etcd shows as voters ([Membership#unmarked()]); empty
+    /// if there are none. A stored row may outlive these learners.
     static Optional<Row> unmarked(Membership members) {
         String ids = members.unmarked().stream().map(Long::toHexString)
                 .collect(Collectors.joining(","));

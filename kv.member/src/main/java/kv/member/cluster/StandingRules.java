@@ -12,32 +12,35 @@ import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
 import kv.transport.peer.PeerVersion;
 
-/// The rules of apply that are in effect, and the index at which they were set. Both are rows of
+/// The [ApplyRules] that are in effect, and the log index at which they were set. Both are rows of
 /// the table `cluster`. Changed on `kvd-apply`; read by any thread.
 ///
 /// The log does not say by which rules etcd has applied the entries before that index. So a leader
-/// sends a snapshot in their place.
+/// sends a snapshot in place of these entries.
 public final class StandingRules {
 
 
-    /// The value of the row, which may be [ApplyRules#BY_VERSION].
+    /// The rules as stored in the table `cluster`, which may be [ApplyRules#BY_VERSION].
     private volatile ApplyRules given;
     private volatile ApplyRules inEffect;
     private volatile long index;
     private volatile ApplyRules assumed = ApplyRules.CURRENT;
-    /// Whether an entry with rules was applied since the rows were read or the version was set.
+    /// Whether an entry that sets rules was applied since the stored rules were last read or the
+    /// cluster version was last set.
     private boolean logged;
 
-    /// Reads the rows, at a start or after a snapshot.
+    /// Loads the rules and their index from the table `cluster`, at a start or after a snapshot.
     ///
     /// @param version the cluster version; empty if there is none
     void read(TableRows stored, String version) {
         Optional<ApplyRules> row = stored
                 .get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES))
                 .map(text -> ApplyRules.decode(new String(text, StandardCharsets.US_ASCII)));
-        // At 3.4 only kvd at level 0 has stored none. Its entries must get the same results again.
+        // At cluster version 3.4, only kvd at level 0 has stored no rules. Its entries must get the
+        // same results when they are replayed.
         follow(row.orElse(is34(version) ? ApplyRules.CURRENT : ApplyRules.BY_VERSION), version);
-        // Earlier releases stored no index. Entry 1 is enough for a new member to get a snapshot.
+        // Earlier releases of kvd stored no index of the rules. Index 1 is enough to make a new
+        // member get a snapshot.
         boolean afterEtcd = row.isPresent() || ClusterVersions.decided(version)
                 .filter(decided -> decided.compareTo(EtcdVersions.NEWEST) < 0).isPresent();
         byte[] setAt =
@@ -51,26 +54,27 @@ public final class StandingRules {
         return inEffect;
     }
 
-    /// The newest entry that another member might apply by other rules than this one has; 0 if
-    /// there is none.
+    /// The index of the newest entry that another member might apply by different rules than this
+    /// member did; 0 if there is none.
     public long index() {
         return index;
     }
 
-    /// Sets the rules that a joining member assumes for what an etcd leader sends it. They are
-    /// stored with the first cluster version after 3.4, or with a snapshot, unless the log has set
-    /// rules by then. [ApplyRules#CURRENT] ends the assumption.
+    /// Sets the rules that a joining member assumes for the entries and snapshots of an etcd
+    /// leader. The assumed rules are stored with the first cluster version after 3.4, or with a
+    /// snapshot, unless the log has set rules by then. [ApplyRules#CURRENT] ends the assumption.
     public void assume(ApplyRules ofEtcd) {
         assumed = ofEtcd;
     }
 
-    /// The rules for a snapshot of etcd, which contains none.
+    /// The rules to store with a snapshot from an etcd leader, which contains no rules itself.
     public ApplyRules forEtcd() {
         return given.equals(ApplyRules.BY_VERSION) ? assumed : given;
     }
 
-    /// Applies an entry that sets rules. One that repeats the last changes nothing: each start
-    /// proposes one, and a member that is behind just then would need a snapshot.
+    /// Applies an entry that sets rules. An entry that repeats the previous rules changes nothing:
+    /// each start proposes such an entry, and moving the index would force a snapshot on a member
+    /// that is behind just then.
     void applyRules(ApplyRules agreed, String version, WriteTxn txn) {
         if (!logged || !agreed.equals(given)) {
             set(agreed, version, txn);
@@ -90,7 +94,7 @@ public final class StandingRules {
         logged = false;
         boolean open = given.equals(ApplyRules.BY_VERSION);
         if (open && is34(version)) {
-            set(given, version, txn); // without the row, the state would be taken for level 0's
+            set(given, version, txn); // a state without this row counts as level 0's
         } else if (open && !assumed.equals(ApplyRules.CURRENT) && after34(version)) {
             set(assumed, version, txn);
         } else {

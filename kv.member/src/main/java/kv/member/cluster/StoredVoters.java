@@ -16,15 +16,15 @@ import kv.store.wal.WalSnapshot;
 
 /// Compares the voters in a storage engine with those that follow from the log.
 ///
-/// Earlier releases of kvd derived the stored configuration from etcd's member list, which may be
-/// wrong. Such a member counts votes differently from the others, and may have acknowledged writes
-/// that they do not have, so it cannot be corrected. Stateless.
+/// Earlier releases of kvd derived the stored Raft configuration from etcd's member list, which may
+/// be wrong. A member with a wrong configuration counts votes differently from the others, and may
+/// have acknowledged writes that they do not have, so it cannot be corrected. Stateless.
 public final class StoredVoters {
 
     private StoredVoters() {
     }
 
-    /// Reads the whole log, and changes nothing.
+    /// Checks the engine's Raft configuration against the whole log, and changes nothing.
     ///
     /// @throws StoreRefusal if the log contradicts the configuration in the engine
     public static void check(WalDirectory log, StorageEngine engine) {
@@ -32,6 +32,8 @@ public final class StoredVoters {
                 .ifPresent(stored -> check(log, stored, engine.lastCommit().consistentIndex()));
     }
 
+    /// Checks a stored Raft configuration against the membership changes in the log.
+    ///
     /// @param applied index of the newest entry in the engine
     static void check(WalDirectory log, ConfState stored, long applied) {
         WalContents found = Wal.inspect(
@@ -71,7 +73,8 @@ public final class StoredVoters {
         }
     }
 
-    /// The oldest snapshot record with a configuration, after which no entry is missing.
+    /// The oldest snapshot record that has a Raft configuration, and after which the log has every
+    /// entry.
     private static Optional<WalSnapshot> oldestConfiguration(WalContents found, long applied) {
         long first = found.earlier().isEmpty() ? applied + 1 : found.earlier().getFirst().index();
         return found.snapshots().stream().filter(record -> !record.confState().isEmpty()

@@ -1,7 +1,7 @@
 package kv.member.cluster;
 
-/// Raft's configuration has a member whose URLs are not known, so the member list cannot be
-/// reconciled with it.
+/// Thrown if Raft's configuration has a member whose URLs are not known, so that the member list
+/// cannot be reconciled with the configuration.
 public final class UnlistedMember extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Where the plugins are, and what the operator says about them.
+/// The plugin settings: the directory, each plugin's options, and the disabled plugins.
 ///
 /// @param directory `--plugin-dir`; if empty, the directory `plugins` of the installation
 /// @param options `--plugin-option`, by the plugin's name and the key
@@ -21,12 +21,13 @@ public record PluginConfig(
     public static final PluginConfig STANDARD =
             new PluginConfig(Optional.empty(), Map.of(), Set.of());
 
-    /// Separates the values of a repeated `--plugin-option`. No argument can contain it.
+    /// Separates the values of a repeated `--plugin-option`. No command-line argument can contain
+    /// this character.
     public static final String SEPARATOR = "\0";
 
     private static final String OPTION = "[\\w-]+\\.[\\w.-]+=";
 
-    /// Reads the values of the three flags.
+    /// Parses the values of `--plugin-dir`, `--plugin-option` and `--disable-plugin`.
     ///
     /// @param options each has the form `NAME.KEY=VALUE`
     /// @throws RefusedStart if an option has another form
@@ -48,7 +49,8 @@ public record PluginConfig(
                 : Optional.of(Path.of(directory)), byPlugin, names);
     }
 
-    /// Reads the variables of the three flags, for a program that does not have the flags.
+    /// Reads the plugin settings from environment variables, for a program that does not have the
+    /// plugin flags.
     public static PluginConfig ofVariables(Map<String, String> environment) {
         return of(environment.getOrDefault("ETCD_PLUGIN_DIR", ""),
                 split(environment.getOrDefault("ETCD_PLUGIN_OPTION", "")),

@@ -5,11 +5,11 @@ import java.util.List;
 import kv.api.events.EventCause;
 import kv.raft.model.Message;
 
-/// Notes each new leader with what this member knows of the cause. Written on kvd-raft; any thread
-/// may read [#latest()].
+/// Records each new leader, with the cause of the election as far as this member knows it. Written
+/// on kvd-raft; any thread may read [#latest()].
 public final class ElectionHistory {
 
-    /// More than can happen between two looks of the reader.
+    /// The number of elections that are kept: more than can happen between two polls of the reader.
     private static final int KEPT = 8;
 
     private volatile List<Election> latest = List.of();
@@ -19,8 +19,10 @@ public final class ElectionHistory {
     private boolean gone;
     private long goneNs;
 
-    /// @param before the leader before; 0 if this member has known none since its start
-    /// @param leaderlessNs the time since that one was last heard, to within a tick
+    /// One election of a leader, as this member has seen it.
+    ///
+    /// @param before the id of the previous leader; 0 if this member has known none since its start
+    /// @param leaderlessNs the time since the previous leader was last heard, to within a tick
     public record Election(
             long atNs, long term, long leader, long before, EventCause cause, long leaderlessNs) {
     }
@@ -52,6 +54,8 @@ public final class ElectionHistory {
         }
     }
 
+    /// Records an election if the view shows the leader of a new term.
+    ///
     /// @param heardNs when a leader was last heard
     void onLeaderKnown(RaftView view, long heardNs, long nowNs) {
         if (!view.hasLeader()) {
@@ -70,8 +74,9 @@ public final class ElectionHistory {
         gone = false;
     }
 
-    /// A member that has skipped a term may have missed a leader. And only the winner knows that it
-    /// campaigned after a silence: another member may merely have been cut off.
+    /// Determines the cause of an election. It is unknown to a member that has skipped a term, and
+    /// so may have missed a leader. Only the winner can blame a silent leader: another member may
+    /// merely have been cut off.
     private EventCause cause(RaftView view) {
         if (!known.hasLeader() || view.term() != known.term() + 1 && !view.leads()) {
             return EventCause.UNKNOWN;

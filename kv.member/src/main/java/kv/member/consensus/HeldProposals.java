@@ -12,8 +12,8 @@ import kv.raft.model.Proposal;
 
 /// Keeps the commands that other members forward during a leader transfer. Confined to kvd-raft.
 ///
-/// The Raft core drops them during a transfer, and their senders do not learn that. So each is
-/// offered to the core until it is taken, which therefore happens at most once:
+/// The Raft core drops proposals during a transfer, and their senders do not learn that. So each
+/// command is offered to the core again until the core accepts it, which happens at most once:
 ///
 /// - A [TermProposal] is appended if the transfer is aborted. Otherwise it is dropped with its
 ///   term, and its sender repeats it.
@@ -21,11 +21,13 @@ import kv.raft.model.Proposal;
 ///   the next leader.
 final class HeldProposals {
 
-    /// More is dropped. Holding back the sender instead would also hold back its vote.
+    /// The limit for held commands; further ones are dropped. Applying backpressure to the sender
+    /// instead would also hold back its vote.
     static final long MAX_BYTES = 4L << 20;
-    /// Memory of a command besides its bytes.
+    /// The memory that a held command takes besides its payload.
     private static final int COMMAND_BYTES = 64;
-    /// An election can outlast the transfer that has caused it, and clients still wait then.
+    /// How long commands are held past the transfer's deadline. An election can outlast the
+    /// transfer that has caused it, and clients still wait then.
     static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Queue<Held> held = new ArrayDeque<>();
@@ -34,18 +36,20 @@ final class HeldProposals {
     private long endNs;
     private long self;
 
-    /// @param term the only term in which they may be appended; 0 for any
+    /// The commands of one forwarded message.
+    ///
+    /// @param term the only term in which the commands may be appended; 0 for any
     private record Held(long term, List<Payload> commands) {
     }
 
-    /// Called when a transfer starts, with its deadline.
+    /// Begins to hold forwarded commands. Called when a leader transfer starts, with its deadline.
     void holdUntil(long deadlineNs, RaftNode node) {
         self = node.status().id();
         holding = true;
         endNs = deadlineNs + OVERTIME_NS;
     }
 
-    /// Passes on or keeps what another member has forwarded.
+    /// Passes a forwarded proposal without a term to the Raft core, or holds it during a transfer.
     void received(Message.Propose message, RaftNode node) {
         if (!holding || message.to() != self
                 || message.proposals().stream().anyMatch(one -> one.change() != null)) {
@@ -55,12 +59,12 @@ final class HeldProposals {
         }
     }
 
-    /// Appends, keeps or drops what another member has forwarded for one term.
+    /// Appends, holds or drops the commands that another member has forwarded for one term.
     void received(TermProposal proposal, RaftNode node) {
         hold(new Held(proposal.term(), proposal.commands()), node);
     }
 
-    /// Queues commands behind those that wait, and offers them at once if there are none.
+    /// Queues commands behind the held ones, and offers the queue to the Raft core at once.
     private void hold(Held commands, RaftNode node) {
         if (heldBytes < MAX_BYTES) {
             held.add(commands);
@@ -69,7 +73,8 @@ final class HeldProposals {
         }
     }
 
-    /// Offers the commands again, or drops them if it is too late. Called in each turn.
+    /// Offers the held commands to the Raft core again, or drops them after the grace period.
+    /// Called in each turn.
     void retry(long nowNs, RaftNode node) {
         if (holding && nowNs - endNs >= 0) {
             holding = false;
@@ -85,7 +90,8 @@ final class HeldProposals {
         }
     }
 
-    /// Offers commands to the core, unless their term is over.
+    /// Offers commands to the Raft core, unless their term is over. Returns true if the core has
+    /// dropped them because of a transfer or a missing leader.
     private static boolean mustWait(Held one, RaftNode node) {
         return (one.term() == 0 || one.term() == node.leadingTerm())
                 && node.propose(one.commands()) instanceof Outcome.Dropped(Outcome.Reason reason)

@@ -7,16 +7,18 @@ import java.util.function.BooleanSupplier;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.FairQueue;
 
-/// The large commands of clients, which take turns by their size. Confined to kvd-raft. They wait
+/// Throttles the large commands of clients, and queues them fairly by their size. Confined to
+/// kvd-raft. Large commands wait
 ///
-/// - while a window of them is not yet applied;
-/// - while the storage engine is behind, so that the rest of its batches is left for small ones.
-///   Small ones alone can keep it behind, so a window still starts twice a second.
+/// - while the window of started but unapplied large commands is full;
+/// - while the storage engine is behind, so that the rest of its batches is left for small
+///   commands. Small commands alone can keep the engine behind, so a window still starts twice a
+///   second.
 final class LargeProposals {
 
     private static final long WINDOW_BYTES = 1L << 20;
-    /// After this time a proposal no longer occupies the window, because it may have been lost.
-    /// Proposals wait no longer for the storage engine.
+    /// After this time a started proposal no longer occupies the window, because it may have been
+    /// lost. It is also the longest that proposals wait for the storage engine.
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -24,7 +26,7 @@ final class LargeProposals {
     private final FairQueue<PendingProposal> waiting = new FairQueue<>();
     private final Queue<Started> window = new ArrayDeque<>();
     private long windowBytes;
-    /// When a proposal last started, or none waited.
+    /// When a proposal was last started, or the queue was last seen empty.
     private long startedNs;
     private long nextCheckNs = Long.MAX_VALUE;
 
@@ -35,7 +37,7 @@ final class LargeProposals {
         this.engineBehind = engineBehind;
     }
 
-    /// Frees the window of the proposals that have ended. Called first in each turn.
+    /// Removes the answered and the overdue proposals from the window. Called first in each turn.
     void finish(long nowNs) {
         while (!window.isEmpty() && (window.element().proposal().answered()
                 || nowNs - window.element().atNs() > PATIENCE_NS)) {
@@ -51,7 +53,7 @@ final class LargeProposals {
         waiting.add(proposal.client(), proposal);
     }
 
-    /// Moves the proposals that may start now to a queue.
+    /// Moves the waiting proposals that may start now to the queue `ready`.
     void start(Queue<PendingProposal> ready, long nowNs) {
         if (waiting() && nowNs - startedNs <= PATIENCE_NS && engineBehind.getAsBoolean()) {
             nextCheckNs = nowNs + ENGINE_CHECK_NS;
@@ -76,7 +78,7 @@ final class LargeProposals {
         return waiting.size() > 0;
     }
 
-    /// When [#start] must be called although nothing has happened; [Long#MAX_VALUE] for never.
+    /// When [#start] must be called even without new input; [Long#MAX_VALUE] for never.
     long nextCheckNs() {
         return nextCheckNs;
     }

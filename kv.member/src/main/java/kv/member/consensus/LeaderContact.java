@@ -14,12 +14,13 @@ public final class LeaderContact {
     private boolean heard;
     private long leaderCommit;
 
-    /// What the member knew at a tick.
+    /// What this member knew at the last tick at which it was in contact with the cluster.
     ///
     /// @param atNs the time of the tick
     /// @param commit the newest entry known to be committed, even if the member does not have it
-    /// @param period changes with each leader and after each silence; 0 before the first leader.
-    ///     The first messages of a period may be old, because they have waited in buffers
+    /// @param period numbers the periods of unbroken contact: it grows with each leader and after
+    ///     each silence, and is 0 before the first leader. The first messages of a period may be
+    ///     old, because they have waited in buffers
     public record Heard(long atNs, long commit, long period) {
     }
 
@@ -27,18 +28,19 @@ public final class LeaderContact {
         this.electionTicks = electionTicks;
     }
 
-    /// The last tick with a leader and with messages before it.
+    /// The state at the last tick at which this member led, or had just heard from its leader.
     public Heard latest() {
         return latest;
     }
 
-    /// The view at that tick, if this member was a follower and no election timeout has passed.
+    /// The Raft view at the last contact with a leader, if this member was a follower then and no
+    /// election timeout has passed since.
     public Optional<RaftView> recentlyFollowed() {
         return Optional.of(followed)
                 .filter(view -> view.hasLeader() && !view.leads() && silentTicks < electionTicks);
     }
 
-    /// Called before [#tick] if the tick counts towards the election timeout.
+    /// Counts a tick towards the election timeout. Called before [#tick], for the ticks that count.
     void countTimeoutTick() {
         silentTicks = Math.min(silentTicks + 1, electionTicks);
     }
@@ -50,7 +52,10 @@ public final class LeaderContact {
         }
     }
 
-    /// @param silenceNs the time without messages that ends a period
+    /// Updates the last contact, if this member leads or has heard its leader since the previous
+    /// tick.
+    ///
+    /// @param silenceNs the time without messages that ends a period of contact
     void tick(long nowNs, long silenceNs, RaftView view, long commit) {
         // Only a sole voter continues to lead without messages.
         if (view.leads() || heard && view.hasLeader()) {

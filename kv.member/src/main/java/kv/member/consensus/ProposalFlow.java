@@ -12,8 +12,8 @@ import kv.raft.model.EntryKind;
 import kv.raft.model.Outcome;
 import kv.raft.model.Payload;
 
-/// Takes the proposals of this member and its clients from the [ProposalQueue] to the leader, and
-/// back into the queue if they are lost with it. Confined to kvd-raft, except [#put].
+/// Moves the proposals of this member and its clients from the [ProposalQueue] to the leader, and
+/// back into the queue if they are lost in a leader change. Confined to kvd-raft, except [#put].
 final class ProposalFlow {
 
     private final RaftNode node;
@@ -41,7 +41,8 @@ final class ProposalFlow {
         queue.put(proposal);
     }
 
-    /// Offers what may start now. Called in each turn; returns the amount of work.
+    /// Submits the queued proposals that may start now. Called in each turn; returns the amount of
+    /// work.
     int offerAll(long nowNs) {
         int work = queue.collect(nowNs);
         if (node.leader() != 0 && !isCutOffFromLeader()) {
@@ -56,8 +57,8 @@ final class ProposalFlow {
         return leader != 0 && leader != self && !outputs.reaches(leader);
     }
 
-    /// The one way to the leader for proposals. What cannot be taken now is offered, and so
-    /// checked, again in the next turn.
+    /// Submits a batch to the leader; all proposals take this path. A batch that cannot be
+    /// submitted now is put back, and is checked and offered again in the next turn.
     ///
     /// @return the number of proposals that no longer wait
     private int offer(List<PendingProposal> batch, long nowNs) {
@@ -71,7 +72,8 @@ final class ProposalFlow {
         return taken - batch.size();
     }
 
-    /// Returns false if the batch must wait.
+    /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch
+    /// must wait.
     private boolean handOver(List<PendingProposal> batch) {
         PendingProposal first = batch.getFirst();
         boolean commands = first.change() == null;
@@ -86,7 +88,7 @@ final class ProposalFlow {
         Outcome outcome = commands ? node.propose(payloads)
                 : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
         if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
-            // A change of members is never repeated: its check of the quorum would be stale.
+            // A membership change is never repeated: its quorum check would be stale.
             batch.forEach(proposal -> proposal.handOver(term, commands && leader == self));
         } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && commands) {
             batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
@@ -105,7 +107,8 @@ final class ProposalFlow {
         return true;
     }
 
-    /// Called when an entry of this term has been applied.
+    /// Requeues the proposals that were lost in earlier terms. Called when an entry of `term` has
+    /// been applied.
     void applied(long term) {
         List<PendingProposal> lost = waiting.applied(term);
         state.proposalsRepeated(lost.size());
@@ -131,12 +134,12 @@ final class ProposalFlow {
         return !waiting.awaitsApply(node.term());
     }
 
-    /// Whether a turn is needed as soon as an entry is applied.
+    /// Whether the Raft loop must be woken as soon as an entry is applied.
     boolean awaitsApply() {
         return queue.awaitsApply() || !settled();
     }
 
-    /// When a turn is needed although nothing has happened; [Long#MAX_VALUE] for never.
+    /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.
     long nextDeadlineNs() {
         return queue.nextCheckNs();
     }

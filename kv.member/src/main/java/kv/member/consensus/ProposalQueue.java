@@ -13,8 +13,9 @@ import kv.member.loop.Wakeup;
 /// kvd-raft, except [#put].
 ///
 /// Entries are synced, sent and applied in the order of the log, so this is the last place where
-/// one can pass another. Small commands and those of the member itself pass the
-/// [large ones][LargeProposals], and all pass a change of membership that waits for an earlier one.
+/// one proposal can overtake another. Small commands and those of the member itself overtake the
+/// [large ones][LargeProposals], and all commands overtake a membership change that waits for an
+/// earlier one.
 final class ProposalQueue {
 
     private static final int MAX_PROPOSALS = 4096;
@@ -36,7 +37,8 @@ final class ProposalQueue {
         arrived.put(proposal);
     }
 
-    /// Sorts the proposals that have arrived, and returns their number. Called in each turn.
+    /// Distributes the newly arrived proposals to the queues for small commands, large commands and
+    /// membership changes, and returns their number. Called in each turn.
     int collect(long nowNs) {
         large.finish(nowNs);
         return arrived.drain(MAX_PROPOSALS, proposal -> {
@@ -74,7 +76,7 @@ final class ProposalQueue {
         return batch;
     }
 
-    /// Returns a batch that the Raft core cannot take now. It keeps its place.
+    /// Puts a batch that the Raft core cannot take now back at the head of its queue.
     void putBack(List<PendingProposal> batch) {
         batch.reversed().forEach(proposal -> lane(proposal).addFirst(proposal));
     }
@@ -86,12 +88,12 @@ final class ProposalQueue {
         large.sweep();
     }
 
-    /// Whether a turn is needed as soon as a proposal is applied.
+    /// Whether the Raft loop must be woken as soon as a proposal is applied.
     boolean awaitsApply() {
         return large.waiting() || !changes.isEmpty();
     }
 
-    /// When a turn is needed although nothing has happened; [Long#MAX_VALUE] for never.
+    /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.
     long nextCheckNs() {
         return large.nextCheckNs();
     }

@@ -6,9 +6,9 @@ import kv.member.loop.Wakeup;
 
 /// The events for the raft loop, in order. Confined to kvd-raft, except [#put].
 ///
-/// At a light load, waking a thread costs more than the work that it then does. So reports of the
-/// disk and of apply wake the loop only while something waits for them. Otherwise they stay until
-/// the next message, proposal or tick.
+/// At a light load, waking a thread costs more than the work that it then does. So the events
+/// `Persisted` and `Applied` wake the loop only while something waits for them. Otherwise they stay
+/// queued until the next message, proposal or tick.
 final class RaftInbox {
 
     private static final int MAX_EVENTS = 1024;
@@ -36,9 +36,9 @@ final class RaftInbox {
         return events.drain(MAX_EVENTS, action);
     }
 
-    /// Sets which reports wake the loop from now on.
+    /// Sets whether the events `Persisted` (disk) and `Applied` (apply) wake the loop from now on.
     ///
-    /// @return whether events are waiting, which may have arrived without waking it
+    /// @return whether events are queued, which may have arrived without waking the loop
     boolean await(boolean disk, boolean apply) {
         awaitsDisk = disk;
         awaitsApply = apply;

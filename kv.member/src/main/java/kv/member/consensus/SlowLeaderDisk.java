@@ -10,32 +10,35 @@ import kv.raft.Status;
 import kv.raft.model.Outcome;
 import kv.raft.model.Payload;
 
-/// Transfers the leadership if the leader's disk is stalled, and another voter is known to do
-/// better. Such a leader cannot serve its own clients, but nobody replaces it, because it still
+/// Transfers the leadership if the leader's disk is stalled, and another voter's disk is known to
+/// be faster. Such a leader cannot serve its own clients, but nobody replaces it, because it still
 /// sends heartbeats. Confined to kvd-raft.
 ///
 /// 1. The leader *lags* while another voter has synced an entry that its own disk has not. One
 ///    voter is enough: the rest of a quorum may wait for entries from the stalled disk.
-/// 2. That proves little: all disks may be slow and out of step, or may have paused a moment after
-///    the others' last sync. So after each election timeout of lag, it proposes an empty entry.
-/// 3. If a voter syncs that entry in a small part of the time that the lag has lasted, it transfers
-///    the leadership to that voter, unless the lag ends within a third of a timeout. Disks that
-///    have paused together do not continue at the same moment.
+/// 2. Lag alone proves no stall: all disks may be slow and out of step, or may have paused a moment
+///    after the others' last sync. So after each election timeout of lag, the leader proposes an
+///    empty entry as a probe.
+/// 3. If a voter syncs the probe in a small fraction of the time that the lag has lasted, the
+///    leader transfers the leadership to that voter, unless the lag ends within a third of a
+///    timeout. Disks that have paused together do not continue at the same moment.
 final class SlowLeaderDisk {
 
     private static final Log LOG = Log.of(SlowLeaderDisk.class);
-    /// How many times faster the voter must be. On equal disks, a member that begins a new segment
-    /// of its log needs several syncs in the time of one.
+    /// How many times faster than the leader another voter must sync to get the leadership. On
+    /// equal disks, a member that begins a new segment of its log needs several syncs in the time
+    /// of one.
     private static final int MIN_SPEEDUP = 5;
 
     private final RaftLoop.Timing timing;
-    /// The entry that another voter has synced, and for which this disk lags.
+    /// The index of an entry that another voter has synced. The leader lags until its own disk has
+    /// synced that entry too.
     private long awaitedIndex;
     private int lagTicks;
-    /// The index of the empty entry; 0 if none is under way.
+    /// The index of the empty entry that measures the other voters' disks; 0 if none is in flight.
     private long probeIndex;
     private int probeTick;
-    /// When the transfer is due; 0 if it is not.
+    /// The value of `lagTicks` at which the leadership is transferred; 0 if no transfer is planned.
     private int leaveTick;
     private boolean leaving;
 
@@ -43,12 +46,14 @@ final class SlowLeaderDisk {
         this.timing = timing;
     }
 
-    /// Whether this leader has begun a transfer while it lags, or has found one under way.
+    /// Whether this leader has begun a leadership transfer while its disk lags, or has found a
+    /// transfer in progress.
     boolean leaving() {
         return leaving;
     }
 
-    /// Called for each tick.
+    /// Checks whether the leader's disk lags, and probes or transfers when due. Called for each
+    /// tick.
     ///
     /// @param durable index of the newest entry on this member's disk
     void tick(RaftNode node, long durable) {

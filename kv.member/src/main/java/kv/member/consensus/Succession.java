@@ -10,18 +10,21 @@ import kv.raft.model.NodeIds;
 
 /// Starts an election at once when the leader's process is gone. Confined to kvd-raft.
 ///
-/// The member forgets the leader, and asks for pre-votes when it is its turn. The voters take turns
-/// in the order of their ids, a fifth of a tick apart, so one with a short log holds nobody up.
-/// Each asks again every tick, because the others may notice the loss later. It stops when it has
-/// promised its vote, when a term or a leader has come, or when the usual timeout takes over.
+/// The member forgets the leader, and asks for pre-votes in its time slot. The voters' slots follow
+/// in the order of their ids, a fifth of a tick apart, so a voter with a short log blocks nobody.
+/// Each voter asks again every tick, because the others may notice the loss later. It stops when it
+/// has granted a pre-vote, when a new term or a leader is known, or when the usual election timeout
+/// takes over.
 ///
-/// A false report does no harm; see "Elections and transfers" in `docs/consensus.md`.
+/// A false report of the leader's exit does no harm; see "Elections and transfers" in
+/// `docs/consensus.md`.
 final class Succession {
 
     private static final Log LOG = Log.of(Succession.class);
     private static final long NEVER = Long.MAX_VALUE;
     private static final int TURNS_PER_TICK = 5;
-    /// The first voter waits for a turn divided by this, so that the others notice the exit too.
+    /// The first voter waits for one time slot divided by this number before it campaigns, so that
+    /// the others notice the leader's exit too.
     private static final int FIRST_DELAY_DIVISOR = 4;
 
     private final RaftNode node;
@@ -61,7 +64,7 @@ final class Succession {
         ticksLeft = Math.max(ticksLeft - 1, 0);
     }
 
-    /// Called with the messages that the member sends.
+    /// Stops campaigning if one of the messages that this member sends grants a pre-vote.
     void onSend(List<Message> messages) {
         if (nextNs != NEVER && messages.stream().anyMatch(message ->
                 message instanceof Message.PreVoteResponse response && !response.rejected())) {
@@ -69,9 +72,10 @@ final class Succession {
         }
     }
 
-    /// Campaigns if it is this member's turn.
+    /// Asks for pre-votes if this member's time slot has come.
     ///
-    /// @param diskStalled whether the member could not store its vote now
+    /// @param diskStalled whether the member's disk is stalled, so that it could not store a vote
+    ///     now
     void campaignIfDue(long nowNs, boolean diskStalled) {
         if (nextNs == NEVER || nowNs - nextNs < 0) {
             return;

@@ -8,17 +8,19 @@ import kv.member.cluster.Membership;
 import kv.member.consensus.apply.Alarms;
 import kv.store.schema.MemberRow;
 
-/// Finds changes of members, alarms and the cluster version. Each event names the part of the log
-/// that has its entry, by which a reader knows it at all members, however late one has applied it.
-/// Confined to kvd-events.
+/// Polls for changes of members, alarms and the cluster version, and records them as events. Each
+/// event names the range of log indexes that contains its entry, so that a reader can match the
+/// events of all members, however late a member has applied the entry. Confined to kvd-events.
 final class ClusterChanges {
 
     private final Observed member;
     private final Events events;
     private State known;
 
-    /// @param applied read first, so that every later change has a higher index
-    /// @param commit read last, so that no change so far has a higher index
+    /// The members and alarms at one poll, between two log indexes.
+    ///
+    /// @param applied the applied index; read first, so that every later change has a higher index
+    /// @param commit the commit index; read last, so that no change so far has a higher index
     private record State(long applied, Membership members, List<AlarmMember> alarms, long commit) {
     }
 
@@ -34,8 +36,10 @@ final class ClusterChanges {
                 member.alarms().active(), member.consensus().commitIndex());
     }
 
-    /// @param beforeNs one interval ago. A change gets that time, so that it is listed before its
-    ///     effects
+    /// Records an event for each change since the previous poll.
+    ///
+    /// @param beforeNs the time one poll interval ago. A change gets that time, so that it is
+    ///     listed before its effects
     void look(long beforeNs) {
         State now = read();
         Change change = (kind, subject, detail) -> events.add(beforeNs,

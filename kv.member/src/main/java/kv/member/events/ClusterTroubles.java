@@ -10,8 +10,8 @@ import kv.member.backup.BackupMetrics;
 import kv.member.cluster.Membership;
 import kv.store.schema.MemberRow;
 
-/// Finds the troubles that concern the whole cluster: different data, and a failing backup. Each
-/// member records what it sees of them, and the reader joins that. Confined to kvd-events.
+/// Polls for the faults that concern the whole cluster: differing data, and a failing backup. Each
+/// member records what it sees of them, and the reader merges the records. Confined to kvd-events.
 final class ClusterTroubles {
 
     private static final Trouble.Kind DATA =
@@ -26,16 +26,17 @@ final class ClusterTroubles {
     private final EarlierRuns earlier;
     private final Map<Long, Trouble> data = new HashMap<>();
     private final Trouble dispute;
-    /// Empty unless this member leads and has tried the target.
+    /// The fault state of the backup; empty unless this member leads and has tried the backup's
+    /// target.
     private Optional<Trouble> backup = Optional.empty();
     private boolean backupWorked;
     private long backupGaps;
 
-    /// Finds the troubles that had not ended when the member stopped.
+    /// Finds the faults that had not ended when the member last stopped.
     @FunctionalInterface
     interface EarlierRuns {
 
-        /// When the trouble began; empty if it has ended, or never began.
+        /// When a fault of an earlier run began; empty if it has ended, or never began.
         OptionalLong openSinceNs(Trouble.Kind kind, long subject);
     }
 

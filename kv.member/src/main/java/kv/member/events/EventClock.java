@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import kv.member.loop.Clock;
 
-/// Turns monotonic times into dates, and notices when the machine's clock is set. Written on
-/// kvd-events; any thread may read.
+/// Converts monotonic times into wall-clock times, and notices when the machine's clock is set.
+/// Written on kvd-events; any thread may read.
 final class EventClock {
 
     private static final long MIN_STEP_MS = 500;
     private static final long ACCURACY_MS = 100;
 
     private final Clock clock;
-    /// The date at which the monotonic time is 0.
+    /// The Unix time at which the monotonic time is 0.
     private volatile long originMs;
 
     EventClock(Clock clock) {
@@ -21,7 +21,8 @@ final class EventClock {
         originMs = readOriginMs();
     }
 
-    /// Repeats a reading during which the process has stood still.
+    /// Reads the offset between the wall clock and the monotonic clock. Tries again if the process
+    /// was paused between the two readings.
     private long readOriginMs() {
         while (true) {
             long nowNs = clock.nowNs();
@@ -44,9 +45,10 @@ final class EventClock {
         return TimeUnit.MILLISECONDS.toNanos(date.toEpochMilli() - originMs);
     }
 
-    /// Follows the machine's clock.
+    /// Adopts the current time of the machine's wall clock.
     ///
-    /// @return by how much it was set forward since the last call; zero for a small step
+    /// @return by how much the wall clock was set forward since the last call; zero for a small
+    ///     step
     Duration takeStep() {
         long stepMs = readOriginMs() - originMs;
         originMs = originMs + stepMs;

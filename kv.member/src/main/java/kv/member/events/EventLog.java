@@ -27,7 +27,8 @@ import kv.member.log.OutputQueue;
 final class EventLog implements AutoCloseable {
 
     static final int MAX_OF_KIND = 200;
-    /// For one kind and member, so that a flapping member pushes out only its own events.
+    /// The maximum number of events of one kind about one member, so that a flapping member evicts
+    /// only its own events.
     static final int MAX_OF_SUBJECT = 50;
     static final int MAX_APPENDED = 1_000;
     private static final int MAX_FILE_BYTES = 4 << 20;
@@ -37,25 +38,26 @@ final class EventLog implements AutoCloseable {
     private final OutputQueue<String> queue;
     /// Guarded by this object's lock.
     private final List<EventRecord> events = new ArrayList<>();
-    /// Whether the file lacks a change, so that it must be written anew.
+    /// Whether the file is missing a change, so that it must be rewritten.
     private final AtomicBoolean obsolete = new AtomicBoolean();
-    /// The lines of the file that may be obsolete.
+    /// The number of lines that were appended since the file was last rewritten, and so may have
+    /// made older lines obsolete.
     private volatile int appended;
 
-    /// @param threads writes the file
+    /// @param threads the executor that writes the file
     EventLog(Path file, Executor threads) {
         this.file = file;
         queue = new OutputQueue<>(new Lines(), threads);
     }
 
-    /// Reads the events of earlier runs. Called before the first one is added.
+    /// Reads the events of earlier runs from the file. Called before the first event is added.
     void load() {
         if (!Files.isRegularFile(file)) {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
             String text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
-            // An event that waited while the file was written anew is in it twice.
+            // An event that was queued while the file was rewritten is in the file twice.
             text.lines().distinct().forEach(
                     line -> ReportJson.readLine(line, EventRecord.class).ifPresent(this::keep));
             appended = (int) text.lines().count() - all().size();
@@ -87,8 +89,8 @@ final class EventLog implements AutoCloseable {
         return all.stream().filter(other -> field.apply(event).equals(field.apply(other))).toList();
     }
 
-    /// Moves the times of the events since the last start, after the clock was set. The next event
-    /// saves them.
+    /// Shifts the times of the events since the last start, after the wall clock was set. The file
+    /// is rewritten with the next event.
     synchronized void moveEventsOfThisRun(Duration step) {
         boolean ofThisRun = true;
         for (int at = events.size() - 1; ofThisRun && at >= 0; at--) {
@@ -100,13 +102,13 @@ final class EventLog implements AutoCloseable {
         obsolete.set(true);
     }
 
-    /// The newest event of some kinds that is about a member.
+    /// The newest event that has one of these kinds and is about the member `subject`.
     Optional<EventRecord> newest(Set<EventKind> kinds, long subject) {
         return all().reversed().stream().filter(event -> kinds.contains(EventKind.of(event.kind()))
                 && event.subject().equals(Long.toHexString(subject))).findFirst();
     }
 
-    /// In the order in which they were added.
+    /// All kept events, in the order in which they were added.
     synchronized List<EventRecord> all() {
         return List.copyOf(events);
     }
@@ -122,7 +124,8 @@ final class EventLog implements AutoCloseable {
         public void write(List<String> lines) throws IOException {
             if (!obsolete.getAndSet(false) && appended < MAX_APPENDED
                     && Files.isRegularFile(file)) {
-                // A start that a power failure erases would make the next one look orderly.
+                // Sync each append: if a power failure erased a start event, the next start would
+                // report an orderly stop instead of the crash.
                 Files.write(
                         file, bytes(lines), StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
                 appended = appended + lines.size();
@@ -144,7 +147,8 @@ final class EventLog implements AutoCloseable {
             return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
         }
 
-        /// The lost lines are still in memory, so the file is written anew instead.
+        /// Writes no note about lost lines: their events are still in memory, so the file is
+        /// rewritten instead.
         @Override
         public String lossNote(long records) {
             obsolete.set(true);

@@ -26,13 +26,15 @@ import kv.member.loop.Clock;
 import kv.net.FileThreads;
 
 /// Records the events of one run of a member, on the thread `kvd-events`, and answers the calls
-/// about them from memory. A fault in it is logged and does not stop the member. Any thread.
+/// about them from memory. An exception in the recorder is logged and does not stop the member. Any
+/// thread.
 public final class EventRecorder {
 
     private static final Log LOG = Log.of(EventRecorder.class);
     private static final int MAX_TEXT_CHARS = 300;
     private static final long STOP_MS = 2_000;
-    /// A smaller step corrects a recent drift of the clock, and older events have the right times.
+    /// The largest step of the wall clock that counts as a correction of recent drift. Older events
+    /// have the right times then, and are not shifted.
     private static final Duration MAX_DRIFT = Duration.ofSeconds(5);
 
     private final Observed member;
@@ -44,17 +46,19 @@ public final class EventRecorder {
     private volatile OptionalLong stopNs = OptionalLong.empty();
     private Optional<ClusterChanges> changes = Optional.empty();
     private Optional<ClusterTroubles> troubles = Optional.empty();
-    /// As of the look before, for the name of a member that was just removed.
+    /// The membership at the previous poll, which still has the name of a member that was just
+    /// removed.
     private Membership known = Membership.EMPTY;
 
-    /// @param directory `member`, in which etcd and earlier releases ignore unknown files
+    /// @param directory the data directory's subdirectory `member`, in which etcd and earlier
+    ///     releases ignore unknown files
     public EventRecorder(Observed member, Path directory, Clock clock) {
         this.member = member;
         this.clock = new EventClock(clock);
         log = new EventLog(directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
     }
 
-    /// Records the start, and begins to look.
+    /// Records the member's start, and begins to poll for events.
     ///
     /// @param startNs a time before other members could reach this one
     /// @param forced whether the member was forced to be a cluster of its own
@@ -107,7 +111,8 @@ public final class EventRecorder {
         if (stopNs.isEmpty()) {
             Membership members = member.cluster().membership();
             long nowNs = clock.nowNs();
-            // Not the time of the last look, since which the process may have stood still.
+            // One interval ago, and not the time of the last poll: the process may have been paused
+            // since then.
             long beforeNs = nowNs - TimeUnit.MILLISECONDS.toNanos(Lookout.EVERY_MS);
             followClock(beforeNs);
             changes.ifPresent(one -> one.look(beforeNs));
@@ -117,7 +122,8 @@ public final class EventRecorder {
         }
     }
 
-    /// The reader corrects all times by how far the clock is off today, so they must move with it.
+    /// Records a step of the wall clock, and shifts this run's events after a large step. The
+    /// reader corrects all times by the clock's present error, so they must move with the clock.
     private void followClock(long atNs) {
         Duration step = clock.takeStep();
         if (step.abs().compareTo(MAX_DRIFT) > 0) {
@@ -163,7 +169,8 @@ public final class EventRecorder {
                         .toList());
     }
 
-    /// Called when the member begins to stop. The links that it then closes are no events.
+    /// Called when the member begins to stop. Ends the polling, so that closing its links records
+    /// no events.
     public void stopping() {
         stopNs = OptionalLong.of(clock.nowNs());
     }

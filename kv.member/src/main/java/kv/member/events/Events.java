@@ -2,10 +2,12 @@ package kv.member.events;
 
 import kv.api.report.EventRecord;
 
-/// Takes the events that were found.
+/// Receives the events that the pollers detect.
 @FunctionalInterface
 interface Events {
 
-    /// @param atNs when it has happened, on the member's monotonic clock
+    /// Records an event.
+    ///
+    /// @param atNs when the event has happened, on the member's monotonic clock
     void add(long atNs, EventRecord event);
 }

@@ -16,8 +16,8 @@ import kv.store.schema.MemberRow;
 import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.PeerLinks;
 
-/// Finds the events that this member sees for itself: elections, and the troubles of its links and
-/// its disk. Confined to kvd-events, except [#lost].
+/// Polls for the events that this member observes directly: elections, and the faults of its links
+/// and its disk. Confined to kvd-events, except [#lost].
 final class Lookout {
 
     static final long EVERY_MS = 250;
@@ -39,7 +39,8 @@ final class Lookout {
     private final Observed member;
     private final Events events;
     private final Map<Trouble.Kind, Trouble> own = new IdentityHashMap<>();
-    /// Only members that have announced themselves, and were reached since the start.
+    /// The lost-contact fault of each member, by id. Has only members that have published their
+    /// client URLs, and were reached since the start.
     private final Map<Long, Trouble> contacts = new ConcurrentHashMap<>();
     private final Map<Long, Trouble> firstContacts = new HashMap<>();
     private final Map<Long, Trouble> connecting = new HashMap<>();
@@ -80,7 +81,9 @@ final class Lookout {
                 .look(bad, beforeNs, nowNs);
     }
 
-    /// @param stopNs when the member has begun to stop
+    /// Records an event for each election since the previous call.
+    ///
+    /// @param stopNs when the member has begun to stop; empty while it runs
     void elections(OptionalLong stopNs) {
         for (ElectionHistory.Election one : member.elections().latest()) {
             if (one.term() > term) {

@@ -12,7 +12,8 @@ import kv.member.upkeep.DataFindings;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
 
-/// The parts of a member whose published state shows events. Reading it never blocks.
+/// The components of a member that are polled for events. Reading their published state never
+/// blocks.
 ///
 /// @param id the member's id
 public record Observed(long id, ConsensusState consensus, ElectionHistory elections, WalLoop wal,

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import kv.api.events.EventKind;
 import kv.api.report.EventRecord;
 
-/// A bad state whose beginning and end are events. Each counts only after some looks in a row, so
-/// that a state which comes and goes is one trouble. Written on kvd-events; any thread may read.
+/// A fault whose beginning and end are recorded as events. Each counts only after several
+/// consecutive polls, so that a flapping state is one fault. Written on kvd-events; any thread may
+/// read.
 final class Trouble {
 
     private final Kind kind;
@@ -16,7 +17,8 @@ final class Trouble {
     private int looks;
     private long changeNs;
 
-    /// The kinds of the two events, each with the number of looks that it needs.
+    /// The events for the beginning and the end of a fault, each with the number of consecutive
+    /// polls that must confirm it.
     record Kind(EventKind begin, int beginLooks, EventKind end, int endLooks) {
     }
 
@@ -24,7 +26,7 @@ final class Trouble {
         this(kind, subject, events, OptionalLong.empty());
     }
 
-    /// @param sinceNs when it began, if an earlier run has recorded that and no end
+    /// @param sinceNs when the fault began, if an earlier run has recorded its beginning but no end
     Trouble(Kind kind, long subject, Events events, OptionalLong sinceNs) {
         this.sinceNs = sinceNs;
         this.kind = kind;
@@ -32,12 +34,15 @@ final class Trouble {
         this.events = events;
     }
 
-    /// A beginning gets the time of the look before, so that it is listed before its effects.
+    /// Takes the result of one poll. The beginning of a fault gets the time of the previous poll,
+    /// so that it is listed before its effects.
     void look(boolean bad, long beforeNs, long nowNs) {
         look(bad, beforeNs, nowNs, null);
     }
 
-    /// @param detail for the event of the beginning; null if it has none
+    /// Takes the result of one poll.
+    ///
+    /// @param detail the text for the event of the fault's beginning; null if it has none
     void look(boolean bad, long beforeNs, long nowNs, String detail) {
         looks = bad == sinceNs.isPresent() ? 0 : looks + 1;
         if (looks == 1) {
@@ -56,7 +61,7 @@ final class Trouble {
         looks = 0;
     }
 
-    /// Empty while all is well.
+    /// When the fault began; empty while there is no fault.
     OptionalLong sinceNs() {
         return sinceNs;
     }

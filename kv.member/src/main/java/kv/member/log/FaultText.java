@@ -3,11 +3,11 @@ package kv.member.log;
 import kv.api.KvException;
 import kv.api.StatusCode;
 
-/// What callers read of a fault that is in the log. Only root gets its text, which may have paths
-/// of the member, or keys of others. Stateless.
+/// The text that clients get for an internal error, which is also logged. Only root gets the
+/// details, which may contain paths of the member, or keys of other users. Stateless.
 public final class FaultText {
 
-    /// What other users get in place of the text.
+    /// The text that users other than root get in place of an internal error's details.
     public static final String HIDDEN = "only root sees the error; it is in the member's log";
 
     private static final String INTERNAL = "internal error: ";
@@ -15,12 +15,12 @@ public final class FaultText {
     private FaultText() {
     }
 
-    /// The refusal that root gets for a fault.
+    /// Creates the error that root gets for an internal fault, with its details.
     public static KvException refusal(StatusCode status, Throwable fault) {
         return new KvException(status, INTERNAL + fault.getMessage());
     }
 
-    /// Any refusal as callers without the role root get it.
+    /// Returns an error as users without the role root get it: an internal error loses its details.
     public static KvException forUsers(KvException refusal) {
         return refusal.getMessage().startsWith(INTERNAL)
                 ? new KvException(refusal.status(), INTERNAL + HIDDEN) : refusal;

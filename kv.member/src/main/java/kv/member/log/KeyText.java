@@ -3,7 +3,7 @@ package kv.member.log;
 import com.google.protobuf.ByteString;
 import java.util.HexFormat;
 
-/// Writes keys as text that is safe in a terminal and loses nothing.
+/// Escapes keys as text that is safe in a terminal and loses no information.
 public final class KeyText {
     private KeyText() {
     }

@@ -6,10 +6,10 @@ package kv.member.log;
 /// @param bytes the text with its line break
 record Line(String level, byte[] bytes) {
 
-    /// The memory of a line besides its text.
+    /// The memory that a line takes besides its text.
     private static final int OVERHEAD_BYTES = 48;
 
-    /// Adds this line to a queue. Errors may use its reserve, because they explain an exit.
+    /// Adds this line to a queue. Errors may use the queue's reserve, because they explain an exit.
     void offerTo(OutputQueue<Line> queue) {
         queue.offer(this, OVERHEAD_BYTES + bytes.length,
                 level.equals("error") || level.equals("fatal"));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.logging.ErrorManager;
 
-/// One of `--log-outputs` as the output of a queue. Each line gets a single write call, so that
-/// rotation and other writers do not divide it.
+/// Writes queued log lines to one of `--log-outputs`. Each line gets a single write call, so that
+/// rotation and other writers do not split it.
 final class LogOutput implements OutputQueue.Output<Line> {
 
     private final String name;

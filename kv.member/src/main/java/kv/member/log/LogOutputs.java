@@ -33,7 +33,7 @@ final class LogOutputs {
             Pattern.compile("file:(?://(?:localhost)?)?(/(?:[^%?#]|%\\p{XDigit}{2})*+)");
 
     private final Map<String, OutputQueue<Line>> queues = new LinkedHashMap<>();
-    /// Exists also if the log does not go there.
+    /// The queue of standard error, which exists even if the log does not go there.
     private final OutputQueue<Line> standardError;
 
     /// @param threads creates the executor that writes one output
@@ -52,7 +52,8 @@ final class LogOutputs {
         queues.values().forEach(line::offerTo);
     }
 
-    /// A stream for other text than records, which passes the queue of standard error.
+    /// A stream for text other than log records, which is written through the queue of standard
+    /// error.
     OutputStream standardError() {
         return new OutputStream() {
             @Override
@@ -68,7 +69,7 @@ final class LogOutputs {
         };
     }
 
-    /// Waits until the lines so far are written, with one time limit for all outputs.
+    /// Waits until all queued lines are written, with one time limit for all outputs.
     void flush() {
         CompletableFuture<Void> written = standardError.written();
         for (OutputQueue<Line> queue : queues.values()) {
@@ -92,7 +93,8 @@ final class LogOutputs {
         };
     }
 
-    /// etcd takes a path, or a URL such as `file:///var/log/etcd.log`.
+    /// Converts a log output to a path. As in etcd, it is a path or a URL such as
+    /// `file:///var/log/etcd.log`.
     private static Path path(String output) {
         Matcher url = FILE_URL.matcher(output);
         return Path.of(url.matches() ? URLDecoder.decode(

@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// Writes to a named pipe. It is opened by the first write, because that waits for a reader, and
-/// stays open, because the reader would take a close for the end. When the reader has gone, a write
-/// waits for the next one. One thread writes; any thread may close it.
+/// Writes to a named pipe. The pipe is opened by the first write, because opening blocks until
+/// there is a reader. It stays open, because the reader would take a close for the end of the
+/// stream. When the reader has gone, a write waits for the next reader. One thread writes; any
+/// thread may close it.
 public final class NamedPipe extends OutputStream {
 
     private static final int TYPE_BITS = 0xF000;
@@ -19,7 +20,7 @@ public final class NamedPipe extends OutputStream {
     private volatile OutputStream out;
     private volatile boolean closed;
 
-    /// Does not open the pipe yet.
+    /// Creates the stream without opening the pipe yet.
     public NamedPipe(Path path) {
         this.path = path;
     }

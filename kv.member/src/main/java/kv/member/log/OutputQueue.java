@@ -8,14 +8,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The records that wait for one output of the log or the audit, in bounded memory. Nobody who adds
-/// a record waits for the output: what does not fit is dropped and counted. Any thread.
+/// The records that wait for one output of the log or the audit, in bounded memory. Adding a record
+/// never waits for the output: a record that does not fit is dropped and counted. Any thread.
 ///
 /// @param <T> the type of the records
 public final class OutputQueue<T> implements AutoCloseable {
-    /// For the waiting records; those that the output has may take as much again.
+    /// The size limit of the queued records. The batch that is being written may take as much
+    /// again.
     static final int MAX_BYTES = 512 << 10;
-    /// How long a stop waits for an output.
+    /// How long a stopping member waits for an output to write the queued records.
     static final long STOP_MS = 2_000;
     private static final long CLOSE_MS = 1_000;
 
@@ -23,28 +24,28 @@ public final class OutputQueue<T> implements AutoCloseable {
     private final Executor threads;
     /// This object's lock guards this field and all below.
     private Batch<T> waiting = new Batch<>();
-    /// Null while the output is idle.
+    /// The batch that is being written; null while the output is idle.
     private Batch<T> writing;
     private long lost;
-    /// How many of [#lost] the output has been told of.
+    /// How many of the lost records the output has already reported in a loss note.
     private long noted;
     private boolean failing;
     private boolean closed;
 
-    /// Where the records go. Its methods may block.
+    /// The destination of the queued records. Its methods may block.
     ///
     /// @param <T> the type of the records
     public interface Output<T> {
-        /// Takes the next records, oldest first. If it throws, they all count as lost.
+        /// Writes the next records, oldest first. If it throws, they all count as lost.
         void write(List<T> records) throws IOException;
 
-        /// Creates the record that tells the reader how many it has missed.
+        /// Creates the record that reports to the output's reader how many records were lost.
         T lossNote(long records);
 
         /// Reports the first of a series of failed writes.
         void failed(Throwable failure);
 
-        /// Called once, possibly while a write is blocked.
+        /// Closes the output. Called once, possibly while a write is blocked.
         default void close() {
             // nothing to release by default
         }
@@ -56,7 +57,7 @@ public final class OutputQueue<T> implements AutoCloseable {
         private long sizeBytes;
     }
 
-    /// @param threads calls the output
+    /// @param threads the executor on which the output is called
     public OutputQueue(Output<T> output, Executor threads) {
         this.output = output;
         this.threads = threads;
@@ -76,7 +77,9 @@ public final class OutputQueue<T> implements AutoCloseable {
         }
     }
 
-    /// @return whether the output was idle, and must be started
+    /// Queues a record, or counts it as lost if it does not fit.
+    ///
+    /// @return whether the output was idle, so that its writing task must be started
     private synchronized boolean add(T record, long sizeBytes, long limitBytes) {
         if (closed || waiting.sizeBytes > 0 && waiting.sizeBytes + sizeBytes > limitBytes) {
             lost++;
@@ -87,7 +90,8 @@ public final class OutputQueue<T> implements AutoCloseable {
         return writing == null && next() != null;
     }
 
-    /// Takes the waiting records; null if there are none.
+    /// Makes the queued records the batch that is being written, and returns it; null if there are
+    /// none.
     private synchronized Batch<T> next() {
         writing = waiting.records.isEmpty() ? null : waiting;
         waiting = writing == null ? waiting : new Batch<>();
@@ -134,7 +138,9 @@ public final class OutputQueue<T> implements AutoCloseable {
         failing = false;
     }
 
-    /// @return whether the write before has succeeded
+    /// Counts the records of a failed write as lost.
+    ///
+    /// @return whether this is the first failure after a successful write
     private synchronized boolean failed(int records) {
         lost += records;
         boolean first = !failing;
@@ -147,7 +153,8 @@ public final class OutputQueue<T> implements AutoCloseable {
         return lost;
     }
 
-    /// Waits until the output has got the records so far, but no longer than the limit.
+    /// Waits until the output has got all records that are queued now, but no longer than the
+    /// limit.
     public void await(long limitMs) {
         await(written(), limitMs);
     }
@@ -158,7 +165,7 @@ public final class OutputQueue<T> implements AutoCloseable {
         }
     }
 
-    /// Completes when the output has got the records so far.
+    /// Completes when the output has got all records that are queued now.
     synchronized CompletableFuture<Void> written() {
         return !waiting.records.isEmpty() ? waiting.done
                 : writing != null ? writing.done : CompletableFuture.completedFuture(null);

@@ -2,8 +2,8 @@ package kv.member.log;
 
 import java.util.concurrent.TimeUnit;
 
-/// Bounds the lines of one message, whatever the load: 100 at once, and then ten a second. Any
-/// thread.
+/// Limits how often one log message is written, whatever the load: a burst of 100 lines, and then
+/// ten a second. Any thread.
 public final class Sampler {
     private static final long LINE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_CREDIT_NS = 100 * LINE_NS;
@@ -11,10 +11,11 @@ public final class Sampler {
     /// This object's lock guards all fields.
     private boolean used;
     private long lastNs;
-    /// The time that has passed and is not yet spent on lines.
+    /// The elapsed time that is not yet spent on lines; each line costs a fixed time.
     private long creditNs = MAX_CREDIT_NS;
 
-    /// Returns whether to write a line. Ask before the line is formatted.
+    /// Returns whether the rate limit allows a line now, and counts it. Call it before the line is
+    /// formatted.
     public synchronized boolean takes(long nowNs) {
         if (!used || nowNs - lastNs > 0) {
             creditNs = Math.min(MAX_CREDIT_NS, creditNs + (used ? nowNs - lastNs : 0));

@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Finds standard output or standard error behind a path such as `/dev/stdout`. They cannot be
-/// opened anew if they are sockets, as under systemd, or belong to another user. Stateless.
+/// Finds standard output or standard error behind a path such as `/dev/stdout`. These streams
+/// cannot be reopened by path if they are sockets, as under systemd, or belong to another user.
+/// Stateless.
 public final class StandardStream {
 
     private static final int SOCKET_TYPE = 0xC000;
@@ -17,8 +18,8 @@ public final class StandardStream {
     private StandardStream() {
     }
 
-    /// The stream that a path leads to, which must not be closed. Empty for a pipe that can be
-    /// opened, because a [NamedPipe] outlasts its reader.
+    /// The standard stream that a path leads to, which must not be closed. Empty for other paths,
+    /// and for a pipe that can be opened, because a [NamedPipe] outlasts its reader.
     public static Optional<OutputStream> at(Path path) {
         return NamedPipe.isAt(path) && Files.isWritable(path) ? Optional.empty()
                 : at(path, "/dev/stdout", FileDescriptor.out)

@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 /// items of one client keep their order. Not thread-safe.
 ///
 /// A client is a connection, named by its address such as `10.0.0.7:41022`. The waiting connections
-/// of a host divide one share, so a host gains nothing by opening more. A client saves no share
-/// while it has nothing to do.
+/// of a host together get as much service as one client, so a host gains nothing by opening more. A
+/// client earns no credit while it is idle.
 ///
 /// @param <T> type of the items
 public final class FairQueue<T> {
 
-    /// Number of clients whose use is remembered while they have no items. Without that, a client
-    /// with one expensive item at a time would always come first.
+    /// The maximum number of clients without items whose used cost is remembered. Without that
+    /// memory, a client with one expensive item at a time would always come first.
     private static final int MAX_IDLE = 1024;
 
     private final Map<String, Client> clients = new HashMap<>();
@@ -29,7 +29,8 @@ public final class FairQueue<T> {
             Comparator.comparingLong((Client client) -> client.used)
                     .thenComparingLong(client -> client.number));
     private final Map<String, Integer> waitingByHost = new HashMap<>();
-    /// What the client that was served last had used by then.
+    /// The virtual time of fair queuing: the cost that the most recently served client had used
+    /// when it was served.
     private long level;
     private long nextNumber;
     private int size;
@@ -45,7 +46,7 @@ public final class FairQueue<T> {
         }
     }
 
-    /// Adds an item behind the others of its client.
+    /// Adds an item behind the other items of its client.
     public void add(String address, T item) {
         Client client = client(address);
         if (client.items.isEmpty()) {
@@ -100,7 +101,7 @@ public final class FairQueue<T> {
         waitingByHost.compute(client.host, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /// Counts the cost of an item, in any unit that is the same for all.
+    /// Charges a client for the cost of an item, in any unit that is the same for all items.
     public void charge(String address, long cost) {
         Client client = client(address);
         boolean waits = waiting.remove(client);

@@ -7,29 +7,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Runs a loop on a thread that has other work too, so that input and output between the two wake
-/// no thread. Each turn is a task of that thread. As on a [LoopThread], an exception is final.
+/// Runs a loop on a thread that has other work too, so that passing work between the loop and that
+/// other work wakes no thread. Each turn is a task of the host thread. As on a [LoopThread], an
+/// exception ends the loop for good.
 public final class HostedLoop implements Wakeup, AutoCloseable {
 
     private final ScheduledExecutorService host;
     private final Clock clock;
     private final Consumer<Throwable> onFailure;
     private final Runnable turn = this::turn;
-    /// Whether a wake-up needs no task: one is queued, or the loop does not run.
+    /// Whether a wake-up need not queue a turn, because a turn is already queued or the loop does
+    /// not run.
     private final AtomicBoolean woken = new AtomicBoolean(true);
     private volatile Loop loop;
     private Future<?> timer;
     private long timerNs = Long.MAX_VALUE;
 
-    /// @param host has a single thread, and runs until after [#close()]
-    /// @param onFailure called on that thread with the exception that ended the loop
+    /// @param host an executor with a single thread, which runs until after [#close()]
+    /// @param onFailure called on the host thread with the exception that ended the loop
     public HostedLoop(ScheduledExecutorService host, Clock clock, Consumer<Throwable> onFailure) {
         this.host = host;
         this.clock = clock;
         this.onFailure = onFailure;
     }
 
-    /// Takes over a loop that another thread has run before. Must be called only once.
+    /// Continues a loop that another thread has run before. Must be called only once.
     public void resume(Loop given) {
         loop = given;
         host.execute(turn);
@@ -42,7 +44,8 @@ public final class HostedLoop implements Wakeup, AutoCloseable {
         }
     }
 
-    /// Closes the loop between two turns, and waits for that. Not on the host's thread.
+    /// Closes the loop between two turns, and waits for that. Must not be called on the host
+    /// thread.
     @Override
     public void close() {
         if (loop != null) {
@@ -69,7 +72,8 @@ public final class HostedLoop implements Wakeup, AutoCloseable {
         }
     }
 
-    /// A timer that is too early stays, because a needless turn costs less than replacing it.
+    /// Schedules a turn for the loop's deadline. An earlier timer is kept, because a needless turn
+    /// costs less than replacing the timer.
     private void wakeAt(long deadlineNs, long nowNs) {
         if (deadlineNs < timerNs) {
             cancelTimer();

@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 
-/// A histogram with the label `success`. The series of each label value is registered at its first
-/// observation, as in etcd. Any thread.
+/// A histogram of durations with the label `success`. The series of each label value is registered
+/// at its first observation, as in etcd. Any thread.
 public final class OutcomeTimes {
 
     private static final double NS_PER_SECOND = 1e9;

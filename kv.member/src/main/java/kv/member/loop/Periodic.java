@@ -5,11 +5,11 @@ import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
-/// Starts a task at an interval. A run is left out while the one before has not ended, and runs
-/// that a busy thread has missed are not made up for.
+/// A loop that starts a task at a fixed interval. A run is skipped while the previous run has not
+/// ended, and runs that a busy thread has missed are not made up for.
 public final class Periodic implements Loop {
 
-    /// What a task returns if it has nothing to wait for.
+    /// The completed future that a task returns if its run has already ended.
     public static final Future<?> DONE = CompletableFuture.completedFuture(null);
 
     private final long delayNs;
@@ -19,15 +19,16 @@ public final class Periodic implements Loop {
     private Future<?> run = DONE;
     private long nextNs = Long.MAX_VALUE;
 
-    /// @param delayNs from the loop's first turn to the first run
-    /// @param task is given the time, and returns the end of its run; it logs its own failures
+    /// @param delayNs the time from the loop's first turn to the first run
+    /// @param task gets the current time, and returns a future for the end of its run; it logs its
+    ///     own failures
     public Periodic(long delayNs, long intervalNs, LongFunction<Future<?>> task) {
         this.delayNs = delayNs;
         this.intervalNs = intervalNs;
         this.task = task;
     }
 
-    /// For a task that begins in the first turn, and ends when it returns.
+    /// Creates the loop for a synchronous task, which first runs in the loop's first turn.
     public static Periodic every(long intervalNs, LongConsumer task) {
         return new Periodic(0, intervalNs, nowNs -> {
             task.accept(nowNs);
@@ -35,7 +36,7 @@ public final class Periodic implements Loop {
         });
     }
 
-    /// Adds a task for the end of the loop, and returns this loop.
+    /// Sets a task that runs when the loop closes, and returns this loop.
     public Periodic atClose(Runnable last) {
         closing = last;
         return this;

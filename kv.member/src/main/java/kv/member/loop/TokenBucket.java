@@ -2,10 +2,10 @@ package kv.member.loop;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Lets an amount pass in each period, and all of it at once. It can be overdrawn, and is then used
-/// up until the time has paid for that. Any thread.
+/// A token bucket that holds one period's tokens, and refills evenly over the period. It can be
+/// overdrawn, and then stays empty until the refill has paid the debt. Any thread.
 public final class TokenBucket {
-    /// Keeps the times far from an overflow.
+    /// The largest debt of an overdrawn bucket, in periods. Keeps the times far from an overflow.
     private static final long MAX_DEBT_PERIODS = 3_600;
 
     private final long perPeriod;
@@ -15,19 +15,19 @@ public final class TokenBucket {
 
     /// Creates a bucket that is full now.
     ///
-    /// @param perPeriod 0 lets nothing pass
+    /// @param perPeriod the tokens that are added in each period; 0 lets nothing pass
     public TokenBucket(long perPeriod, long periodNs, long nowNs) {
         this.perPeriod = perPeriod;
         this.periodNs = periodNs;
         fullNs = new AtomicLong(nowNs);
     }
 
-    /// Whether nothing is left.
+    /// Whether the bucket has no tokens left.
     public boolean usedUp(long nowNs) {
         return perPeriod == 0 || fullNs.get() - nowNs >= periodNs;
     }
 
-    /// Takes an amount, whatever is left. A negative one gives it back.
+    /// Takes tokens, even if that overdraws the bucket. A negative amount gives tokens back.
     public void use(long amount, long nowNs) {
         if (perPeriod > 0) {
             double costNs = Math.ceil((double) amount * periodNs / perPeriod);
@@ -36,7 +36,7 @@ public final class TokenBucket {
         }
     }
 
-    /// Takes one, unless nothing is left.
+    /// Takes one token unless the bucket is empty, and returns whether it did.
     public boolean tryUse(long nowNs) {
         boolean left = !usedUp(nowNs);
         if (left) {

@@ -35,8 +35,8 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
     }
 
     /// The directory of the current engine. That is the one which the data directory records,
-    /// unless a crash has interrupted a replacement: a newer one counts if it was loaded completely
-    /// and the log has a snapshot record for its position.
+    /// unless a crash has interrupted the installation of a snapshot: a newer engine counts if it
+    /// was loaded completely and the log has a snapshot record for its position.
     Path current(WalDirectory log) throws IOException {
         Path recorded = directory.engineDirectory(provider.name());
         if (!durable()) {
@@ -50,9 +50,9 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
                 .map(snapshot -> engineAt(snapshot.position())).orElse(recorded);
     }
 
-    /// Whether an engine was loaded completely. If it was, its snapshot file is deleted. A snapshot
-    /// record in the log does not prove that, because the member may have reached the same position
-    /// through normal entries.
+    /// Whether the engine for a snapshot position was loaded completely, which shows in that its
+    /// snapshot file is deleted. A snapshot record in the log is no proof, because the member may
+    /// have reached the same position through normal entries.
     private boolean filled(WalPosition at) {
         return !files.exists(snapshotAt(at));
     }

@@ -14,38 +14,43 @@ import kv.store.rows.RowCount;
 /// Saves the key index while the member runs, so that a start after a crash reads few rows. Runs on
 /// `kvd-engine`, after the engine's loop; another thread uses the disk.
 ///
-/// A file is due when the rows that a start would read cost about twice the bytes of the index.
-/// With small values, that is when a fifteenth of the versions are new. It is also due after a
-/// compaction, because the next one of Kubernetes or of a schedule would pass an older file. It
-/// replaces the previous file only when the engine has synced its state, so a crash leaves a file
-/// that fits.
+/// A new index file is due when the rows that a start would read cost about twice the bytes of the
+/// index. With small values, that is when a fifteenth of the versions are new. A file is also due
+/// after a compaction, because the next compaction by Kubernetes or a schedule would make an older
+/// file useless. The new file replaces the previous one only when the engine has synced its state,
+/// so a crash leaves a file that matches the engine.
 public final class IndexSaver implements Loop {
 
-    /// The pause after writing, also if that was in vain, is this many times as long.
+    /// After writing an index file, even in vain, the saver pauses this many times as long as the
+    /// writing took.
     private static final int PAUSE_FACTOR = 32;
-    /// Under load the engine is synced within this time anyway.
+    /// How long the saver waits for a sync of the engine before it forces one. Under load the
+    /// engine is synced within this time anyway.
     private static final long SYNC_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
-    /// The minimum cost counts once for each such part of the index.
+    /// A larger index is saved more rarely: the unsaved rows must cost `minCostBytes` once for
+    /// each part of the index that has this size.
     private static final long INDEX_BYTES = 32L << 20;
-    /// Against the size of the index, only one in this many bytes of values counts. Otherwise the
-    /// files would add a half to what large values write to the log.
+    /// Divides the bytes of unsaved values when they are weighed against the size of the index.
+    /// Otherwise the index files would add a half to what large values write to the log.
     private static final int VALUE_SHARE = 8;
-    /// The file must leave this many times the minimum cost free for the log and the engine.
+    /// The index file must leave this multiple of `minCostBytes` free on the disk, for the log and
+    /// the engine.
     private static final int ROOM_FACTOR = 4;
 
     private final Parts parts;
     private final long minCostBytes;
-    /// Null while no file is being made.
+    /// The save that is in progress; null if there is none.
     private Attempt attempt;
-    /// The engine's commits up to the file. Negative for a file of an earlier run.
+    /// The rows that the engine had committed when the current index file was made. Negative for a
+    /// file of an earlier run.
     private RowCount saved;
     private long pauseEndNs = Long.MIN_VALUE;
     private long retryNs = Long.MIN_VALUE;
     private long deadlineNs = Long.MAX_VALUE;
     private volatile boolean closed;
 
-    /// What the saver works with.
+    /// The components that the saver of the key index uses.
     ///
     /// @param engineBytes the size of the engine on disk
     /// @param disk runs the tasks that use the disk
@@ -56,14 +61,14 @@ public final class IndexSaver implements Loop {
 
     private enum Step { COMMIT, WRITE, SYNC, RENAME }
 
-    /// The making of one file.
+    /// The progress of saving one index file.
     private static final class Attempt {
 
         final IndexCheckpoint state;
         final RowCount rows;
         Step step = Step.COMMIT;
         long stepStartNs;
-        /// Whether the latest task for the disk has succeeded.
+        /// The latest task on the disk thread; completes with whether it has succeeded.
         CompletableFuture<Boolean> task = CompletableFuture.completedFuture(true);
 
         Attempt(IndexCheckpoint state) {
@@ -72,7 +77,8 @@ public final class IndexSaver implements Loop {
         }
     }
 
-    /// @param minCostBytes no file is written to spare a start less, see [RowCount#costBytes]
+    /// @param minCostBytes the least cost of reading rows that an index file must spare a start,
+    ///     see [RowCount#costBytes]
     public IndexSaver(Parts parts, long minCostBytes) {
         this.parts = parts;
         this.minCostBytes = minCostBytes;
@@ -109,8 +115,8 @@ public final class IndexSaver implements Loop {
         return parts.store.view().compactRevision() > state.origin().compactRevision();
     }
 
-    /// Later compactions wait for the writing. They must not if the file has become useless, or if
-    /// they hurry. Called on the thread that writes.
+    /// Whether to stop writing the index file. Later compactions wait for the writing, which they
+    /// must not if the file has become useless, or if they hurry. Called on the thread that writes.
     private boolean canceled(IndexCheckpoint state) {
         return closed || passed(state) || compactedSince(state) && parts.store.compactionFirst();
     }
@@ -121,7 +127,7 @@ public final class IndexSaver implements Loop {
             return false;
         }
         if (parts.file.deleteIfUseless(state.origin())) {
-            retryNs = Long.MIN_VALUE; // the disk has more room now
+            retryNs = Long.MIN_VALUE; // the disk has more free space now
         }
         RowCount unsaved = parts.file.followsCompaction(state.origin())
                 ? state.committedRows().minus(saved)
@@ -144,7 +150,8 @@ public final class IndexSaver implements Loop {
                 && weight / minCostBytes >= parts.store.footprint().usedBytes() / INDEX_BYTES;
     }
 
-    /// Goes to the next step, if the current one has ended.
+    /// Moves the save in progress to its next step if the current step has ended, and returns
+    /// whether it did.
     private boolean advance(long nowNs) {
         IndexCheckpoint state = attempt.state;
         switch (attempt.step) {

@@ -26,8 +26,8 @@ public final class ReadOnlyEngine implements AutoCloseable {
         this.copy = copy;
     }
 
-    /// Opens the engine. One that keeps no files is loaded from the member's snapshot, if there is
-    /// one; one whose directory is missing is empty.
+    /// Opens the engine. An engine that keeps no files is loaded from the member's snapshot, if
+    /// there is one; an engine whose directory is missing is empty.
     ///
     /// @param directory usually from [DataDirectory#openReadOnly]
     /// @param log only read if a snapshot was being installed, or the engine keeps no files
@@ -65,7 +65,7 @@ public final class ReadOnlyEngine implements AutoCloseable {
         }
     }
 
-    /// Copies the content, but not the permissions: the original may be read-only.
+    /// Copies a directory tree without its permissions, because the original may be read-only.
     private static void copy(Path from, Path to) throws IOException {
         for (String name : DiskFiles.INSTANCE.list(from)) {
             Path file = from.resolve(name);

@@ -22,15 +22,15 @@ import kv.member.service.Reads;
 import kv.store.engine.KvHash;
 import kv.store.mvcc.MvccStore;
 
-/// etcd's three checks that all members have the same data, for one member.
+/// Connects one member to etcd's three checks that all members have the same data.
 ///
-/// @param peers asks the other members
+/// @param peers fetches the hashes of the other members
 public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
 
     private static final Log LOG = Log.of(CorruptionChecks.class);
 
-    /// Compares the stored data, and waits for the responses of the other members. Called on the
-    /// starting thread, before the loops run.
+    /// Compares the hash of the stored data with those of the other members, and blocks for their
+    /// responses. Called on the starting thread, before the loops run.
     ///
     /// @param durableIndex returns the newest entry that is on disk
     /// @throws kv.member.config.RefusedStart if the data of another member differs

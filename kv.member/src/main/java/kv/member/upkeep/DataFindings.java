@@ -7,13 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import kv.member.upkeep.HashWatch.Held;
 
-/// What this member's comparisons have last shown about the data of each member, for its events. A
-/// member that could not be compared keeps its finding. Any thread.
+/// The latest result of comparing each member's data, for this member's events. A member that could
+/// not be compared keeps its previous result. Any thread.
 public final class DataFindings {
 
     private final PeerHashes peers;
     private final BooleanSupplier selfContradicted;
-    /// By the names in [Held#member()].
+    /// Whether a majority contradicts each member, by the member names in [Held#member()].
     private final Map<String, Boolean> contradicted = new ConcurrentHashMap<>();
     private volatile Optional<List<String>> disputed = Optional.empty();
 
@@ -27,7 +27,7 @@ public final class DataFindings {
         return peers.name(memberId).map(this::contradicts);
     }
 
-    /// Null if that is not known.
+    /// Whether a majority contradicts the member with this name; null if that is not known.
     private Boolean contradicts(String member) {
         if (peers.ownName().filter(member::equals).isPresent()) {
             return selfContradicted.getAsBoolean();
@@ -35,8 +35,8 @@ public final class DataFindings {
         return contradicted.get(member);
     }
 
-    /// The voters whose data differs while no majority agrees, if any; an empty result until two
-    /// voters were compared.
+    /// The names of the voters whose data differs while no majority agrees. The list is empty if
+    /// there is no such dispute, and absent until two voters were compared.
     public Optional<List<String>> disputed() {
         return disputed;
     }

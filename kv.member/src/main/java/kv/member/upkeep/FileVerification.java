@@ -16,15 +16,16 @@ import kv.store.mvcc.ReadView;
 import kv.store.wal.SegmentCheck;
 import kv.store.wal.WalDirectory;
 
-/// Reads a member's data and its log again and again, slowly, to find damage before a client or a
-/// backup does. Damaged data stops the member, as it does in any read. A damaged log is only
-/// reported. The loop hands one step at a time to another thread.
+/// Scrubs a member's data and log: reads them again and again, slowly, to find damage before a
+/// client or a backup does. Damaged data stops the member, as it does in any read. A damaged log is
+/// only reported. The loop submits one step at a time to another thread.
 public final class FileVerification implements Loop {
 
     private static final Log LOG = Log.of(FileVerification.class);
     private static final int STEP_BYTES = 1 << 20;
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
-    /// A member that has just started needs its disk to catch up.
+    /// The delay of the first pass, because a member that has just started needs its disk to catch
+    /// up.
     private static final long START_DELAY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEPS_PER_SAVE = 60;
 
@@ -34,7 +35,8 @@ public final class FileVerification implements Loop {
     private final AtomicBoolean reading = new AtomicBoolean();
     private long nextStepNs = Long.MAX_VALUE;
     private long nextPassNs;
-    /// Only the steps use these two; `pass` is null before the first step of a pass.
+    /// The pass in progress; null before its first step. Only the steps use this field and the
+    /// next.
     private Pass pass;
     private int steps;
     private volatile boolean underWay;
@@ -44,8 +46,8 @@ public final class FileVerification implements Loop {
     /// What the verification needs from the member.
     ///
     /// @param view returns the newest state
-    /// @param reads runs its first argument on a thread that may block, and the second instead or
-    ///     afterwards if that has to be repeated
+    /// @param reads runs a step (its first argument) on a thread that may block. If the step is
+    ///     refused or has to be repeated, it runs the second argument
     public record Parts(Supplier<ReadView> view, Path dataDirectory, WalDirectory log, Clock clock,
             BiConsumer<Runnable, Runnable> reads) {
     }
@@ -53,7 +55,7 @@ public final class FileVerification implements Loop {
     private record Pass(RowCheck rows, SegmentCheck segments) {
     }
 
-    /// @param intervalNs from the beginning of one pass to that of the next
+    /// @param intervalNs the time from the beginning of one pass over the files to that of the next
     public FileVerification(long intervalNs, Parts parts, MetricRegistry metrics) {
         this.intervalNs = intervalNs;
         this.parts = parts;

@@ -24,8 +24,8 @@ import kv.store.engine.KvHash;
 /// warns of a difference. It needs no flag, so it raises no alarm and makes nobody read data. The
 /// loop runs on one thread; the responses arrive on others.
 ///
-/// Where members also hold etcd's hash of a compaction, that decides: it was computed from the rows
-/// themselves, and earlier releases of kvd have nothing else.
+/// If members also hold etcd's hash of a compaction, the hash decides: it was computed from the
+/// rows themselves, and earlier releases of kvd have no digests.
 public final class HashWatch {
 
     private static final Log LOG = Log.of(HashWatch.class);
@@ -34,36 +34,40 @@ public final class HashWatch {
     private final Supplier<CompletableFuture<List<Held>>> members;
     private volatile Result result = Result.NONE;
 
-    /// The hashes and digests of one member; none if they are unknown.
+    /// The compaction hashes and digests that one member holds; the lists are empty if they are
+    /// unknown.
     ///
-    /// @param contradicted whether another member says that a majority contradicts it
-    /// @param trusted whether another member says that an operator trusts its data
+    /// @param contradicted whether it is a remote member and reports that a majority contradicts it
+    /// @param trusted whether it is a remote member and reports that an operator trusts its data
     public record Held(String member, List<KvHash> hashes, List<Digest> digests, boolean voter,
             boolean contradicted, boolean trusted) {
     }
 
-    /// What has the same value at all healthy members.
+    /// Identifies one hash or digest of one compaction, which has the same value at all healthy
+    /// members.
     ///
-    /// @param revision that of the compaction
-    /// @param previous the previous compact revision, on which only a hash depends
+    /// @param revision the revision of the compaction
+    /// @param previous the previous compact revision, on which a hash depends; 0 for a digest
     record Subject(long revision, boolean digest, long previous) {
 
         static final Comparator<Subject> NEWEST_FIRST = Comparator.comparingLong(Subject::revision)
                 .reversed().thenComparing(Subject::digest).thenComparingLong(Subject::previous);
     }
 
-    /// What the latest comparison has found.
+    /// The result of comparing the members' hashes and digests.
     ///
-    /// @param revision the newest at which two members were compared, or at which one differs
+    /// @param revision the newest compact revision at which a member differs or, if none does, at
+    ///     which two members were compared
     /// @param different the names of the members that differ from most others
-    /// @param majority false if most do not agree, so that all who were compared are named
+    /// @param majority false if no majority agrees; all compared members are then listed as
+    ///     differing
     public record Result(long revision, List<String> different, boolean majority) {
 
         static final Result NONE = new Result(0, List.of(), true);
     }
 
     /// @param active whether this member leads and holds a digest or a hash
-    /// @param members asks all members, including this one
+    /// @param members fetches the hashes and digests of all members, including this one
     public HashWatch(BooleanSupplier active, Supplier<CompletableFuture<List<Held>>> members) {
         this.active = active;
         this.members = members;
@@ -74,7 +78,7 @@ public final class HashWatch {
         return result;
     }
 
-    /// Creates the loop that compares at an interval.
+    /// Creates the loop that compares the members' digests at an interval.
     public Loop loop(long intervalNs) {
         return new Periodic(0, intervalNs, _ -> check());
     }
@@ -97,11 +101,11 @@ public final class HashWatch {
         result = found;
     }
 
-    /// A member is judged by the newest compaction that it shares with another one. So one that
-    /// lags is still compared, and damage that has been compacted away no longer counts. Unlike
-    /// in [CompactionCheck], the majority is that of the members that hold this hash, because a
-    /// member holds none after a start, or if it runs etcd. But learners never outvote a majority
-    /// of the voters, see [Witnesses].
+    /// Finds the members whose data differs. Each is judged by the newest compaction that it has in
+    /// common with another member. So a lagging member is still compared, and damage that has been
+    /// compacted away no longer counts. Unlike in [CompactionCheck], the majority is that of the
+    /// members that hold this hash, because a member holds none after a start, or if it runs etcd.
+    /// But learners never outvote a majority of the voters, see [Witnesses].
     public static Result compare(List<Held> all) {
         SortedSet<String> different = new TreeSet<>();
         SortedSet<String> judged = new TreeSet<>();

@@ -10,15 +10,15 @@ import kv.store.engine.Digest;
 import kv.store.engine.KvHash;
 import kv.transport.peer.client.PeerAnswer;
 
-/// The digests and hashes of its latest compactions, which a member serves on its peer port. etcd's
-/// `/members/hashkv` would read all data if the member does not hold the hash; these pages never
-/// read any. Stateless.
+/// The HTTP pages on the peer port with the digests and hashes of a member's latest compactions.
+/// etcd's `/members/hashkv` would read all data if the member does not hold the hash; these pages
+/// never read any. Stateless.
 public final class HeldHashes {
 
-    /// The path of etcd's hashes, which are all that earlier releases of kvd compare.
+    /// The path of the page with etcd's hashes, which are all that earlier releases of kvd compare.
     public static final String PATH = "/members/compaction-hashes";
 
-    /// The path of the digests.
+    /// The path of the page with the digests.
     public static final String DIGESTS_PATH = "/members/digests";
 
     private static final int OK = 200;
@@ -29,16 +29,17 @@ public final class HeldHashes {
     private HeldHashes() {
     }
 
-    /// The page for these hashes: an array of hash, revision and previous compact revision each.
+    /// The JSON page for these hashes: for each, an array of hash, revision and previous compact
+    /// revision.
     public static String text(List<KvHash> hashes) {
         return new Gson().toJson(hashes.stream().map(hash ->
                 new long[] {Integer.toUnsignedLong(hash.hash()), hash.revision(),
                     hash.compactRevision()}).toArray(long[][]::new));
     }
 
-    /// The page for these digests: an array of value, compact revision and revision each. A member
-    /// that a majority contradicts adds a 1 to each, which kvd 0.4.0 ignores. One that an operator
-    /// trusts adds a 2, which kvd 0.5.0 ignores too.
+    /// The JSON page for these digests: for each, an array of value, compact revision and revision.
+    /// A member that a majority contradicts appends a 1 to each array, which kvd 0.4.0 ignores. A
+    /// member that an operator trusts appends a 2, which kvd 0.5.0 ignores too.
     public static String digestsText(List<Digest> digests, boolean contradicted, boolean trusted) {
         long mark = contradicted ? CONTRADICTED : TRUSTED;
         return new Gson().toJson(digests.stream().map(digest -> Arrays.copyOf(
@@ -47,7 +48,8 @@ public final class HeldHashes {
                 .toArray(long[][]::new));
     }
 
-    /// Asks a member. A page that it does not serve, or not in time, counts as empty.
+    /// Fetches the hashes and digests of a member. A page that it does not serve, or not in time,
+    /// counts as empty.
     ///
     /// @param get requests a path from the member
     static CompletableFuture<HashWatch.Held> ask(

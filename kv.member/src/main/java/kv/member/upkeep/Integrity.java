@@ -16,7 +16,7 @@ import kv.member.loop.Periodic;
 import kv.store.engine.CompactionHashes;
 import kv.store.mvcc.MvccStore;
 
-/// The checks for damage that raise no alarm, and what they have found. Any thread.
+/// Runs the checks for damaged data that raise no alarm, and reports their results. Any thread.
 public final class Integrity {
 
     private final MvccStore store;
@@ -28,8 +28,9 @@ public final class Integrity {
     private final List<Loop> loops = new ArrayList<>();
 
     /// @param leads whether this member leads, and has applied an entry of its term
-    /// @param verified the member's files
-    /// @param garbage that of the storage engine, which the report includes
+    /// @param verified what the verification of the member's files needs
+    /// @param garbage returns the storage engine's deleted but unreclaimed bytes, which the report
+    ///     includes
     public Integrity(CorruptionConfig config, Quarantine quarantine, BooleanSupplier leads,
             FileVerification.Parts verified, Supplier<Garbage> garbage, MetricRegistry metrics) {
         this.garbage = garbage;
@@ -56,8 +57,8 @@ public final class Integrity {
         return List.copyOf(loops);
     }
 
-    /// Whether this member is among those that differ. Compares now, because a new leader has no
-    /// result yet. An operator's trust and an earlier contradiction count first.
+    /// Whether this member's data differs from that of the others. Compares now, because a new
+    /// leader has no result yet. An operator's trust and an earlier contradiction take precedence.
     public CompletableFuture<Boolean> differs() {
         return quarantine.compareWithAll().thenApply(found -> quarantine.contradicted()
                 || !quarantine.trusted() && found.filter(witnesses -> HashWatch
@@ -65,7 +66,8 @@ public final class Integrity {
                         .isPresent());
     }
 
-    /// What the comparisons have shown about all members, including that of [#differs].
+    /// The verdicts on all members' data that the comparisons have shown, including the comparison
+    /// of [#differs].
     public KnownVerdicts verdicts() {
         return quarantine.known();
     }

@@ -9,16 +9,16 @@ import java.util.Set;
 import java.util.function.Function;
 import kv.member.upkeep.HashWatch.Held;
 
-/// What one member has seen of the verdicts on all members, itself included. Immutable.
+/// Which members, itself included, one member has seen contradicted or trusted. Immutable.
 ///
-/// A contradiction is remembered after the member has been healed or replaced, because the copies
-/// that it made earlier are still wrong. Only an operator's trust takes it back.
+/// A contradiction is remembered after the member has been healed or replaced, because the
+/// snapshots that it made earlier are still wrong. Only an operator's trust cancels it.
 ///
 /// @param contradicted by member id: the applied index at which it was last seen contradicted
 /// @param trusted the ids of the members that were trusted at the latest comparison
 public record KnownVerdicts(Map<Long, Long> contradicted, Set<Long> trusted) {
 
-    /// What a member knows at its start.
+    /// No verdicts, as at a member's start.
     public static final KnownVerdicts NONE = new KnownVerdicts(Map.of(), Set.of());
 
     /// Copies the collections.
@@ -27,16 +27,16 @@ public record KnownVerdicts(Map<Long, Long> contradicted, Set<Long> trusted) {
         trusted = Set.copyOf(trusted);
     }
 
-    /// Whether the state that a member had at an index may be the one that was contradicted.
-    /// Nobody knows when a difference began, so that holds for all earlier indexes.
+    /// Whether the state that a member had at a log index may be the state that was contradicted.
+    /// Nobody knows when a difference began, so a contradiction covers all earlier indexes.
     public boolean contradicts(long memberId, long index) {
         return index <= contradicted.getOrDefault(memberId, -1L);
     }
 
-    /// What is known after a comparison. It judges each member as that member would, because the
-    /// member may be stopped before its own next comparison.
+    /// The verdicts after one more comparison. Each member is judged as it would judge itself,
+    /// because it may be stopped before its own next comparison.
     ///
-    /// @param appliedIndex that of this member when the comparison began
+    /// @param appliedIndex this member's applied index when the comparison began
     /// @param ids finds the id for a member's name, if it is still a member
     KnownVerdicts after(List<Held> all, long appliedIndex, Function<String, Optional<Long>> ids) {
         Map<Long, Long> nowContradicted = new HashMap<>(contradicted);

@@ -18,11 +18,11 @@ import kv.store.engine.CompactionHashes;
 import kv.store.file.FileAccess;
 import kv.store.mvcc.MvccStore;
 
-/// Keeps the [Verdict] on this member's data, and lets no snapshot out while a majority contradicts
-/// it. The package documentation has the rules.
+/// Keeps the [Verdict] on this member's data, and refuses to send snapshots while a majority
+/// contradicts that data. The package documentation has the rules.
 ///
-/// Any thread; the lock of the instance guards changes of the verdict. As a loop, it stores them on
-/// a thread that may block.
+/// Any thread; the lock of the instance guards changes of the verdict. The loop writes these
+/// changes to disk, on a thread that may block.
 public final class Quarantine implements SnapshotGate, Loop {
 
     private static final Log LOG = Log.of(Quarantine.class);
@@ -33,11 +33,12 @@ public final class Quarantine implements SnapshotGate, Loop {
     private final VerdictFile file;
     private final DataFindings findings;
     private volatile Verdict verdict;
-    /// Stands for the state that the verdict is about: a snapshot brings another instance.
+    /// The compaction hashes of the state that the verdict is about. Installing a snapshot creates
+    /// another instance, which shows that the state was replaced.
     private volatile CompactionHashes judged;
     private volatile KnownVerdicts known = KnownVerdicts.NONE;
     private long loggedDispute;
-    /// Confined to the loop.
+    /// The verdict that was last written to disk. Confined to the loop.
     private Verdict stored;
 
     /// What the quarantine needs from its member.
@@ -66,29 +67,30 @@ public final class Quarantine implements SnapshotGate, Loop {
         return parts;
     }
 
-    /// Whether a majority of the voters has other data than this member.
+    /// Whether a majority of the voters agrees on data that differs from this member's.
     public boolean contradicted() {
         return verdict.kind() == Verdict.Kind.CONTRADICTED;
     }
 
-    /// Whether an operator has said that this member's data is right.
+    /// Whether an operator has declared this member's data correct.
     public boolean trusted() {
         return verdict.kind() == Verdict.Kind.TRUSTED;
     }
 
-    /// What the comparisons since this member's start have shown about all members.
+    /// Which members the comparisons since this member's start have shown contradicted or trusted.
     KnownVerdicts known() {
         return known;
     }
 
-    /// What the latest comparisons have shown about all members.
+    /// The latest comparison result for each member's data.
     public DataFindings findings() {
         return findings;
     }
 
-    /// Takes an operator's word that this member's data is right. Blocks until that is stored.
+    /// Records that an operator has declared this member's data correct. Blocks until that verdict
+    /// is stored.
     ///
-    /// @throws KvException if it cannot be stored
+    /// @throws KvException if the verdict cannot be stored
     public void trust() {
         synchronized (this) {
             followState();
@@ -141,7 +143,7 @@ public final class Quarantine implements SnapshotGate, Loop {
 
     /// Compares this member with the voters, and updates the verdict.
     ///
-    /// @return what they hold; empty at once if this member has nothing to compare
+    /// @return the voters' hashes and digests; empty at once if this member has nothing to compare
     CompletableFuture<Optional<Witnesses>> compare() {
         return held().isEmpty() ? CompletableFuture.completedFuture(Optional.empty())
                 : compare(parts.peers()::askVoters);
@@ -164,8 +166,8 @@ public final class Quarantine implements SnapshotGate, Loop {
         });
     }
 
-    /// Like [#compare()], but asks the learners too, and also if this member has nothing to
-    /// compare: the others may know of a verdict.
+    /// Like [#compare()], but asks the learners too, and asks even if this member has nothing to
+    /// compare, because the others may know of a verdict.
     CompletableFuture<Optional<Witnesses>> compareWithAll() {
         return compare(parts.peers()::askHeld);
     }
@@ -210,7 +212,7 @@ public final class Quarantine implements SnapshotGate, Loop {
         if (now != judged) {
             judged = now;
             if (contradicted()) {
-                rememberOwnVerdict(); // it may be from before the start, and known to nobody else
+                rememberOwnVerdict(); // the verdict may predate the start, and be known only here
             }
             clear(Verdict.NONE, "a snapshot has replaced it");
         }
@@ -244,7 +246,8 @@ public final class Quarantine implements SnapshotGate, Loop {
         store();
     }
 
-    /// After a failure, the verdict of the next compaction is the next attempt.
+    /// Writes the verdict to disk if it has changed. A failed write is not repeated until the next
+    /// compaction changes the verdict.
     private void store() {
         Verdict now = verdict;
         if (now != stored) {

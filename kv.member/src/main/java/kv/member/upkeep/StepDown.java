@@ -13,13 +13,14 @@ import kv.member.loop.Loop;
 import kv.member.loop.Periodic;
 import kv.raft.Status;
 
-/// Transfers the leadership of a member whose data is contradicted. Until a voter can take over,
-/// the member leads on: its log is sound, and may be the only one with which anyone is elected.
-/// The loop starts each attempt, which continues on kvd-raft.
+/// Transfers the leadership away from a member whose data is contradicted. Until a voter can take
+/// over, the member remains the leader: its log is sound, and may be the only one with which anyone
+/// is elected. The loop starts each attempt, which continues on kvd-raft.
 public final class StepDown {
 
     private static final Log LOG = Log.of(StepDown.class);
-    /// In election timeouts. Writes wait during a transfer, so one that fails must be rare.
+    /// The pause after a failed leadership transfer, in election timeouts. Writes wait during a
+    /// transfer, so failing transfers must be rare.
     private static final int PAUSE_AFTER_FAILURE = 10;
 
     private final BooleanSupplier due;
@@ -36,7 +37,7 @@ public final class StepDown {
         this.electionMs = electionMs;
     }
 
-    /// Creates the loop, which looks twice in an election timeout.
+    /// Creates the loop, which checks twice per election timeout whether to step down.
     public Loop loop() {
         return new Periodic(0, TimeUnit.MILLISECONDS.toNanos(electionMs) / 2,
                 _ -> due.getAsBoolean() ? attempt() : Periodic.DONE);
@@ -48,7 +49,8 @@ public final class StepDown {
         return done;
     }
 
-    /// The voters take turns, so that two contradicted ones do not choose each other for ever.
+    /// Transfers the leadership to a voter that is up to date. The target rotates among these
+    /// voters, so that two contradicted ones do not choose each other for ever.
     private void transfer(Status status, CompletableFuture<Void> done) {
         List<Status.Peer> able = status.peers().stream()
                 .filter(peer -> peer.id() != status.id() && !peer.learner() && peer.recentActive()

@@ -1,19 +1,20 @@
 package kv.member.upkeep;
 
-/// What a member knows about its own data. Immutable.
+/// Whether a member's own data is clear, contradicted by a majority, or trusted by an operator.
+/// Immutable.
 ///
 /// @param revision the newest compaction that the verdict takes into account
 record Verdict(Kind kind, long revision) {
 
     static final Verdict NONE = new Verdict(Kind.CLEAR, 0);
 
-    /// Whether the data may spread.
+    /// The status of a member's data, which decides whether it may lead and send snapshots.
     enum Kind {
-        /// Nothing speaks against the data.
+        /// No comparison contradicts the data.
         CLEAR,
-        /// A majority of the voters has other data.
+        /// A majority of the voters agrees on different data.
         CONTRADICTED,
-        /// An operator has said that the data is right, whatever the others have.
+        /// An operator has declared the data correct, whatever the other members have.
         TRUSTED
     }
 

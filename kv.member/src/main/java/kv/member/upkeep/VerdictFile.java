@@ -29,7 +29,8 @@ final class VerdictFile {
         path = DataDirectory.verdict(dataDirectory);
     }
 
-    /// A file that cannot be read counts as a contradiction, which the next agreement ends.
+    /// Reads the stored verdict. An unreadable file counts as a contradiction, which ends when a
+    /// majority next agrees with this member.
     Verdict read() {
         if (!files.exists(path)) {
             return Verdict.NONE;
@@ -52,8 +53,9 @@ final class VerdictFile {
 
     /// Stores the verdict durably, or logs why it cannot.
     ///
-    /// @param current is asked under the lock, so that an older verdict never replaces a newer one
-    /// @return whether it is stored
+    /// @param current supplies the verdict under the lock, so that an older verdict never replaces
+    ///     a newer one
+    /// @return whether the verdict is stored
     synchronized boolean write(Supplier<Verdict> current) {
         Verdict verdict = current.get();
         try {

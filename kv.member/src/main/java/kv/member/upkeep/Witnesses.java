@@ -8,27 +8,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kv.member.upkeep.HashWatch.Held;
 
-/// What the digests and hashes of the voters say about the data of one member. Immutable.
+/// The digests and hashes of the voters, by which the data of one member is judged. Immutable.
 ///
-/// Learners are no witnesses: they often have a copy of one leader's state, and there may be any
-/// number of them.
+/// Learners do not count: they often have a copy of one leader's state, and there may be any number
+/// of them.
 ///
 /// @param self the name of the member that is judged
-/// @param all that member and all voters, also those that hold nothing or have not responded
+/// @param all the checksums of the judged member and of all voters, including those that hold none
+///     or have not responded
 record Witnesses(String self, List<Held> all) {
 
     /// A compaction after which a majority of the voters has the same data.
     ///
-    /// @param agrees whether the member has that data too
+    /// @param agrees whether the judged member has that data too
     record Majority(long revision, boolean agrees) {
     }
 
-    /// The number of voters that must agree. One voter alone outweighs nobody.
+    /// The number of voters that must agree: a majority, and at least two, because one voter alone
+    /// cannot outvote another member.
     static long quorum(List<Held> all) {
         return Math.max(2, all.stream().filter(Held::voter).count() / 2 + 1);
     }
 
-    /// The newest such compaction of those that the member holds.
+    /// The newest of the judged member's compactions on whose data a majority of the voters agrees.
     Optional<Majority> majority() {
         for (var subject : HashWatch.holdersByValue(all).entrySet()) {
             Collection<List<String>> groups = subject.getValue().values();
@@ -42,8 +44,9 @@ record Witnesses(String self, List<Held> all) {
         return Optional.empty();
     }
 
-    /// The newest compaction that enough voters hold to serve without the receiver of a snapshot,
-    /// if at most half of them agree with the member. Its snapshot would then decide by chance
+    /// The revision of a dispute that forbids a snapshot for `receiver`; empty if there is none. It
+    /// is the newest compaction that a quorum of voters holds without the receiver, if at most half
+    /// of them agree with the judged member. That member's snapshot would then decide by chance
     /// which data becomes that of the majority. A voter that is already contradicted does not
     /// count.
     OptionalLong dispute(String receiver) {

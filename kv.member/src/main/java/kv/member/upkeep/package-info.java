@@ -21,11 +21,11 @@
 /// Every member also compares itself with the voters ([Witnesses]), at the same interval and before
 /// each snapshot for another member. If a majority of all voters, and at least two, agree on other
 /// data, its [Verdict] is *contradicted*: [Quarantine] lets no snapshot out, and [StepDown] gives
-/// up the leadership. Silence is never evidence, so members that are down, run etcd or hold no
-/// common compaction hold nothing up. The verdict is stored ([VerdictFile]), because a restart
-/// loses the digests. It ends when a majority agrees at a later compaction, a snapshot replaces the
-/// state, the member is the only voter, or an operator trusts its data. Each member also
-/// remembers whom it has seen contradicted ([KnownVerdicts]), so that it can withdraw their
+/// up the leadership. A missing response is never evidence, so members that are down, run etcd or
+/// hold no common compaction block nothing. The verdict is stored ([VerdictFile]), because a
+/// restart loses the digests. It ends when a majority agrees at a later compaction, a snapshot
+/// replaces the state, the member is the only voter, or an operator trusts its data. Each member
+/// also remembers whom it has seen contradicted ([KnownVerdicts]), so that it can withdraw their
 /// snapshots from the backup when it leads.
 ///
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a

@@ -75,7 +75,8 @@ class StoredVotersTest {
         assertTrue(refusal(members(NodeIds.of(1, 2, 5), 3, 4)).contains("member 3 as a learner"));
     }
 
-    /// The table of etcd 3.4 lacks a member of a restored cluster until that has started.
+    /// The member table of etcd 3.4 is missing a member of a restored cluster until that member has
+    /// started.
     @Test
     void refusesAConfigurationThatLacksAVoter() {
         assertTrue(refusal(members(NodeIds.of(1, 3, 5), 4)).contains("lacks the voter 2"));

@@ -42,7 +42,8 @@ class CatchUpTest {
         assertEquals(3, two.log.firstIndex());
     }
 
-    /// After a crash, the member would start with a log that does not follow its state.
+    /// Otherwise, after a crash, the member would start with a log that does not continue its
+    /// state.
     @Test
     void neitherASnapshotNorALaterEntryIsAcknowledgedBeforeItIsInstalled() {
         fallBehindTheLeadersLog();
@@ -103,7 +104,7 @@ class CatchUpTest {
         assertEquals(List.of("ignore snapshot 1"), two.outputs.notes);
     }
 
-    /// The Raft core counts with the members of a snapshot as soon as it has accepted it.
+    /// The Raft core uses the members of a snapshot as soon as it has accepted the snapshot.
     @Test
     void theMemberListMayDifferFromRaftsOnlyWhileASnapshotIsInstalled() {
         var otherMembers = new RaftEvent.Listed(ConfState.ofVoters(1, 2));
@@ -129,7 +130,7 @@ class CatchUpTest {
         assertEquals(APPLIED, two.put("b").outcome());
     }
 
-    /// A starting member would otherwise wait for the timeout of its announcement.
+    /// A starting member would otherwise wait until the write that publishes its URLs times out.
     @Test
     void aSnapshotFailsOnlyTheMembersOwnWritesThatAreUnderWay() {
         fallBehindTheLeadersLog();
@@ -158,7 +159,7 @@ class CatchUpTest {
         assertEquals(4, two.log.firstIndex());
     }
 
-    /// The first parts of a large entry reach the engine before the entry is reported.
+    /// The first parts of a large entry reach the engine before the entry is reported as applied.
     @Test
     void theLogIsNotCutAtAnEntryThatIsNotReportedAsApplied() {
         two.machine.pause();
@@ -258,7 +259,7 @@ class CatchUpTest {
         assertEquals(List.of(), emptied.applied());
     }
 
-    /// Member 2 lacks entry 2, which the leader has only in its state.
+    /// Makes member 2 miss entry 2, which the leader has compacted out of its log.
     private void fallBehindTheLeadersLog() {
         cluster.isolate(two);
         one.put("a");

@@ -23,7 +23,8 @@ import kv.raft.model.Proposal;
 import kv.raft.model.SoftState;
 import org.junit.jupiter.api.Test;
 
-/// Who follows a leader that has exited, is silent or hands over, how soon, and what is reported.
+/// Which member succeeds a leader that has exited, is silent or hands over; how soon; and what is
+/// reported.
 class FailoverTest {
 
     /// The time between the campaigns of two voters.
@@ -183,7 +184,8 @@ class FailoverTest {
                 three.applied().stream().sorted().toList());
     }
 
-    /// Held as a command, it would be appended as one, and change no member's configuration.
+    /// If the membership change were held as a command, it would be appended as one, and change no
+    /// member's configuration.
     @Test
     void aForwardedChangeOfMembersKeepsItsKindAfterATransfer() {
         cluster.isolate(three);
@@ -298,7 +300,7 @@ class FailoverTest {
         assertEquals(1, two.loop.state().leaderChanges());
     }
 
-    /// The others may not know of its removal, and then need its vote.
+    /// The other members may not know of the member's removal, and then need its vote.
     @Test
     void aRemovedMemberThatKnowsNoLeaderDoesNotStopYet() {
         two.tell(new RaftEvent.Gone(one.id));
@@ -405,7 +407,7 @@ class FailoverTest {
         assertEquals(List.of(), one.applied());
     }
 
-    /// Its client may have given up and written again by the time that there is a leader.
+    /// The write's client may have given up and written again by the time that there is a leader.
     @Test
     void aWriteWithoutATermIsNotHeldLongAfterATransfer() {
         requestTransfer(three, 1);

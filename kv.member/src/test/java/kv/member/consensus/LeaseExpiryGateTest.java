@@ -55,7 +55,8 @@ class LeaseExpiryGateTest {
             () -> MemberPrograms.KVD_ALONE, new Audit("m", true, 1 << 20, cluster, metrics),
             one.loop.state(), apply, store::view);
 
-    /// Before that, revocations of earlier leaders may wait to be applied.
+    /// Until an entry of the leader's term is applied, lease revocations of earlier leaders may
+    /// still wait to be applied.
     @Test
     void timersRunOnlyWhileTheMemberLeadsAndHasAppliedAnEntryOfThatTerm() {
         assertTrue(gate.leads());

@@ -19,7 +19,8 @@ import kv.raft.model.Payload;
 import kv.raft.model.RaftConfig;
 import org.junit.jupiter.api.Test;
 
-/// Each proposal gets one result, and an error says truly whether it may still take effect.
+/// Each proposal gets one result, and an error says correctly whether the proposal may still take
+/// effect.
 class ProposalOutcomesTest {
 
     private final ScriptedCluster cluster = new ScriptedCluster(3);
@@ -70,7 +71,7 @@ class ProposalOutcomesTest {
         assertEquals(List.of(), one.applied());
     }
 
-    /// Behind long entries, each attempt to revoke a lease could time out before its turn.
+    /// Behind long entries, each attempt to revoke a lease could time out before it is applied.
     @Test
     void aWriteForOneLeadersTermHasNoTimeLimit() {
         one.machine.pause();
@@ -182,7 +183,8 @@ class ProposalOutcomesTest {
         assertTrue(two.isWokenBy(new RaftEvent.Applied(1)));
     }
 
-    /// Such a report wakes nobody, so the loop must not go to sleep on it.
+    /// An `Applied` event may not wake the loop, so the loop must not go to sleep while one is
+    /// queued.
     @Test
     void aReportThatArrivesAtTheEndOfATurnCausesAnother() {
         one.tell(new RaftEvent.MoveLeader(9, cluster.nowNs() + 1, Runnable::run,

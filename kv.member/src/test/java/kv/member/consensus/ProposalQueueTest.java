@@ -140,7 +140,7 @@ class ProposalQueueTest {
         assertEquals(flood.subList(2, 3), batch());
     }
 
-    /// The Raft core takes one at a time, and none as a command.
+    /// The Raft core takes one membership change at a time, and none as a command.
     @Test
     void changesOfMembersOfAnySizeLeaveTheQueueAlone() {
         CommandPayload change = CommandPayload.ofChange(

@@ -9,7 +9,7 @@ import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
 
-/// Records the output of a raft loop, and plays its disk.
+/// Records the output of a Raft loop, and simulates its disk.
 final class RecordedOutputs implements RaftOutputs {
 
     final List<Message> sent = new ArrayList<>();

@@ -17,7 +17,7 @@ import kv.raft.model.Message;
 import org.junit.jupiter.api.Test;
 
 /// A write that is lost with its leader is repeated, but no write is applied twice, and none after
-/// its client has given it up. Without its guard, each scenario ends in such a history.
+/// its client has given it up. Each scenario violates that if the check that it tests is removed.
 class RepeatedProposalsTest {
 
     private static final List<String> ONCE = List.of("a");
@@ -54,7 +54,7 @@ class RepeatedProposalsTest {
         write.assertFailedWith(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL);
     }
 
-    /// If it kept its old term, the next change of the leader would queue it a second time.
+    /// If the write kept its old term, the next change of the leader would queue it a second time.
     @Test
     void aWriteThatWaitsToBeRepeatedIsNotLostAgain() {
         cluster.drop(Packet::isProposal);
@@ -105,7 +105,7 @@ class RepeatedProposalsTest {
         assertAllApply(ONCE);
     }
 
-    /// A leader that runs etcd passes it on when it has been deposed.
+    /// A deposed leader that runs etcd passes such a proposal on to the next leader.
     @Test
     void aProposalWithoutATermIsNotRepeated() {
         two.outputs.leaderTakesTermProposals = false;
@@ -148,7 +148,7 @@ class RepeatedProposalsTest {
         assertAllApply(ONCE);
     }
 
-    /// It is forwarded without a term, so a deposed leader passes it on.
+    /// A membership change is forwarded without a term, so a deposed leader passes it on.
     @Test
     void aForwardedChangeOfMembersIsNotRepeated() {
         cluster.delay(packet -> packet.isProposal() && packet.to() == one.id);
@@ -197,7 +197,7 @@ class RepeatedProposalsTest {
         assertEquals("context deadline exceeded", write.outcome());
     }
 
-    /// No client would give it up before its own next write.
+    /// The member's own write has no client that would give it up before writing again.
     @Test
     void aWriteOfTheMemberItselfIsNotRepeatedAfterAClientsWrite() {
         cluster.isolate(one);
@@ -255,7 +255,7 @@ class RepeatedProposalsTest {
         cleanUp.assertFailedWith(ErrorCode.TIMEOUT);
     }
 
-    /// Such as the revocation of an expired lease, which the next leader may have renewed.
+    /// An example is the revocation of an expired lease, which the next leader may have renewed.
     @Test
     void aWriteForOneLeadersTermIsNotSentToTheNextLeader() {
         cluster.elect(three);
@@ -334,7 +334,7 @@ class RepeatedProposalsTest {
 
         @Override
         public void onCancel(Runnable action) {
-            // nobody can cancel it
+            // nobody can cancel a clean-up call
         }
     }
 }

@@ -20,7 +20,8 @@ import kv.raft.model.RaftConfig;
 /// happens by chance, and time passes only in [#tick] and [#pass].
 ///
 /// Each action of the test ends with [#run]: all that is not dropped, delayed, stalled or paused
-/// takes place at once. At the start, member 1 leads term 1 and all have applied its first entry.
+/// takes place at once. At the start, member 1 leads term 1 and all members have applied its first
+/// entry.
 final class ScriptedCluster implements Clock {
 
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -34,6 +35,8 @@ final class ScriptedCluster implements Clock {
     private Predicate<Packet> delayRule = _ -> false;
     private long nowNs = TimeUnit.HOURS.toNanos(1);
 
+    /// One message on the scripted network.
+    ///
     /// @param content a [Message] or a [TermProposal]
     record Packet(long from, long to, Object content) {
 
@@ -84,22 +87,22 @@ final class ScriptedCluster implements Clock {
         return 0;
     }
 
-    /// Loses these packets from now on, besides those of earlier calls.
+    /// Drops the matching packets from now on, in addition to those of earlier calls.
     void drop(Predicate<Packet> packets) {
         dropRule = dropRule.or(packets);
     }
 
-    /// Loses all packets from and to a member.
+    /// Drops all packets from and to a member.
     void isolate(ScriptedMember member) {
         drop(packet -> packet.from() == member.id || packet.to() == member.id);
     }
 
-    /// Loses no more packets.
+    /// Stops dropping packets.
     void heal() {
         dropRule = _ -> false;
     }
 
-    /// Keeps these packets until [#deliverDelayed].
+    /// Holds the matching packets back until [#deliverDelayed].
     void delay(Predicate<Packet> packets) {
         delayRule = packets;
     }
@@ -112,7 +115,7 @@ final class ScriptedCluster implements Clock {
         run();
     }
 
-    /// Makes a member win the next term now, as if its leader had told it to take over.
+    /// Makes a member win the next term now, as if its leader had transferred the leadership to it.
     void elect(ScriptedMember member) {
         RaftView view = member.loop.view();
         member.receive(new Message.TimeoutNow(member.id, view.leader(), view.term()));

@@ -65,7 +65,7 @@ final class ScriptedMember {
                         TIMEOUT_TICKS * ScriptedCluster.TICK_NS, ProposalCheck.NONE));
     }
 
-    /// Proposes a client's write, which the state machine knows by its key.
+    /// Proposes a client's put, which the state machine records by its key.
     ScriptedWrite put(String key) {
         return put(key, 0);
     }
@@ -86,7 +86,7 @@ final class ScriptedMember {
                 proposer.proposeAsLeader(leaderTerm, Runnable::run, command(key, 0), write));
     }
 
-    /// Proposes a client's change of members, which the state machine knows as "learner ID".
+    /// Proposes a client's addition of a learner, which the state machine records as "learner ID".
     ScriptedWrite addLearner(long learner) {
         return submit(write -> proposer.proposeChange(ClientCall.unlimited(),
                 ConfChange.single(ConfChange.Kind.ADD_LEARNER, learner),
@@ -111,7 +111,8 @@ final class ScriptedMember {
         return machine.writes();
     }
 
-    /// Drops the applied entries, so that a member which lacks one needs a snapshot.
+    /// Drops the applied entries from the log, so that a member which is missing one needs a
+    /// snapshot.
     void compactLog() {
         log.compact(machine.takeSnapshot());
     }

@@ -19,13 +19,14 @@ final class ScriptedOutputs implements RaftOutputs {
 
     /// While set, the disk completes nothing.
     boolean diskStalled;
-    /// Cleared, the member forwards commands without a term, as to a leader that runs etcd.
+    /// If false, the member forwards commands without a term, as to a leader that runs etcd.
     boolean leaderTakesTermProposals = true;
     /// The members to which there is no connection.
     final Set<Long> unreachable = new HashSet<>();
     /// The commit index that was last passed to the disk.
     long writtenCommit;
-    /// What the loop has recorded, discarded and reported, in order.
+    /// A text for each log mark, load of entries, ignored snapshot and lost log of a peer, in
+    /// order.
     final List<String> notes = new ArrayList<>();
     private final long id;
     private final ScriptedCluster cluster;

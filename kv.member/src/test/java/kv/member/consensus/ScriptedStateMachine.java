@@ -19,11 +19,12 @@ import kv.raft.model.Entry;
 import kv.raft.model.EntryId;
 import kv.raft.model.SnapshotMeta;
 
-/// Plays kvd-apply for a [ScriptedMember]. Its state is the list of applied writes, so a write that
-/// is applied twice shows twice.
+/// Simulates kvd-apply for a [ScriptedMember]. Its state is the list of applied writes, so a write
+/// that is applied twice shows twice.
 final class ScriptedStateMachine {
 
-    /// Entries after this index wait, and so does all that follows them.
+    /// The highest index that may be applied. Later entries wait, and so does every task behind
+    /// them.
     long appliesUpTo = Long.MAX_VALUE;
     boolean engineBehind;
     private final ProposalRegistry registry;
@@ -68,6 +69,8 @@ final class ScriptedStateMachine {
         snapshots.put(snapshot, sender.snapshots.get(snapshot));
     }
 
+    /// Queues work from the Raft loop.
+    ///
     /// @param task an [Entry], a [SnapshotMeta] or a [ReadBatch]
     void enqueue(Object task) {
         if (task instanceof ReadBatch batch) {
@@ -77,7 +80,8 @@ final class ScriptedStateMachine {
         }
     }
 
-    /// Does what may be done now. Returns whether there was anything.
+    /// Applies the entries, installs the snapshot and runs the reads that may proceed now. Returns
+    /// whether it applied or installed anything.
     boolean run(RaftLoop loop) {
         int before = tasks.size();
         while (tasks.peek() instanceof Entry entry && entry.index() <= appliesUpTo) {

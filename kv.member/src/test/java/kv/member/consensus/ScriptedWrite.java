@@ -6,7 +6,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.member.consensus.command.PendingProposal;
 
-/// What the caller of a write in a [ScriptedCluster] has been told.
+/// The result that the caller of a write in a [ScriptedCluster] has received.
 final class ScriptedWrite implements PendingProposal.Waiter {
 
     static final String WAITING = "waiting";

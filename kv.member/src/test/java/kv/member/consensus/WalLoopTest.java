@@ -42,7 +42,7 @@ class WalLoopTest {
     private WalDirectory directory;
     private Wal wal;
     private WalLoop loop;
-    /// Each report, with the newest durable entry at that moment.
+    /// Each event that the loop has reported, with the newest durable entry at that moment.
     private final List<String> reports = new ArrayList<>();
     private final List<Long> batchesAtReports = new ArrayList<>();
     private int syncs;
@@ -160,7 +160,8 @@ class WalLoopTest {
                 reports);
     }
 
-    /// The event about a stalled disk compares that number from time to time.
+    /// The detection of a stalled disk polls the number of the current batch, and compares it with
+    /// the previous one.
     @Test
     void eachBatchHasANumberOfItsOwnWhileItIsWritten() {
         for (int index = 1; index <= 3; index++) {

@@ -11,7 +11,7 @@ class SamplerTest {
 
     private final Sampler sampler = new Sampler();
 
-    /// The lines for 50,000 slow requests within one second.
+    /// The number of log lines that are allowed for 50,000 slow requests within one second.
     private long lines(long second) {
         return LongStream.range(0, 50_000)
                 .filter(request -> sampler.takes(second * SECOND_NS + request * 20_000)).count();

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A cluster is written as one word for each member, of which the first is judged. The letter is
-/// its data, or `-` if it holds nothing. `L` marks a learner, `!` a contradicted member, and `<`
-/// one that has only an older compaction.
+/// A cluster is written as one word for each member; the first member is judged. The letter is a
+/// member's data, or `-` if it holds no digest. `L` marks a learner, `!` a contradicted member, and
+/// `<` one that has only an older compaction.
 class WitnessesTest {
 
     private static List<Held> cluster(String words) {

@@ -108,7 +108,7 @@ class RaftLogTest {
         assertEquals(List.of(), log.takeCommitted());
     }
 
-    /// The backlog first stays short, and then grows.
+    /// The backlog of unwritten entries first stays short, and then grows.
     @Test
     void unwrittenEntriesAreKeptHoweverFarTheDiskLags() {
         RaftLog log = open(0, 0);

@@ -74,7 +74,7 @@ final class MessageParser {
         return new EntryId(next(), next());
     }
 
-    /// Leaves the last number, which is the commit index.
+    /// Parses the entries of an append, and leaves the last number, which is the commit index.
     private List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
         while (numbers.size() > 1) {

@@ -2,7 +2,7 @@ package kv.raft.testing;
 
 import java.util.function.BooleanSupplier;
 
-/// Bounds the loops of tests, so that a node that never comes to rest fails instead of hanging.
+/// Bounds the loops of tests, so that a node that never becomes idle fails instead of hanging.
 public final class Rounds {
 
     private static final int LIMIT = 200;

@@ -10,28 +10,29 @@ import kv.member.consensus.RaftView;
 import kv.member.loop.Clock;
 
 /// Ends the wait for a leader's response as soon as another leader is known, so that the request
-/// can go there. A silent leader closes no connection, so only a timeout would end it otherwise.
-/// Any thread.
+/// can be sent to the new leader. A silent leader closes no connection, so otherwise only a timeout
+/// would end the wait. Any thread.
 public final class LeaderChanges {
 
     private final Supplier<RaftView> view;
     private final Clock clock;
-    /// Each open wait, and the view in which it began. Guarded by `this`.
+    /// Each unfinished wait for a response, with the Raft view in which it began. Guarded by
+    /// `this`.
     private final Map<CompletableFuture<?>, RaftView> waits = new LinkedHashMap<>();
 
-    /// @param view supplies this member's current view
+    /// @param view supplies this member's current view of term and leader
     public LeaderChanges(Supplier<RaftView> view, Clock clock) {
         this.view = view;
         this.clock = clock;
     }
 
-    /// Called when the view has a new leader. Returns at once, so that the raft loop does not
-    /// repeat the requests itself.
+    /// Called when a new leader becomes known. Fails the outdated waits asynchronously, so that the
+    /// Raft loop does not repeat the requests itself.
     public void onNewLeader() {
         clock.after(0, () -> outdatedWaits().forEach(LeaderChanges::fail));
     }
 
-    /// Whether a leader is known that was not the leader of the view `earlier`, in its term.
+    /// Whether a leader is known now, and the leader or the term differs from the view `earlier`.
     public boolean hasNewLeaderSince(RaftView earlier) {
         RaftView now = view.get();
         return now.hasLeader()
@@ -40,7 +41,7 @@ public final class LeaderChanges {
 
     /// Waits for `response`, but only until there is a new leader. A later response is dropped.
     ///
-    /// @param asked the view by which the receiver of the request was chosen
+    /// @param asked the Raft view at the time when the request was sent to the leader
     /// @return the result of `response`; fails with an [IOException] if a new leader comes first
     public <T> CompletableFuture<T> untilNewLeader(RaftView asked, CompletableFuture<T> response) {
         CompletableFuture<T> wait = response.copy();

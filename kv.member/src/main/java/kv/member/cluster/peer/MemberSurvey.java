@@ -30,17 +30,21 @@ public final class MemberSurvey {
     private final Function<List<URI>, CompletableFuture<Optional<Program>>> remote;
     private final LongUnaryOperator linkedSinceNs;
     private final Map<Long, Response> responses = new ConcurrentHashMap<>();
-    /// Unlike a response, this is kept while a member is down.
+    /// Whether each member needs etcd's compaction hashes, by member id. Unlike a response, the
+    /// value is kept while the member is down.
     private final Map<Long, Boolean> needsHashes = new ConcurrentHashMap<>();
     private volatile Consumer<Programs> listener = _ -> { };
 
+    /// The program that a member has last reported.
+    ///
     /// @param linkedSinceNs when the link to the member was established, as of the request
     private record Response(Program program, long linkedSinceNs) {
     }
 
     /// @param own returns the version that this member reports
     /// @param remote requests the program of the member at some URLs
-    /// @param linkedSinceNs see [PeerLinks#activeSinceNs(long)]
+    /// @param linkedSinceNs returns when the link to a member was established, see
+    ///     [PeerLinks#activeSinceNs(long)]
     public MemberSurvey(long selfId, Supplier<PeerVersion> own, Supplier<Membership> membership,
             Function<List<URI>, CompletableFuture<Optional<Program>>> remote,
             LongUnaryOperator linkedSinceNs) {
@@ -56,12 +60,12 @@ public final class MemberSurvey {
         return own.get();
     }
 
-    /// Sets the receiver of the result of each [#ask()]. It is called on any thread.
+    /// Sets the listener that gets the result of each [#ask()]. It is called on any thread.
     public void onResponses(Consumer<Programs> receiver) {
         listener = receiver;
     }
 
-    /// Asks all members. Completes when each has responded or has run out of time.
+    /// Asks all other members for their programs. Completes when each has responded or timed out.
     public CompletableFuture<Programs> ask() {
         return CompletableFuture.allOf(membership.get().members().stream()
                 .filter(member -> member.id() != selfId).map(this::ask)
@@ -79,9 +83,9 @@ public final class MemberSurvey {
                 first -> first.complete() ? CompletableFuture.completedFuture(first) : ask());
     }
 
-    /// Asks members that this one does not know from its log yet, twice if necessary.
+    /// Asks peers that are not in this member's log yet for their programs, twice if necessary.
     ///
-    /// @return the programs of those that have responded, as if there were no others
+    /// @return the programs of the peers that have responded, as if there were no other members
     public CompletableFuture<Programs> askNewPeers(List<MemberRow> peers) {
         return CompletableFuture.allOf(peers.stream().map(peer -> ask(peer).thenCompose(
                 _ -> responses.containsKey(peer.id())
@@ -101,8 +105,9 @@ public final class MemberSurvey {
                 }, () -> responses.remove(member.id())));
     }
 
-    /// Whether another member [Program#needsHashes()], by its last response. One that has never
-    /// responded may need them, unless it has never started, and so has no client URLs.
+    /// Whether another member needs etcd's compaction hashes ([Program#needsHashes()]), by its last
+    /// response. A member that has never responded may need them, unless it has never started, and
+    /// so has no client URLs.
     public boolean othersNeedHashes() {
         return membership.get().members().stream().anyMatch(member -> member.id() != selfId
                 && needsHashes.getOrDefault(member.id(), !member.clientUrls().isEmpty()));
@@ -123,14 +128,15 @@ public final class MemberSurvey {
         return new Programs(known, !members.isEmpty() && known.size() == members.size());
     }
 
-    /// The version that all members understand: that of the cluster or, while it has none, the
-    /// lowest of the members. Empty if neither is known.
+    /// The etcd version that all members understand: the cluster version or, while there is none,
+    /// the lowest version of the members. Empty if neither is known.
     public Optional<PeerVersion> oldest() {
         return ClusterVersions.decided(membership.get().version()).or(() -> programs().lowest());
     }
 
-    /// Whether the members run kvd or etcd. A response of kvd counts only while the link to that
-    /// member lasts, because a member that has stopped may come back as etcd.
+    /// Whether all members run kvd, some run etcd, or that is unknown. A response of kvd counts
+    /// only while the link to that member lasts, because a member that has stopped may come back as
+    /// etcd.
     public MemberPrograms kinds() {
         boolean all = true;
         for (MemberRow member : membership.get().members()) {

@@ -9,12 +9,13 @@ import java.util.Optional;
 /// big-endian number of eight bytes. A TTL of 0 means that the lease does not exist.
 public final class RenewalBatch {
 
-    /// The path on the peer port. etcd responds with 404 there, and earlier releases of kvd with
-    /// 400.
+    /// The HTTP path of batched renewals on the peer port. etcd responds with 404 there, and
+    /// earlier releases of kvd with 400.
     public static final String PATH = "/leases/batch";
-    /// The most renewals in one request.
+    /// The maximum number of lease renewals in one request.
     public static final int MAX_LEASES = 1_024;
-    /// In place of a TTL: there is no result yet, so this lease needs a request of its own.
+    /// Sent in place of a TTL if a renewal has no result yet; that lease then needs a separate
+    /// request.
     public static final long OPEN = -1;
 
     private RenewalBatch() {

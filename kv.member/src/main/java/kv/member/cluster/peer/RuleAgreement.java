@@ -22,9 +22,9 @@ import kv.store.schema.MemberRow;
 /// Keeps the [ApplyRules] in the log equal to those of the etcd members. Every kvd member proposes
 /// them, because the leader may be etcd. Any thread.
 ///
-/// Only a start is refused because of another member's release. A member that runs stays in the
-/// quorum, and logs what should be updated. So does one that has converted a directory of etcd,
-/// because etcd no longer starts there either.
+/// Another member's etcd release can only prevent a start. A running member stays in the quorum,
+/// and logs which member should be updated. So does a member that has converted a directory of
+/// etcd, because etcd no longer starts on that directory either.
 public final class RuleAgreement {
 
     private static final Log LOG = Log.of(RuleAgreement.class);
@@ -39,7 +39,8 @@ public final class RuleAgreement {
     /// Whether this is the first start of a member that joins, or takes over from etcd.
     private volatile boolean first;
 
-    /// @param features returns the features that are on
+    /// @param features returns which features that make deviations matter are on, such as
+    ///     authentication
     /// @param converted returns whether this member has converted a directory of etcd
     public RuleAgreement(MemberSurvey survey, Cluster cluster,
             Supplier<Set<Deviation.Feature>> features, BooleanSupplier converted,
@@ -59,13 +60,14 @@ public final class RuleAgreement {
                 .assume(survey.askNewPeers(peers).join().rules(ApplyRules.CURRENT, ""));
     }
 
-    /// Called on the starting thread if this start converts a directory of etcd.
+    /// Marks this start as a takeover, which converts a data directory of etcd. Called on the
+    /// starting thread.
     public void takeOver() {
         first = true;
     }
 
-    /// Checks the stored state against the other members, and waits for their responses. Called on
-    /// the starting thread, before the loops run.
+    /// Checks that this member may start beside the etcd releases of the other members, and blocks
+    /// for their responses. Called on the starting thread, before the loops run.
     ///
     /// @throws RefusedStart if this member could drop writes that another has acknowledged
     public void requireCompatible() {
@@ -83,10 +85,11 @@ public final class RuleAgreement {
         });
     }
 
-    /// Checks the state again after the log is replayed, and from then on follows the members.
+    /// Repeats the compatibility check after the log is replayed, and from then on proposes rules
+    /// whenever the members' releases require it.
     ///
-    /// Other rules than those of the cluster version are proposed even if they are in effect here,
-    /// because this member may only have assumed them. So no member keeps such rules to itself.
+    /// Rules that differ from those of the cluster version are proposed even if they are in effect
+    /// here, because this member may only have assumed them. So all members learn of such rules.
     ///
     /// @return the command that must be applied before clients are served, if there is one; fails
     ///     with a [RefusedStart] as [#requireCompatible()] does
@@ -104,8 +107,8 @@ public final class RuleAgreement {
         });
     }
 
-    /// Proposes the rules for these programs, if they are not in effect. A lost proposal is made
-    /// again at the next call.
+    /// Proposes the apply rules that the members' programs require, unless they are in effect. A
+    /// lost proposal is made again at the next call.
     void update(Programs programs) {
         if (!begun) {
             return;

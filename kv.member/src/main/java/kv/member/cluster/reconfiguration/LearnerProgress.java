@@ -9,8 +9,8 @@ import java.util.function.LongPredicate;
 import kv.member.consensus.RaftEvent;
 import kv.raft.Status;
 
-/// How far the learners have come, as their leader sees it. A new one cannot tell that itself,
-/// because it serves no clients until it has caught up.
+/// Reports how far each learner is behind, as the leader sees it. A new learner cannot report that
+/// itself, because it serves no clients until it has caught up.
 ///
 /// @param connected returns whether a member is connected now
 public record LearnerProgress(Consumer<RaftEvent> raft, LongPredicate connected) {
@@ -18,7 +18,7 @@ public record LearnerProgress(Consumer<RaftEvent> raft, LongPredicate connected)
     private static final long TIMEOUT_S = 2;
 
     /// The response to the call `/kvd/learners`: by the id of each connected learner, the number of
-    /// committed entries that it lacks. Empty unless this member leads. Blocks.
+    /// committed entries that it is missing. Empty unless this member leads. Blocks.
     public Map<String, Long> report() {
         var asked = new CompletableFuture<Status>();
         raft.accept(new RaftEvent.Inspect(asked::complete));

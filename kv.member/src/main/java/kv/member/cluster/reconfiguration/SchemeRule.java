@@ -9,24 +9,25 @@ import kv.api.StatusCode;
 import kv.member.cluster.MemberPrograms;
 import kv.net.Url;
 
-/// Decides whether peer URLs with the scheme of a transport plugin may be proposed. Apply takes any
-/// scheme, because its result must not depend on a member's plugins. Any thread.
+/// Decides whether peer URLs with the scheme of a transport plugin may be proposed. The apply loop
+/// accepts any scheme, because its result must not depend on a member's plugins. Any thread.
 ///
 /// @param dials whether this member has a transport for a scheme
-/// @param programs tells whether the members run kvd
+/// @param programs returns whether all members run kvd
 public record SchemeRule(Predicate<String> dials, Supplier<MemberPrograms> programs) {
 
     /// Checks the URLs of a new or changed member.
     ///
     /// @param present the peer URLs of all members
-    /// @throws KvException if this member could not dial one, or etcd might get it: etcd ends with
-    ///     a panic when it applies a scheme that it does not know
+    /// @throws KvException if this member could not dial one of the URLs, or an etcd member might
+    ///     get it: etcd panics when it applies a scheme that it does not know
     public void check(List<String> urls, List<String> present) {
         List<String> schemes = ofPlugins(urls);
         if (!schemes.stream().allMatch(dials)) {
             throw new KvException(ErrorCode.MEMBER_BAD_URLS);
         }
-        // No etcd runs in a cluster that has such a URL already, so silent members are no obstacle.
+        // No etcd runs in a cluster that already has a URL with a plugin's scheme, so members that
+        // have not responded do not matter then.
         if (!schemes.isEmpty() && ofPlugins(present).isEmpty()
                 && programs.get() != MemberPrograms.KVD_ALONE) {
             throw new KvException(StatusCode.FAILED_PRECONDITION, "etcd cannot run beside a peer"

@@ -26,14 +26,16 @@ public record ApplyRules(Set<Deviation> deviations) {
     /// The rules of etcd 3.4.23, the release in Debian.
     public static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
 
-    /// In an entry or a row, the rules of 3.4 stand for those of the cluster version. So they end
-    /// with that version at all members, whether or not a member has applied an entry with them.
+    /// A marker for "the rules of the cluster version": in an entry or a row, the rules of 3.4 have
+    /// that meaning. So they end with version 3.4 at all members, whether or not a member has
+    /// applied an entry that sets them.
     public static final ApplyRules BY_VERSION = ETCD_34;
 
-    /// The level of kvd from which members follow deviations.
+    /// The lowest level of kvd that follows deviations.
     static final int LEVEL = 1;
 
-    /// The field of `InternalRaftRequest` that sets the rules, far above the numbers of etcd.
+    /// The number of the field of `InternalRaftRequest` that sets the rules, far above etcd's field
+    /// numbers.
     private static final int FIELD = 1_000_000;
 
     /// Copies the set, so that the record is immutable.
@@ -47,7 +49,7 @@ public record ApplyRules(Set<Deviation> deviations) {
                 .filter(deviation -> deviation.in(release)).collect(Collectors.toSet()));
     }
 
-    /// The rules at a cluster version, as long as no entry has set any.
+    /// The rules that hold at a cluster version, as long as no entry has set other rules.
     ///
     /// @param clusterVersion empty if there is none
     public static ApplyRules at(String clusterVersion) {
@@ -57,7 +59,7 @@ public record ApplyRules(Set<Deviation> deviations) {
 
     /// Decodes the result of [#encode()].
     ///
-    /// @throws InvariantError if a newer release of kvd has written it
+    /// @throws InvariantError if the text names a deviation that only a newer release of kvd knows
     public static ApplyRules decode(String text) {
         try {
             return new ApplyRules(Stream.of(text.split(",")).filter(name -> !name.isEmpty())
@@ -69,7 +71,7 @@ public record ApplyRules(Set<Deviation> deviations) {
         }
     }
 
-    /// The rules that a command sets, if it is one that [#command()] has created.
+    /// The rules that a command sets; empty unless [#command()] has created the command.
     public static Optional<ApplyRules> setBy(InternalRaftRequest command) {
         return command.getUnknownFields().getField(FIELD).getLengthDelimitedList().stream()
                 .findFirst().map(text -> decode(text.toStringUtf8()));

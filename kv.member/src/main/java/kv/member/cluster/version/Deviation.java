@@ -27,7 +27,7 @@ public enum Deviation {
     /// An update of a learner's URLs lists it as a voter, so that its promotion is refused.
     UPDATE_UNMARKS_LEARNER(null, "3.5.31", "3.6.12");
 
-    /// What must be on for a deviation to matter.
+    /// A feature that must be on for a deviation to matter.
     public enum Feature {
 
         /// Authentication.
@@ -55,9 +55,10 @@ public enum Deviation {
     private final Feature feature;
     private final List<Release> fixes;
 
-    /// @param feature null if the deviation is no reason to refuse a start
+    /// @param feature the feature with which the deviation matters; null if the deviation is never
+    ///     a reason to refuse a start
     /// @param fixes the first release without the deviation for each version that got the fix,
-    ///     ascending. Earlier versions have it in all releases, later ones in none
+    ///     ascending. Earlier versions have the deviation in all releases, later ones in none
     Deviation(Feature feature, String... fixes) {
         this.feature = feature;
         this.fixes = Stream.of(fixes).map(Release::of).toList();

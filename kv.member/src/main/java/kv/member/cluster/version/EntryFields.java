@@ -30,23 +30,24 @@ public final class EntryFields {
     private static final PeerVersion ETCD_36 = new PeerVersion(3, 6);
     private static final String COMMAND = "InternalRaftRequest";
 
-    /// What becomes of a proposal while a member is too old for one of its fields.
+    /// What is done with a proposal while a member is too old for one of its fields.
     public enum Fallback {
 
-        /// It also gets the form of the v2 API. Versions up to 3.6 read that form, and 3.7 skips
-        /// it; neither form alone is understood by all.
+        /// The proposal is also encoded as a request of the v2 API. Versions up to 3.6 read that
+        /// form, and 3.7 skips it; neither form alone is understood by all.
         ALSO_AS_V2,
-        /// It is refused.
+        /// The proposal is refused.
         REFUSED
     }
 
-    /// One row of the table.
+    /// One row of the table: some fields of a protobuf message, and which etcd versions understand
+    /// them.
     ///
     /// @param message the name of a message
     /// @param fields names of its fields, separated by spaces
     /// @param since the first version that understands all their values
     /// @param misread whether older versions would misread a command because of these fields
-    /// @param what the words for such a command in an error
+    /// @param what how an error message names such a command
     /// @param deviations how older releases apply these fields differently
     public record Row(String message, String fields, PeerVersion since,
             Predicate<InternalRaftRequestOrBuilder> misread, Fallback fallback, String what,
@@ -76,7 +77,8 @@ public final class EntryFields {
             always("RequestHeader", "ID username auth_revision"),
 
             // Up to 3.6, only the member that proposed a transaction checks the revisions of its
-            // ranges; the others apply its writes. kvd checks them before it proposes, too.
+            // ranges; the others apply its writes. So kvd also checks these revisions before it
+            // proposes.
             always("RangeRequest", "key range_end limit revision sort_order sort_target"
                     + " serializable keys_only count_only min_mod_revision max_mod_revision"
                     + " min_create_revision max_create_revision"),
@@ -133,18 +135,18 @@ public final class EntryFields {
             always("Permission", "key range_end", EMPTY_RANGE_GRANTED),
             always("AuthRoleRevokePermissionRequest", "role key range_end"),
 
-            // These occur only inside commands that have a row above.
+            // The following messages occur only inside commands that have a row above.
             always("ClusterVersionSetRequest", "ver"),
             always("ClusterMemberAttrSetRequest", "member_ID member_attributes"),
             always("Attributes", "name client_urls"),
             always("DowngradeInfoSetRequest", "enabled ver"),
             always("DowngradeVersionTestRequest", "ver"),
 
-            // kvd proposes membership changes only in this form, never as `ConfChangeV2`, on which
-            // etcd panics. All versions know its four types; 3.4 refuses a second learner.
+            // kvd proposes membership changes only as `ConfChange`, never as `ConfChangeV2`, on
+            // which etcd panics. All versions know its four types; 3.4 refuses a second learner.
             always("ConfChange", "type node_id context id", UPDATE_UNMARKS_LEARNER));
 
-    /// For each known version, the rows that it does not understand.
+    /// For each known etcd version, the rows of the fields that it does not understand.
     private static final Map<PeerVersion, List<Row>> NEWER = EtcdVersions.ALL.stream()
             .collect(Collectors.toUnmodifiableMap(version -> version, EntryFields::newerThan));
 

@@ -4,7 +4,7 @@ import java.util.List;
 import kv.api.text.EtcdReleases;
 import kv.transport.peer.PeerVersion;
 
-/// The versions in [EtcdReleases], in the form in which members compare them.
+/// The etcd versions of [EtcdReleases] as major and minor numbers, which members compare.
 public final class EtcdVersions {
 
     /// The versions beside which kvd runs, the oldest first.

@@ -10,51 +10,52 @@ import kv.transport.peer.PeerVersion;
 
 /// The program that a member runs, according to `/version` on its peer port.
 ///
-/// @param release the release of etcd that it is, or that kvd reports
+/// @param release the member's release of etcd, or the release that kvd reports
 /// @param level the level of kvd, which is 0 if it announces none; empty for etcd
-/// @param room its memory for data; empty for etcd and for releases of kvd without a limit
-/// @param quota its quota; empty for etcd and for kvd up to 0.4.0
-/// @param releasedRevision the newest compaction whose whole effect `quota` shows; empty for kvd up
-///     to 0.5.0, and if its storage engine cannot tell
-/// @param needsHashes whether it may compare etcd's hashes of compactions: it has no digests, or
-///     `CompactHashCheck` is on
+/// @param room the member's heap for data; empty for etcd and for releases of kvd without a limit
+/// @param quota the member's storage quota; empty for etcd and for kvd up to 0.4.0
+/// @param releasedRevision the newest compaction whose freed space `quota` fully reflects; empty
+///     for kvd up to 0.5.0, and if the member's storage engine does not report it
+/// @param needsHashes whether the member may compare etcd's hashes of compactions: it has no
+///     digests, or `CompactHashCheck` is on
 public record Program(Release release, OptionalInt level, Optional<Room> room,
         Optional<Room> quota, OptionalLong releasedRevision, boolean needsHashes) {
 
-    /// The level of this release of kvd. A release that adds a kind of entry or a rule of apply
-    /// raises it, and uses the addition only when [Programs#allHave(int)] that level.
+    /// The level of this release of kvd. A release that adds a kind of entry or an apply rule
+    /// raises the level, and uses the addition only when all members have it
+    /// ([Programs#allHave(int)]).
     public static final int LEVEL = 1;
 
-    /// The heap or the quota that a member has for stored data.
+    /// The size and the use of the heap or the quota that a member has for stored data.
     ///
-    /// @param limitBytes how much it has; negative for a quota without a limit
-    /// @param neededBytes how much its data needs now
+    /// @param limitBytes the size; negative for a quota without a limit
+    /// @param neededBytes how much the member's data needs now
     public record Room(long limitBytes, long neededBytes) {
     }
 
-    /// Creates a program that reports nothing else.
+    /// Creates a program that reports only its release and its level.
     public Program(Release release, OptionalInt level) {
         this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true);
     }
 
-    /// This release of kvd.
+    /// The program of this member, which is this release of kvd.
     ///
-    /// @param reported the version of etcd that it reports
+    /// @param reported the version of etcd that this member reports
     public static Program own(PeerVersion reported) {
         return new Program(new Release(reported, 0), OptionalInt.of(LEVEL));
     }
 
-    /// The version of etcd that it is compatible with.
+    /// The version of etcd that the program is compatible with.
     public PeerVersion version() {
         return release.version();
     }
 
-    /// Whether it is kvd.
+    /// Whether the program is kvd, and not etcd.
     public boolean kvd() {
         return level.isPresent();
     }
 
-    /// Explains why kvd must not begin to run beside this program, and names the way out.
+    /// Explains why kvd must not start beside this program, and what the operator can do.
     ///
     /// The log does not say which patch release has applied its earlier entries. So kvd, which
     /// applies them by the cluster version, may drop a write that this program has acknowledged.
@@ -66,7 +67,9 @@ public record Program(Release release, OptionalInt level, Optional<Room> room,
         return refusal(on, ApplyRules.CURRENT);
     }
 
-    /// @param followed the deviations that are no reason, because kvd follows them already
+    /// Explains why kvd must not start beside this program; empty if it may.
+    ///
+    /// @param followed the deviations to ignore, because kvd follows them already
     Optional<String> refusal(Set<Deviation.Feature> on, ApplyRules followed) {
         if (kvd() || version().compareTo(EntryFields.ETCD_34) <= 0) {
             return Optional.empty();

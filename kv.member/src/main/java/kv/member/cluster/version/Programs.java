@@ -21,7 +21,7 @@ public record Programs(Map<Long, Program> known, boolean complete) {
         known = Collections.unmodifiableSortedMap(new TreeMap<>(known));
     }
 
-    /// The lowest version of all members; empty if one has not responded.
+    /// The lowest etcd version of all members; empty if a member has not responded.
     public Optional<PeerVersion> lowest() {
         return known.values().stream().map(Program::version).min(PeerVersion::compareTo)
                 .filter(_ -> complete);
@@ -49,13 +49,14 @@ public record Programs(Map<Long, Program> known, boolean complete) {
     /// Returns the rules by which the members should apply entries: with every deviation of the
     /// etcd members, or those of the cluster version if there are none.
     ///
-    /// Once all have responded, the result does not depend on `standing`. So members that disagree,
-    /// because one has missed the entry with the rules, come to agree again.
+    /// Once all members have responded, the result does not depend on `standing`. So members that
+    /// disagree, because one has missed the entry with the rules, come to agree again.
     ///
-    /// A silent member does not delay new deviations, or kvd would drop writes that etcd has
-    /// acknowledged. If it is kvd at level 0, it differs from etcd whatever the others do.
+    /// New deviations are adopted even while a member has not responded, or kvd would drop writes
+    /// that etcd has acknowledged. If that member is kvd at level 0, it differs from etcd whatever
+    /// the others do.
     ///
-    /// @param standing the rules that they follow now
+    /// @param standing the rules that the members follow now
     /// @param clusterVersion empty if there is none
     public ApplyRules rules(ApplyRules standing, String clusterVersion) {
         if (someBelow(ApplyRules.LEVEL)) {
@@ -69,9 +70,10 @@ public record Programs(Map<Long, Program> known, boolean complete) {
                 .flatMap(rules -> rules.deviations().stream()).collect(Collectors.toSet()));
     }
 
-    /// Returns [Program#refusal(Set)] of the first member that has one, with the member's id.
+    /// Returns why kvd must not start beside the first incompatible member, with that member's id;
+    /// see [Program#refusal(Set)].
     ///
-    /// @param followed the deviations that are no reason, because kvd follows them already
+    /// @param followed the deviations to ignore, because kvd follows them already
     public Optional<String> refusal(Set<Deviation.Feature> on, ApplyRules followed) {
         return known.entrySet().stream()
                 .flatMap(member -> member.getValue().refusal(on, followed).stream()

@@ -20,9 +20,10 @@
 /// etcd members need it. To etcd it is an empty lease checkpoint.
 ///
 /// The log does not say by which rules etcd has applied the entries before that one. So
-/// `StandingRules` stores the index at which the member got its rules, by an entry or a takeover,
-/// and the Raft core does not see the log up to there: a member that needs those entries gets a
-/// snapshot. A cluster that has only had kvd members of level 1 at version 3.7 has no such index.
+/// `ActiveApplyRules` stores the index at which the member got its rules, by an entry or a
+/// takeover, and the Raft core does not see the log up to there: a member that needs those entries
+/// gets a snapshot. A cluster that has only had kvd members of level 1 at version 3.7 has no such
+/// index.
 ///
 /// State that comes from etcd begins with these rules:
 ///

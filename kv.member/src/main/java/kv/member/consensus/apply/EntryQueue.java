@@ -11,8 +11,8 @@ import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
 import kv.raft.model.Entry;
 
-/// Committed entries that wait for kvd-apply. Any thread adds lists of them; kvd-apply takes one at
-/// a time.
+/// Committed entries that wait for kvd-apply. Any thread adds batches of entries; kvd-apply takes
+/// one entry at a time.
 final class EntryQueue {
 
     private final Mailbox<List<Entry>> lists;
@@ -33,12 +33,12 @@ final class EntryQueue {
         return growing == null && !current.hasNext() && lists.isEmpty();
     }
 
-    /// Keeps a task for [#runIfEmpty]. Called on kvd-apply.
+    /// Registers a task that [#runIfEmpty] runs once no entry is queued. Called on kvd-apply.
     void whenEmpty(Runnable task) {
         tasks.add(task);
     }
 
-    /// Runs the kept tasks while no entry is queued, and returns their number.
+    /// Runs the registered tasks while no entry is queued, and returns their number.
     int runIfEmpty() {
         int ran = 0;
         for (; !tasks.isEmpty() && isEmpty(); ran++) {
@@ -87,7 +87,7 @@ final class EntryQueue {
             InternalRaftRequest command = payload.request();
             return CommandKind.of(command).alarmPolicy().growthBytes(command) > 0;
         } catch (InvalidProtocolBufferException notApplied) {
-            return false; // the loop skips or reports it
+            return false; // the apply loop skips or reports the invalid entry
         }
     }
 }

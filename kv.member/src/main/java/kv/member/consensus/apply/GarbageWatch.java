@@ -6,12 +6,12 @@ import kv.api.spi.storage.StorageEngine.Garbage;
 import kv.api.text.SizeText;
 import kv.member.log.Log;
 
-/// Tells the operator when the storage engine lacks the room to free deleted data. Measurements
-/// come from `kvd-engine`; any thread may ask.
+/// Warns the operator when the storage engine has too little free disk space to reclaim deleted
+/// data. Measurements come from `kvd-engine`; any thread may read the result.
 final class GarbageWatch {
 
-    /// Free space comes and goes with each file, so a shortage ends only after this many
-    /// measurements without it.
+    /// The number of consecutive measurements with enough free space that ends a shortage. One is
+    /// not enough, because free space comes and goes with each file.
     static final int MEASURES_UNTIL_OVER = 60;
 
     private static final Log LOG = Log.of(GarbageWatch.class);

@@ -2,14 +2,16 @@ package kv.member.consensus.apply;
 
 import java.util.concurrent.TimeUnit;
 
-/// Decides when the storage engine's size is measured: often while it may change, and rarely at
-/// rest. Confined to kvd-engine.
+/// Decides when the storage engine's size is measured: often while it may change, and rarely when
+/// the engine is idle. Confined to kvd-engine.
 final class MeasureSchedule {
 
     private static final long SIZE_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /// An engine may release space in the background, seconds after a sync and in several steps.
+    /// The number of frequent measurements after a sync. An engine may release space in the
+    /// background, seconds after a sync and in several steps.
     private static final int MEASURES_UNTIL_REST = 20;
-    /// It may also do so much later, when a reader ends, and an idle member must notice that.
+    /// The interval of measurements while the engine is idle. It may release space much later, when
+    /// a reader ends, and an idle member must notice that.
     private static final long RESTING_SIZE_AGE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private long startNs;
@@ -33,6 +35,8 @@ final class MeasureSchedule {
         measuresDue = MEASURES_UNTIL_REST;
     }
 
+    /// Counts a measurement of the engine's size.
+    ///
     /// @param releasing whether the engine is releasing space, or waits to do so
     void onMeasure(boolean releasing) {
         measuresDue = releasing ? MEASURES_UNTIL_REST : Math.max(measuresDue - 1, 0);

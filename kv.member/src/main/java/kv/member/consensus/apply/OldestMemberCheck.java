@@ -25,11 +25,11 @@ import kv.store.auth.AuthEdits;
 import kv.store.mvcc.ReadView;
 import kv.transport.peer.PeerVersion;
 
-/// Checks proposals against [EntryFields] for the oldest member, which counts as etcd 3.4 until it
-/// is known. Any thread.
+/// Checks that the member with the oldest etcd version understands a proposal, by the table
+/// [EntryFields]. That version counts as 3.4 until it is known. Any thread.
 ///
-/// Where apply may follow a [Deviation], the check that it leaves out is made here. So clients of
-/// this member get the rules of 3.7 beside any version.
+/// If a [Deviation] may make the apply loop skip a check, that check is made here before the
+/// proposal. So clients of this member get the rules of 3.7 beside any version.
 public final class OldestMemberCheck implements ProposalCheck {
 
     private static final String NEWEST_TEXT = ClusterVersions.text(EtcdVersions.NEWEST);
@@ -71,8 +71,9 @@ public final class OldestMemberCheck implements ProposalCheck {
         }
     }
 
-    /// During a downgrade the cluster version is lower than that of the members. It can be canceled
-    /// as long as they understand that.
+    /// The oldest version that must understand a command. During a downgrade the cluster version is
+    /// lower than the members' versions; the downgrade can be canceled as long as all members
+    /// understand the command that cancels it.
     private PeerVersion oldest(InternalRaftRequest.Builder command) {
         if (cluster.membership().version().equals(NEWEST_TEXT)) {
             return EtcdVersions.NEWEST; // spares every write the parsing of the version
@@ -114,11 +115,13 @@ public final class OldestMemberCheck implements ProposalCheck {
         checkRevisions(txn.getFailureList(), now);
     }
 
-    /// Whether apply refuses a transaction under any rules. It is then left to apply, whose error
-    /// tells the client to try again if this member has missed a change of permissions.
+    /// Whether the apply loop denies a transaction under the rules of every version. The refusal is
+    /// then left to the apply loop, whose error makes the client retry if this member has missed a
+    /// change of permissions.
     private static boolean refusedByAll(TxnRequest txn, Identity caller, ReadView now) {
         try {
-            // Up to 3.6, members that do not respond remove the ranges before they check anything.
+            // Up to 3.6, the members that do not answer the client remove a transaction's ranges
+            // before they check anything.
             ApplyRules.ETCD_34.adapt(now.access(caller)).txn(txn.toBuilder()
                     .clearSuccess().addAllSuccess(withoutRanges(txn.getSuccessList()))
                     .clearFailure().addAllFailure(withoutRanges(txn.getFailureList())).build());
@@ -132,7 +135,8 @@ public final class OldestMemberCheck implements ProposalCheck {
         return branch.stream().filter(operation -> !operation.hasRequestRange()).toList();
     }
 
-    /// Refuses a branch that would fail because of a range, while etcd members apply its writes.
+    /// Refuses a transaction branch with writes whose range reads a future or compacted revision.
+    /// It would fail here, while etcd members apply its writes.
     private void checkRevisions(List<RequestOp> branch, ReadView now) {
         for (RequestOp operation : branch) {
             long revision = operation.getRequestRange().getRevision();

@@ -20,11 +20,12 @@ public interface ProposalCheck {
 
     /// Checks a command that has its header, and adds what older members need to read it.
     ///
-    /// @throws kv.api.KvException if it cannot be written so that all members apply it alike
+    /// @throws kv.api.KvException if the command cannot be written so that all members apply it
+    ///     alike
     void admit(InternalRaftRequest.Builder command);
 
-    /// Checks the addition of a learner.
+    /// Checks that a learner may be added.
     ///
-    /// @throws kv.api.KvException if only some members would accept it
+    /// @throws kv.api.KvException if only some members would accept the addition
     void admitLearner();
 }

@@ -14,12 +14,12 @@ import kv.store.mvcc.ReadView;
 
 /// Measures the heap that the stored data needs, and keeps it within the [DataRoom]. Any thread.
 ///
-/// Admission holds only at the pace of the proposer, which may have finished a compaction before it
-/// admitted the next write. So compactions come first while this member replays entries after its
-/// start, and while its data needs more than its share.
+/// The proposer may have admitted a write only because it had already finished a compaction that
+/// this member has not. So compactions come before new data while this member replays entries after
+/// its start, and while its data needs more than its share.
 public final class DataGrowth {
 
-    /// The objects of a row in an engine that keeps its rows in the heap.
+    /// The heap overhead of one row in an engine that keeps its rows in the heap.
     private static final long ROW_BYTES = 64;
 
     private final MvccStore store;
@@ -28,7 +28,8 @@ public final class DataGrowth {
     private final DataRoom room;
     private volatile boolean replaying = true;
     private volatile BooleanSupplier urgent = () -> false;
-    /// The compactions that the first write after the replay has found; null until then.
+    /// Completes when the compactions end that were pending at the first write after the replay;
+    /// null until that write.
     private Future<Void> replayedCompactions;
 
     /// @param rowsInHeap whether the storage engine keeps its rows in the heap
@@ -51,12 +52,13 @@ public final class DataGrowth {
                 Map.of(), room::limitBytes);
     }
 
-    /// How far the data may grow.
+    /// The limit on how far the stored data may grow in the heap.
     public DataRoom room() {
         return room;
     }
 
-    /// Sets one more condition under which compactions come first. It is asked on any thread.
+    /// Sets one more condition under which compactions come before new data. The condition is
+    /// evaluated on any thread.
     public void hurryAlsoWhile(BooleanSupplier condition) {
         urgent = condition;
     }
@@ -76,9 +78,9 @@ public final class DataGrowth {
         replaying = false;
     }
 
-    /// Whether the size of the data is a reason to act, because the replay and its compactions have
-    /// ended. Later compactions do not count, as they may follow each other without a gap. Called
-    /// on kvd-apply.
+    /// Whether the replay after the start and its compactions have ended, so that the size of the
+    /// data may raise an alarm. Later compactions do not count, as they may follow each other
+    /// without a gap. Called on kvd-apply.
     public boolean settled() {
         if (replayedCompactions == null && !replaying) {
             replayedCompactions = store.compactions();
@@ -86,14 +88,16 @@ public final class DataGrowth {
         return replayedCompactions != null && replayedCompactions.isDone();
     }
 
-    /// What this member tells the others. While it has to catch up with their compactions, it tells
-    /// only its limit, or they would refuse writes for history that they have already removed.
+    /// The heap limit and usage that this member reports to the others. While it has to catch up
+    /// with their compactions, it reports only its limit, or they would refuse writes because of
+    /// history that they have already removed.
     public Program.Room report() {
         Program.Room own = room.report();
         return replaying || store.compactionFirst() ? new Program.Room(own.limitBytes(), 0) : own;
     }
 
-    /// Creates the check of proposals that refuses growth, and then asks `next`.
+    /// Creates the proposal check that refuses data which does not fit, and then delegates to
+    /// `next`.
     ///
     /// @param inFlight the proposals of this member
     /// @param alarmed whether the alarm `NOSPACE` is raised
@@ -103,7 +107,8 @@ public final class DataGrowth {
                 () -> memory.usedBytes(Share.PROPOSALS), store.lessor()::count, alarmed);
     }
 
-    /// Estimates a row for each key and for each revision that is not compacted.
+    /// Estimates the heap that the engine's rows take: one row for each key and for each revision
+    /// that is not compacted. 0 if the engine keeps its rows elsewhere.
     private long engineBytes() {
         if (!rowsInHeap) {
             return 0;

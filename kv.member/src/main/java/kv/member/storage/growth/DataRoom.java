@@ -14,24 +14,26 @@ import kv.store.memory.Share;
 import kv.store.schema.MemberRow;
 
 /// How far the stored data may grow before the heap of a member is full. Any thread; the instance's
-/// lock protects the reports and the level.
+/// lock protects the members' limits and the fill level.
 ///
-/// All members store the same data. So this member compares its own count, which follows every
-/// write of the cluster, with the smallest limit, and growth between two reports needs no margin.
-/// The limit of a silent member stays until it reports again or is removed, because it will have to
-/// load the data when it returns.
+/// All members store the same data. So this member compares its own heap usage, which follows every
+/// write of the cluster, with the smallest limit of any member, and growth between two reports
+/// needs no margin. The limit of a silent member stays until it reports again or is removed,
+/// because it will have to load the data when it returns.
 public final class DataRoom {
 
     private static final Log LOG = Log.of(DataRoom.class);
 
     private static final int WARNING_PERCENT = 75;
-    /// A level is left when the data is this far below it, so that the log does not flap.
+    /// The usage must fall this many percentage points below a fill level to leave it, so that the
+    /// log messages do not flap.
     private static final int RETURN_PERCENT = 5;
-    /// Admission may exceed the limit by what other members have in flight. The alarm is raised
-    /// when the excess is more than one part in this many.
+    /// The alarm is raised when the data exceeds the limit by more than the limit divided by this
+    /// number. A smaller excess is normal, because admission does not see what other members have
+    /// in flight.
     private static final int EXCESS_SHARE = 16;
-    /// Members pack their data differently, by less than one part in this many. A larger difference
-    /// means that this member is behind.
+    /// Members pack the same data differently, by less than the limit divided by this number. A
+    /// larger difference means that this member is behind.
     private static final int DIFFERENCE_SHARE = 8;
     private static final long MB = 1 << 20;
 
@@ -44,10 +46,10 @@ public final class DataRoom {
 
     private enum Level { ROOMY, NEARLY_FULL, FULL }
 
-    /// The limit of a member.
+    /// The heap limit for the data of one member.
     ///
-    /// @param plannedBytes its share for data
-    /// @param extraBytes how much more the data needs there than here
+    /// @param plannedBytes the share for data in that member's memory plan
+    /// @param extraBytes how much more heap the data needs on that member than on this one
     private record Limit(String member, long plannedBytes, long extraBytes) {
 
         long bytes() {
@@ -70,23 +72,24 @@ public final class DataRoom {
         return needed.getAsLong();
     }
 
-    /// The most that [#neededBytes] may be, for the member with the least room.
+    /// The most that [#neededBytes] may be, which is set by the member with the least capacity.
     public long limitBytes() {
         return smallest.bytes();
     }
 
-    /// The limit and the count of this member.
+    /// This member's heap limit for data, and how much of it the data needs now.
     public Program.Room report() {
         return new Program.Room(ownLimitBytes, neededBytes());
     }
 
-    /// Whether the data has outgrown this member's limit in spite of admission, which etcd and
-    /// earlier releases of kvd do not have.
+    /// Whether the data has clearly outgrown this member's limit. That can happen because etcd and
+    /// earlier releases of kvd do not check the heap before they propose.
     public boolean overfull() {
         return neededBytes() > ownLimitBytes + ownLimitBytes / EXCESS_SHARE;
     }
 
-    /// Takes the responses of a survey of the members, and logs if the data is nearing the limit.
+    /// Updates the members' limits from a survey, and logs if the data is nearing the smallest
+    /// limit.
     public synchronized void update(Iterable<MemberRow> members, Programs responses) {
         Map<Long, Limit> before = Map.copyOf(limits);
         limits.keySet().removeIf(id -> id != selfId);
@@ -111,13 +114,14 @@ public final class DataRoom {
                         ? extraBytes : Math.min(extraBytes, room.limitBytes() / DIFFERENCE_SHARE));
     }
 
-    /// The text of the refusal that every put gets now; empty if there is room for one.
+    /// The error text that every put gets now; empty if the smallest put still fits.
     public Optional<String> fault() {
         long neededBytes = neededBytes() + HeapCost.PUT_BYTES;
         return neededBytes > limitBytes() ? Optional.of(refusal(neededBytes)) : Optional.empty();
     }
 
-    /// The text of a refusal, which begins with that of etcd for a full database.
+    /// The error text for a write that does not fit. It begins with etcd's text for a full
+    /// database.
     String refusal(long neededBytes) {
         return ErrorCode.NO_SPACE.text() + ": " + advice(neededBytes);
     }

@@ -9,18 +9,19 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.command.ProposalCheck;
 import kv.store.lease.Lessor;
 
-/// Refuses proposals for whose data a member has no room. Any thread.
+/// Refuses proposals whose data would not fit into the heap of some member. Any thread.
 ///
 /// @param next the check that follows
 /// @param inFlight returns the number of this member's proposals that are not applied yet
-/// @param inFlightBytes returns their size
+/// @param inFlightBytes returns the total size of these proposals
 /// @param leases returns the number of leases
 /// @param alarmed whether the alarm `NOSPACE` is raised
 public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntSupplier inFlight,
         LongSupplier inFlightBytes, IntSupplier leases, BooleanSupplier alarmed)
         implements ProposalCheck {
 
-    /// Up to one part in this many of the limit, proposals in flight are judged by their number.
+    /// The growth by proposals in flight is estimated from their number alone, up to the limit
+    /// divided by this number.
     private static final int IN_FLIGHT_SHARE = 8;
 
     @Override
@@ -29,7 +30,8 @@ public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntS
         if (bytes > 0) {
             long neededBytes = room.neededBytes() + bytes + growthInFlight(command, bytes);
             if (command.hasLeaseGrant()) {
-                // The rows of leases are never freed, so they must leave room for keys.
+                // The rows of leases are never freed, so leases may take only three quarters of the
+                // limit, and leave the rest for keys.
                 neededBytes = Math.max(
                         neededBytes, (long) leases.getAsInt() * Lessor.LEASE_BYTES / 3 * 4);
             }
@@ -40,8 +42,9 @@ public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntS
         next.admit(command);
     }
 
-    /// The proposals in flight are not counted yet, and are probably like this one. If that would
-    /// be much, their size must agree, because many small ones may precede a large one.
+    /// Estimates the heap that the proposals in flight will add, assuming that they are like this
+    /// command. A large estimate is capped by their actual size, because many small proposals may
+    /// precede a large one.
     private long growthInFlight(InternalRaftRequest.Builder command, long bytes) {
         long byNumber = bytes * inFlight.getAsInt();
         long plausible = room.limitBytes() / IN_FLIGHT_SHARE;
@@ -52,7 +55,8 @@ public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntS
         return Math.clamp(bySize, plausible, byNumber);
     }
 
-    /// etcd's Go client recognises an error only by its exact text, so that is kept for the alarm.
+    /// Creates the error for a write that does not fit. While the alarm is raised it has etcd's
+    /// exact text, because etcd's Go client recognises an error only by that.
     private KvException refusal(long neededBytes) {
         return alarmed.getAsBoolean() ? new KvException(ErrorCode.NO_SPACE)
                 : new KvException(ErrorCode.NO_SPACE.status(), room.refusal(neededBytes));

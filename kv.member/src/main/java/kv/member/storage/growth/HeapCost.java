@@ -8,18 +8,19 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.store.lease.Lessor;
 import kv.store.rows.TableRows;
 
-/// Estimates how much heap a command adds to the stored data. It only has to hold until the command
-/// is applied and counted.
+/// Estimates how much heap a command adds to the stored data. The estimate only has to hold until
+/// the command is applied and its real size is counted.
 ///
 /// @param valuesInHeap whether the storage engine keeps its rows in the heap
 public record HeapCost(boolean valuesInHeap) {
 
-    /// What the smallest put adds.
+    /// The heap that the smallest put adds.
     static final long PUT_BYTES = 64;
 
     private static final int MAX_HASH_LENGTH = 256;
 
-    /// The estimate in bytes; 0 for a command that must work while there is no room.
+    /// The heap that a command adds; 0 for a command that must work even while the heap for data is
+    /// full.
     long of(InternalRaftRequestOrBuilder command) {
         if (command.hasPut()) {
             return of(command.getPut());
@@ -34,7 +35,8 @@ public record HeapCost(boolean valuesInHeap) {
         return growsAccounts(command) ? TableRows.heapBytes(2L * accountBytes(command)) : 0;
     }
 
-    /// A password can be changed while there is no room, unless the client sends a very long hash.
+    /// Whether a command adds data to users or roles. A password change counts only with a very
+    /// long hash, so it works while the heap for data is full.
     private static boolean growsAccounts(InternalRaftRequestOrBuilder command) {
         return command.hasAuthUserAdd() || command.hasAuthRoleAdd()
                 || command.hasAuthUserGrantRole() || command.hasAuthRoleGrantPermission()
@@ -50,7 +52,8 @@ public record HeapCost(boolean valuesInHeap) {
                 + command.getAuthUserChangePassword().getSerializedSize();
     }
 
-    /// A new leaf for a long key has room for a second one, and a lease has a copy of its keys.
+    /// The heap that a put adds. The key counts twice, because a new index leaf for a long key has
+    /// space for a second key; a lease doubles that, because it has a copy of its keys.
     private long of(PutRequest put) {
         long indexBytes = PUT_BYTES + 2L * put.getKey().size();
         return (put.getLease() == 0 ? indexBytes : 2 * indexBytes)

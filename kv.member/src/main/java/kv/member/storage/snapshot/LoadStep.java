@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import kv.api.spi.storage.StorageException;
 
-/// A part of loading a snapshot into a new engine.
+/// One step of loading a snapshot into a new storage engine.
 interface LoadStep {
 
     void load() throws IOException;

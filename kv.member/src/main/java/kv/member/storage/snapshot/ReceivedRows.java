@@ -11,8 +11,8 @@ import kv.store.bolt.EngineLoader;
 import kv.store.bolt.EngineLoader.Row;
 import kv.transport.peer.SnapshotSink;
 
-/// A snapshot of a kvd member, whose rows are loaded into the new engine while they arrive. Used by
-/// one thread.
+/// Receives a snapshot from a kvd member, and loads its rows into the new engine while they arrive.
+/// Used by one thread.
 final class ReceivedRows implements SnapshotSink {
 
     private static final Log LOG = Log.of(ReceivedRows.class);
@@ -24,16 +24,16 @@ final class ReceivedRows implements SnapshotSink {
     private final List<Row> clusterRows = new ArrayList<>();
     private long receivedBytes;
 
-    /// Finishes the engine.
+    /// Finishes the new engine after the last row of a snapshot.
     interface Completion {
 
         /// Called when all rows have arrived.
         ///
-        /// @param clusterRows table `cluster`, which is not loaded yet
+        /// @param clusterRows the rows of the table `cluster`, which are not loaded yet
         void complete(List<Row> clusterRows) throws IOException;
     }
 
-    /// @param onFailure deletes the engine
+    /// @param onFailure deletes the new engine if the snapshot fails
     ReceivedRows(
             EngineLoader loader, long maxBlockBytes, Completion completion, Runnable onFailure) {
         this.loader = loader;

@@ -9,8 +9,8 @@ import kv.store.bolt.EngineLoader.RowSink;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 
-/// Decodes what a [RowEncoder] has made, from pieces of any size. No row of a block is passed on
-/// before its checksum is verified. Needs memory for two blocks. One thread.
+/// Decodes the output of a [RowEncoder], from chunks of any size. No row of a block is passed on
+/// before the block's checksum is verified. Needs memory for two blocks. One thread.
 final class RowDecoder {
 
     private final long maxBlockBytes;
@@ -30,9 +30,9 @@ final class RowDecoder {
         this.sink = sink;
     }
 
-    /// Takes the next bytes.
+    /// Decodes the next bytes of the snapshot.
     ///
-    /// @throws IOException if they are damaged
+    /// @throws IOException if the bytes are damaged
     void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             require(!ended, "bytes after the end");
@@ -47,14 +47,14 @@ final class RowDecoder {
         }
     }
 
-    /// Called after the last byte.
+    /// Checks that the snapshot was complete. Called after the last byte.
     ///
     /// @throws IOException if rows are missing
     void finish() throws IOException {
         require(ended, "the end is missing");
     }
 
-    /// Moves bytes, and returns whether the target is full.
+    /// Copies as many bytes as fit from `source` to `target`, and returns whether `target` is full.
     private static boolean fill(ByteBuffer target, ByteBuffer source) {
         int length = Math.min(target.remaining(), source.remaining());
         source.get(target.array(), target.position(), length);

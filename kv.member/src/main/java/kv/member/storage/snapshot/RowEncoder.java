@@ -10,9 +10,9 @@ import kv.store.bolt.EngineLoader;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
 
-/// Encodes a state for another kvd member as compressed blocks of rows. Unlike a database file,
-/// they are made in one pass and can be loaded while they arrive. Needs memory for three blocks.
-/// One thread at a time.
+/// Encodes a snapshot for another kvd member as compressed blocks of rows. Unlike a database file,
+/// the blocks are made in one pass and can be loaded while they arrive. Needs memory for three
+/// blocks. One thread at a time.
 ///
 /// ```
 /// block   size u32 | compressed size u32 | CRC of the rows u32 | CRC of these 12 bytes u32 | LZ4
@@ -25,7 +25,7 @@ public final class RowEncoder implements Iterator<byte[]> {
 
     static final int HEADER_BYTES = 4 * Integer.BYTES;
     static final byte END = -1;
-    /// A block ends with the row that reaches this size.
+    /// The target size of a block before compression: it ends with the row that reaches this size.
     static final int BLOCK_BYTES = 512 << 10;
 
     private static final int ROW_HEADER_BYTES = 1 + 2 * Integer.BYTES;
@@ -37,7 +37,7 @@ public final class RowEncoder implements Iterator<byte[]> {
     private int table;
     private byte[] from = {};
 
-    /// @param state must not change until the last block
+    /// @param state the rows to encode, which must not change until the last block is made
     public RowEncoder(StorageReads state) {
         this.state = state;
     }

@@ -10,8 +10,8 @@ import kv.member.log.Log;
 import kv.raft.model.ConfState;
 import kv.store.schema.V2Cluster;
 
-/// Reads the members from the message that precedes a snapshot. Every version of etcd and kvd puts
-/// the list that it works with there, as a document of the v2 store. Stateless.
+/// Reads the members from the Raft message that precedes a snapshot. Every version of etcd and kvd
+/// puts its member list there, as a document of the v2 store. Stateless.
 final class SnapshotMembers {
 
     private static final Log LOG = Log.of(SnapshotMembers.class);
@@ -44,8 +44,9 @@ final class SnapshotMembers {
         }
     }
 
-    /// A learner refuses the snapshot, so it cannot be promoted before the keys are safe. A voter
-    /// must accept it, because the cluster may need its vote.
+    /// Handles a snapshot of a cluster that has keys of the v2 API. A learner refuses the snapshot,
+    /// so it cannot be promoted before the keys are safe. A voter must accept it and only logs an
+    /// error, because the cluster may need its vote.
     private static void reportV2Keys(boolean learner) throws IOException {
         if (learner) {
             throw refusal(V2_KEYS, COPY_THEM);

@@ -9,9 +9,9 @@ import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 
-/// Clears the alarm `NOSPACE` that this member has raised. An alarm does not tell who has raised
-/// it, so the member notes that in a file, which outlasts a restart. It does so in every mode,
-/// because operators turn to the mode `space` after an alarm. Confined to kvd-engine.
+/// Clears the alarm `NOSPACE` that this member has raised. An alarm does not say who has raised it,
+/// so the member records that in a file, which outlasts a restart. It does so in every compaction
+/// mode, because operators switch to the mode `space` after an alarm. Confined to kvd-engine.
 final class OwnAlarm {
 
     private static final Log LOG = Log.of(OwnAlarm.class);
@@ -28,8 +28,10 @@ final class OwnAlarm {
         raised = files.exists(path);
     }
 
+    /// Records whether this member has raised the alarm, and disarms it if that is allowed.
+    ///
     /// @param replayed whether this member has replayed its log, and so knows the alarms
-    /// @param mayClear whether the mode is `space`, and every member has room
+    /// @param mayClear whether the compaction mode is `space`, and every member has free space
     void check(boolean replayed, boolean mayClear) {
         if (quota.takeRaised()) {
             note(true);

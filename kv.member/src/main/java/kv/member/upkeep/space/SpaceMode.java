@@ -18,7 +18,7 @@ import kv.member.upkeep.timeline.RevisionSampler;
 import kv.store.file.FileAccess;
 import kv.store.mvcc.MvccStore;
 
-/// Connects the parts of the mode `space` to a member.
+/// Connects the components of `--auto-compaction-mode space` to a member.
 public record SpaceMode(
         MvccStore store, Quota quota, DataGrowth growth, MemberSurvey survey, EngineLoop engine) {
 
@@ -32,7 +32,8 @@ public record SpaceMode(
                 new SpaceSchedule.Observed(store, leads, this::measure, times::revisionBefore));
     }
 
-    /// RocksDB compresses new values only at a sync. Until then they would overstate the usage.
+    /// Measures the usage of all quotas and of the heap for data. May sync the engine first:
+    /// RocksDB compresses new values only at a sync, and until then they would overstate the usage.
     private List<Fill> measure() {
         Fill own = ownQuota();
         if (own.share() >= SpaceSchedule.TARGET
@@ -42,9 +43,11 @@ public record SpaceMode(
         return Stream.concat(quotas(), Stream.of(memory())).toList();
     }
 
-    /// Creates the task of kvd-engine that notes this member's alarm.
+    /// Creates the loop for kvd-engine that records whether this member has raised the alarm
+    /// `NOSPACE`.
     ///
-    /// @param chosen whether the member has this mode. The task then also clears the alarm.
+    /// @param chosen whether the member's compaction mode is `space`. The loop then also clears the
+    ///     alarm.
     public Loop alarm(boolean chosen, FileAccess files, Path dataDirectory) {
         var alarm = new OwnAlarm(quota, files, dataDirectory);
         return Periodic.every(SpaceSchedule.CHECK_NS, _ -> alarm.check(!growth.replaying(),
@@ -63,7 +66,8 @@ public record SpaceMode(
                 .flatMap(member -> Fill.ofQuota(member.getKey(), member.getValue()).stream()));
     }
 
-    /// A compaction has released its memory when it ends.
+    /// The usage of the heap for data. It reflects every finished compaction, because a compaction
+    /// has released its memory when it ends.
     private Fill memory() {
         var room = new Program.Room(growth.room().limitBytes(), growth.room().neededBytes());
         return new Fill("memory for data", room, growth.rowsInHeap(),

@@ -13,44 +13,51 @@ import kv.member.upkeep.CompactionSchedule;
 import kv.store.engine.HistoryWeights;
 import kv.store.mvcc.MvccStore;
 
-/// Compacts steps of the oldest history while a limit is nearly used. Shares are parts of a limit.
+/// Compacts the oldest history step by step while a quota or the heap for data is nearly used up.
+/// All fractions are of such a limit.
 final class SpaceSchedule implements CompactionSchedule {
 
     static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final double TARGET = 0.55;
 
     private static final Log LOG = Log.of(SpaceSchedule.class);
-    /// Below the warnings about quota and memory, which keep their meaning.
+    /// The used fraction at which compaction begins. It is below the thresholds of the warnings
+    /// about quota and memory, so that these keep their meaning.
     private static final double BEGIN = 0.70;
     private static final double WARNING = 0.80;
-    /// The newest history that stays, unless a retention is set.
+    /// The fraction of a limit that is left to the newest history, unless a retention is set.
     private static final double KEPT = 0.10;
-    /// A step passes a span of this weight only if the usage would otherwise stay at [#BEGIN].
+    /// A span of revisions that takes this fraction of a limit is heavy. It is compacted only if
+    /// the usage would otherwise stay at [#BEGIN] or above.
     private static final double HEAVY = 0.05;
     private static final double LEAST_GAIN = 0.02;
-    /// The pause after a walk of the key index, for each millisecond that the walk has worked.
+    /// The pause after a walk of the key index grows by this time for each step of the walk; the
+    /// steps are a millisecond apart.
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Duration retention;
     private final Observed member;
     private final Map<String, UsageTracker> trackers = new HashMap<>();
     private List<UsageTracker> tooFull = List.of();
-    /// Null between two walks.
+    /// The sizes of the history that the current walk of the key index collects; null between two
+    /// walks.
     private HistoryWeights weights;
     private HistoryWeights lastWeights;
     private long nextWalkNs;
     private long compactRevision = -1;
     private boolean warned;
 
-    /// What is observed of a member.
+    /// What the schedule reads from its member.
     ///
-    /// @param fills returns the reported quotas and the fullest memory of the cluster
+    /// @param fills returns the usage of each reported quota, and of the fullest heap in the
+    ///     cluster
     /// @param revisionBefore returns the newest revision that is known to have at least this age
     record Observed(MvccStore store, BooleanSupplier leads, Supplier<List<Fill>> fills,
             ToLongFunction<Duration> revisionBefore) {
     }
 
-    /// @param retention the age of the youngest history that may be removed; zero to keep a share
+    /// @param retention the age of the youngest history that may be removed; zero to keep a fixed
+    ///     fraction of the limit for history instead
     SpaceSchedule(Duration retention, Observed member) {
         this.retention = retention;
         this.member = member;
@@ -98,7 +105,8 @@ final class SpaceSchedule implements CompactionSchedule {
         return due;
     }
 
-    /// Returns the revision of the next step for one limit; 0 if a floor forbids any.
+    /// Returns the revision up to which the next step compacts for one limit; 0 if too little
+    /// history may be removed to help.
     private long chooseStep(UsageTracker limit) {
         Fill fill = limit.fill();
         double history = fill.shareOf(weights.bytesUpTo(Long.MAX_VALUE, fill.rows()));
@@ -112,7 +120,8 @@ final class SpaceSchedule implements CompactionSchedule {
                             + (retention.isZero() ? "" : "shorten --auto-compaction-retention, ")
                             + "or give the members more of this room");
         }
-        // An estimate may be too high, so it costs a heavy revision only if writes would fail.
+        // An estimated usage may be too high, so it causes the compaction of a heavy span only if
+        // writes would fail.
         double heavyFrom = limit.awaitsRelease() && fill.share() < Fill.FULL ? Fill.FULL : BEGIN;
         long revision = 0;
         double step = 0;
@@ -133,7 +142,8 @@ final class SpaceSchedule implements CompactionSchedule {
         long compacted = member.store().view().compactRevision();
         boolean leads = member.leads().getAsBoolean();
         if (!leads || compacted != compactRevision) {
-            // The weight of another's compaction is unknown, so only trackers that wait go on.
+            // The size of a compaction that this schedule has not started is unknown, so only the
+            // trackers that await a release are kept.
             trackers.values().removeIf(limit -> !leads || !limit.awaitsRelease());
             trackers.values().forEach(limit -> limit.onOtherCompaction(compacted));
             compactRevision = compacted;

@@ -2,23 +2,26 @@ package kv.member.upkeep.space;
 
 import java.util.concurrent.TimeUnit;
 
-/// The usage of one limit, less what the last compaction may still release. It is measured once the
-/// member has released that space, and until then estimated from the weights of steps and writes.
+/// Tracks the usage of one limit, minus the space that the last compaction may still release. The
+/// usage is measured once the member has released that space. Until then it is estimated from the
+/// uncompressed sizes of compaction steps and writes.
 final class UsageTracker {
 
-    /// The wait for a member that does not report what it has released.
+    /// How long the release of space is assumed to take at a member that does not report what it
+    /// has released.
     private static final long RELEASE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private Fill fill;
     private double usage;
     private long writtenBytes;
-    /// The compaction whose release is awaited; -1 for none.
+    /// The revision of the compaction whose space is not released yet; -1 for none.
     private long awaitedRevision;
     private long awaitedSinceNs;
     private boolean waitExtended;
 
-    /// @param usage assumed until the compaction at `compactRevision` is released
-    /// @param writtenBytes the weight of all writes so far
+    /// @param usage the used fraction that is assumed until the compaction at `compactRevision` has
+    ///     released its space
+    /// @param writtenBytes the uncompressed size of all writes so far
     UsageTracker(double usage, long compactRevision, long writtenBytes, long nowNs) {
         this.usage = usage;
         this.writtenBytes = writtenBytes;
@@ -45,13 +48,15 @@ final class UsageTracker {
         waitExtended = false;
     }
 
-    /// The wait is extended only once, or a client's frequent compactions would make it endless.
+    /// Extends the wait for released space to a compaction that the schedule has not started. It
+    /// does so only once, or a client's frequent compactions would make the wait endless.
     void onOtherCompaction(long compactRevision) {
         awaitedRevision = waitExtended ? awaitedRevision : compactRevision;
         waitExtended = true;
     }
 
-    /// A member that reports nothing may still be compacting, so its minute has not begun.
+    /// Restarts the wait for released space, because a member that reports no usage may still be
+    /// compacting.
     void onNoReport(long nowNs) {
         awaitedSinceNs = nowNs;
     }
@@ -60,7 +65,7 @@ final class UsageTracker {
         return awaitedRevision > 0;
     }
 
-    /// As a share of the limit.
+    /// The measured or estimated usage, as a fraction of the limit.
     double usage() {
         return usage;
     }

@@ -7,7 +7,7 @@
 /// reports that its engine has released the space. Meanwhile only new writes cause another step.
 ///
 /// Each member clears only the alarm that it has raised itself ([OwnAlarm]). A member that is
-/// silent or reports no quota holds nothing up, because it raises its own alarm if it has no room.
+/// silent or reports no quota blocks nothing, because it raises its own alarm if it is full.
 ///
 /// Not here: proposals (kv.member.upkeep), weights (kv.store.engine), quota (kv.member.service).
 package kv.member.upkeep.space;

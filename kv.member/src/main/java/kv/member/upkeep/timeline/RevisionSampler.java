@@ -16,8 +16,8 @@ import kv.member.upkeep.timeline.Timeline.Content;
 import kv.member.upkeep.timeline.Timeline.Span;
 import kv.store.mvcc.ReadView;
 
-/// Finds between which two times each revision was made. It looks at the member whenever its thread
-/// wakes for other work, so requests and an idle member pay nothing for it.
+/// Finds between which two times each revision was made. It samples the member whenever its thread
+/// wakes for other work, so it costs requests and an idle member nothing.
 ///
 /// A revision was made before it is seen here. It was made after the last time at which the member
 /// had everything that the cluster had committed. That time stands still while the member is
@@ -32,23 +32,26 @@ public final class RevisionSampler implements Loop {
     private final Timeline timeline = new Timeline();
     /// The period of contact in which a linearizable read has shown that the member is current.
     private long confirmed;
-    /// That read while it runs, or null.
+    /// The linearizable read that is to confirm that the member is current; null if none is
+    /// running.
     private CompletableFuture<Void> read;
-    /// The contact whose entries must be applied, or whose read must end.
+    /// The contact with the leader that the sampler waits to confirm: its committed entries must be
+    /// applied, or its linearizable read must end.
     private Heard awaited = new Heard(0, 0, 0);
     private boolean unsaved;
     private long nextSaveNs;
 
-    /// What is observed of a member. Any thread.
+    /// What the sampler reads from a member. Any thread.
     public interface Observed {
 
-        /// The last applied entry. The revision that is read afterwards includes it.
+        /// The index of the last applied entry. A revision that is read afterwards includes that
+        /// entry.
         long appliedIndex();
 
         /// The newest applied revision.
         long revision();
 
-        /// What the member has last heard of the cluster.
+        /// The member's last contact with the cluster, with the commit index that it knew then.
         Heard contact();
 
         /// Starts a linearizable read.
@@ -87,7 +90,7 @@ public final class RevisionSampler implements Loop {
         return new RevisionSampler(new Running(view, leader, reads), file, clock);
     }
 
-    /// Reads the times of the member's earlier runs.
+    /// Creates a sampler, and loads the revision times of the member's earlier runs.
     public RevisionSampler(Observed member, TimelineFile file, Clock clock) {
         this.member = member;
         this.file = file;
@@ -98,7 +101,8 @@ public final class RevisionSampler implements Loop {
 
     @Override
     public int doWork(long nowNs) {
-        // The revision is read last, so that it covers what these two have shown.
+        // The revision is read last, so that it covers both the finished linearizable read and the
+        // applied index.
         boolean answered = read != null && read.isDone();
         long applied = member.appliedIndex();
         if (answered && !read.isCompletedExceptionally() && confirmed == 0) {

@@ -3,24 +3,26 @@ package kv.member.upkeep.timeline;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The times of all revisions, as a bounded number of spans. New spans are a second long; old ones
-/// are joined, so that their length stays a small part of their age. Times are milliseconds since
-/// 1970. Thread-safe.
+/// The times at which all revisions were made, as a bounded number of spans. New spans are a second
+/// long; old ones are merged, but their length stays a small fraction of their age. Times are
+/// milliseconds since 1970. Thread-safe.
 final class Timeline {
 
     static final int MAX_SPANS = 4_096;
     private static final long RESOLUTION_MS = 1_000;
-    /// Joining begins with spans that are shorter than their age divided by this.
+    /// The first round of merging creates only spans that are shorter than their age divided by
+    /// this number.
     private static final long FINEST = 4_096;
 
     private List<Span> spans = new ArrayList<>();
     private long notBeforeMs;
 
-    /// The revisions after those of the previous span.
+    /// The time range in which a run of revisions was made. The run begins after the previous span.
     ///
-    /// @param revision the last of them
-    /// @param earliestMs none was made before this time; 0 if no such time is known
-    /// @param latestMs all were made by this time
+    /// @param revision the last revision of the run
+    /// @param earliestMs no revision of the run was made before this time; 0 if no such time is
+    ///     known
+    /// @param latestMs all revisions of the run were made by this time
     record Span(long revision, long earliestMs, long latestMs) {
 
         private Span through(Span next) {
@@ -28,10 +30,11 @@ final class Timeline {
         }
     }
 
-    /// The content of a timeline.
+    /// A copy of a timeline's state, as it is saved and reported.
     ///
-    /// @param spans the oldest first
-    /// @param notBeforeMs no revision after them was made before this time; 0 if none is known
+    /// @param spans the spans, the oldest first
+    /// @param notBeforeMs no revision after the last span was made before this time; 0 if no such
+    ///     time is known
     record Content(List<Span> spans, long notBeforeMs) {
     }
 
@@ -44,9 +47,9 @@ final class Timeline {
         notBeforeMs = saved.notBeforeMs();
     }
 
-    /// Notes that a revision exists.
+    /// Records that a revision exists at the time `nowMs`.
     ///
-    /// @return whether it is new
+    /// @return whether the revision is new to the timeline
     synchronized boolean seen(long revision, long nowMs) {
         if (!spans.isEmpty() && revision <= spans.getLast().revision()) {
             return false;
@@ -69,21 +72,22 @@ final class Timeline {
                 .mapToLong(Span::revision).max().orElse(0);
     }
 
-    /// Notes that all revisions that the cluster had at a time were seen.
+    /// Records that the timeline has all revisions that the cluster had at this time, so later
+    /// revisions were made after it.
     synchronized void completeAt(long timeMs) {
         notBeforeMs = Math.max(notBeforeMs, timeMs);
     }
 
-    /// Forgets revisions that the cluster does not have, as after the repair of a damaged log.
-    /// Their numbers will be used again.
+    /// Forgets the revisions after this one, which the cluster no longer has, as after the repair
+    /// of a damaged log. Their numbers will be used again.
     synchronized void endAt(long revision) {
         while (!spans.isEmpty() && spans.getLast().revision() > revision) {
             notBeforeMs = spans.removeLast().earliestMs();
         }
     }
 
-    /// After the clock was set back, the times ahead of it are wrong. Their revisions become part
-    /// of the next span.
+    /// Drops the spans that end in the future, which are wrong after the clock was set back. Their
+    /// revisions become part of the next span.
     private void forgetFuture(long nowMs) {
         while (!spans.isEmpty() && spans.getLast().latestMs() > nowMs) {
             notBeforeMs = spans.removeLast().earliestMs();

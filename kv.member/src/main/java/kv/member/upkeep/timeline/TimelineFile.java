@@ -14,7 +14,8 @@ import kv.store.file.CheckedFile;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 
-/// The file `member/revision.times`. No failure of it affects the member. Used by one thread.
+/// Saves a [Timeline] in the file `member/revision.times`. No failure of this file affects the
+/// member. Used by one thread.
 public final class TimelineFile {
 
     private static final Log LOG = Log.of(TimelineFile.class);

@@ -1,5 +1,5 @@
-/// When revisions were made, approximately. The log has no times, so each member notes when it sees
-/// revisions. The notes are its own, and the result of no entry depends on them.
+/// When revisions were made, approximately. The log has no times, so each member records when it
+/// sees revisions. These records are local, and the result of no entry depends on them.
 ///
 /// [RevisionSampler] observes the member and fills a [Timeline], which [TimelineFile] keeps over a
 /// restart. Not here: how clients find the revision of a time (`kv.client.history`).

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RenewalBatchTest {
 
-    /// Members of other releases depend on it.
+    /// Members of other releases depend on this wire format.
     @Test
     void theFormatIsFixed() {
         assertEquals("0000000000000102ffffffffffffffff",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryFieldsTest {
 
-    /// Whoever adds a field has to find out what older members make of it.
+    /// Whoever adds a field to a log entry has to find out how older members treat it.
     @Test
     void everyFieldOfAnEntryHasOneRow() {
         Set<String> fields = new TreeSet<>();
@@ -65,7 +65,7 @@ class EntryFieldsTest {
         }
     }
 
-    /// Commands that use the fields of a row. A new row of a recent version needs one here.
+    /// Commands that use the fields of a row. A new row for a recent version needs an example here.
     private static List<InternalRaftRequest> examples(EntryFields.Row row) {
         return switch (row.message()) {
             case "InternalRaftRequest" ->

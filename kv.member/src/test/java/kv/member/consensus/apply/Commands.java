@@ -15,7 +15,7 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
-/// Commands that releases of etcd apply differently, and those that prepare for them.
+/// Builds commands that releases of etcd apply differently, and the commands that prepare for them.
 final class Commands {
 
     private Commands() {

@@ -61,7 +61,7 @@ class JoiningRulesTest {
                 "the last entry has set them");
     }
 
-    /// The members that have not joined beside this etcd have no such assumption.
+    /// The members that have not joined beside this etcd release do not assume its rules.
     @Test
     void assumesNothingOnceItHasCaughtUp() {
         join("3.4.44");

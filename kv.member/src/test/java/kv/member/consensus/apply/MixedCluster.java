@@ -104,7 +104,7 @@ final class MixedCluster {
                 .setClusterVersionSet(ClusterVersionSetRequest.newBuilder().setVer(version)));
     }
 
-    /// Sets the header of a user with the current auth revision.
+    /// Sets the command's header to that of a user with the current auth revision.
     InternalRaftRequest.Builder by(String user, InternalRaftRequest.Builder command) {
         return command.setHeader(RequestHeader.newBuilder().setUsername(user)
                 .setAuthRevision(store.view().users().revision()));
@@ -128,7 +128,8 @@ final class MixedCluster {
         }
     }
 
-    /// Begins the start of this member.
+    /// Begins to publish this member's attributes, as at its start. The result completes when the
+    /// member is ready.
     CompletableFuture<Void> publish() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         new Publication(context, versions, Clock.SYSTEM, "m1", List.of()).begin(ready);

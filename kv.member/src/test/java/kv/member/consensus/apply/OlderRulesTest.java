@@ -208,7 +208,8 @@ class OlderRulesTest {
         assertEquals(ApplyRules.CURRENT, storedRules());
     }
 
-    /// A member that has taken over from etcd since that entry has not applied it.
+    /// A member that has taken over from etcd after the entry with the rules has not applied that
+    /// entry.
     @Test
     void theRulesOf34EndWithThatVersionEvenIfAnEntryHasSetThem() {
         world.setVersion("3.4.0");

@@ -71,7 +71,7 @@ class RulesIndexTest {
         assertEquals(1, storedIndex());
     }
 
-    /// As in a directory that an earlier release has taken over.
+    /// This is the state of a data directory that an earlier release of kvd has taken over.
     @Test
     void soDoesTheVersionOfAnOlderEtcdAlsoWhenItHasEnded() {
         world.setVersion("3.5.0");

@@ -99,7 +99,7 @@ class RowDecoderTest {
         assertTrue(said.contains(reason), said);
     }
 
-    /// Adds rows whose values are random for a fifth.
+    /// Adds rows with values of these sizes. A fifth of each value is random, and the rest zeros.
     private void add(Table table, int... sizes) {
         for (int size : sizes) {
             byte[] random = new byte[size / 5];

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A store in which each put weighs one percent of the quota. Its engine shrinks the values of keys
-/// that begin with `j`, and may release space late.
+/// Uses a store in which each put takes one percent of the quota. Its engine compresses the values
+/// of keys that begin with `j`, and may release space late.
 class SpaceScheduleTest {
 
     private static final int VALUE_BYTES = 10_000;
@@ -389,7 +389,7 @@ class SpaceScheduleTest {
         assertEquals(2, compactions.size());
     }
 
-    /// The release of kvd 0.5.0, and that of some storage plugins, is not reported.
+    /// kvd 0.5.0 and some storage plugins do not report when they have released space.
     @Test
     void aMemberThatDoesNotReportItsReleaseGetsAMinute() {
         releases = false;
@@ -439,7 +439,8 @@ class SpaceScheduleTest {
         assertEquals(1, compactions.size());
     }
 
-    /// The writes since its own last step are no measure of what the other leader has left.
+    /// The writes since a returning leader's own last step do not show how much history the other
+    /// leader has left.
     @Test
     void aLeaderThatReturnsForgetsItsEstimates() {
         releases = false;
