@@ -17,13 +17,15 @@ public final class FileThreads {
     private FileThreads() {
     }
 
-    /// Runs each task at once, on an idle thread or a new one. The caller bounds their number.
+    /// Creates an executor that runs each task at once, on an idle thread or a new one. The caller
+    /// must bound the number of tasks.
     public static ExecutorService parallel(String name) {
         return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
                 new SynchronousQueue<>(), Thread.ofPlatform().daemon().name(name).factory());
     }
 
-    /// Runs one task after the other, so a file that hangs holds only one thread.
+    /// Creates an executor that runs one task at a time, so a file that hangs blocks only one
+    /// thread.
     public static ExecutorService serial(String name) {
         var executor = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(), Thread.ofPlatform().daemon().name(name).factory());

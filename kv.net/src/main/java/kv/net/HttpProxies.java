@@ -19,7 +19,7 @@ public final class HttpProxies {
     private final Optional<Url> https;
     private final List<String> exceptions;
 
-    /// Reads the variables. A value that is not a URL names no proxy.
+    /// Reads the proxy variables from an environment. A value that is not a URL means no proxy.
     public HttpProxies(Map<String, String> environment) {
         http = variable(environment, "HTTP_PROXY").flatMap(HttpProxies::proxy);
         https = variable(environment, "HTTPS_PROXY").flatMap(HttpProxies::proxy);
@@ -68,7 +68,8 @@ public final class HttpProxies {
                 || exceptions.stream().anyMatch(entry -> matches(entry, target.address()));
     }
 
-    /// An entry is `*`, a network, or an address or a domain with an optional port.
+    /// Whether an entry of `NO_PROXY` matches the target. An entry is `*`, a network, or an address
+    /// or a domain with an optional port.
     private static boolean matches(String entry, HostPort target) {
         Optional<InetAddress> ip = IpAddresses.parse(target.host());
         if (entry.equals("*")) {
@@ -93,7 +94,8 @@ public final class HttpProxies {
                 && new BigInteger(1, base).xor(new BigInteger(1, bytes)).bitLength() <= freeBits;
     }
 
-    /// After a leading `.` or `*.`, only the names below the domain match.
+    /// Whether the host is in the entry's domain. An entry with a leading `.` or `*.` matches only
+    /// subdomains.
     private static boolean inDomain(String entry, String host) {
         String domain = entry.startsWith("*.") ? entry.substring(1) : entry;
         return domain.startsWith(".") ? host.endsWith(domain)

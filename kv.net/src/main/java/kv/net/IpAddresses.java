@@ -8,7 +8,8 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Parses IP addresses. Java also takes `127.1` and `010.0.0.1` for addresses; Go does not.
+/// Parses IP addresses as strictly as Go, which unlike Java rejects forms such as `127.1` and
+/// `010.0.0.1`.
 public final class IpAddresses {
 
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";

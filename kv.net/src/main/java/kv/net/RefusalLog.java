@@ -7,22 +7,23 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Sums the refusals that repeat, because a refused peer tries again many times a second. The
-/// caller logs the first of a kind, and this class the number of the others, once a minute. A kind
-/// is new again after a minute without it. Any thread.
+/// Limits the logging of repeated refusals, because a refused peer retries many times a second. The
+/// caller logs the first refusal of each kind, and this class logs the number of repetitions once a
+/// minute. A kind counts as new again after a minute without it. Any thread.
 public final class RefusalLog {
 
-    /// The other side chooses addresses and reasons, so further kinds are summed as one.
+    /// The most kinds of refusal that are tracked separately. Remote parties control the addresses
+    /// and reasons, so further kinds share one counter.
     static final int MAX_KINDS = 100;
 
     private final Consumer<String> warn;
     private final Executor afterAMinute;
-    /// The repetitions of each kind that are not logged yet. While there is a kind, a report is
-    /// scheduled. This object's lock guards both fields.
+    /// The number of repetitions of each kind that are not logged yet. A report is scheduled while
+    /// the map is not empty. This object's lock guards the map and `overflowCount`.
     private final Map<String, Long> repeats = new LinkedHashMap<>();
     private long others;
 
-    /// @param log gets the sums
+    /// @param log receives the repetition counts once a minute
     public RefusalLog(System.Logger log) {
         this(line -> log.log(System.Logger.Level.WARNING, line),
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
@@ -40,7 +41,7 @@ public final class RefusalLog {
 
     /// Counts a refusal, and returns whether the caller must log it.
     ///
-    /// @param kind who was refused and why, as the beginning of the line with the sum
+    /// @param kind who was refused and why; it begins the log line with the repetition count
     public synchronized boolean isNew(String kind) {
         if (repeats.computeIfPresent(kind, (_, count) -> count + 1) != null) {
             return false;

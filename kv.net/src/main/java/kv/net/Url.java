@@ -101,11 +101,11 @@ public record Url(String text, String scheme, Optional<String> user, String auth
                 || IpAddresses.parse(host()).filter(ip -> ip.isLoopbackAddress()).isPresent();
     }
 
-    /// Converts the URL, with escapes for the characters that only Go allows unescaped.
+    /// Converts this URL to a [URI], and escapes the characters that only Go allows unescaped.
     ///
     /// @throws IllegalArgumentException if a [URI] cannot hold it
     public URI toUri() {
-        // Go would refuse such an escape in the host.
+        // Leave a URL with such a character in its host alone: Go refuses the escape there.
         String escaped = NOT_IN_URI.matcher(authority).find() ? text
                 : NOT_IN_URI.matcher(text).replaceAll(found ->
                         String.format("%%%02X", (int) found.group().charAt(0)));

@@ -43,7 +43,8 @@ final class ConnectionReport {
         full.increment();
     }
 
-    /// @param ownLimit whether the listener's limit is reached, and not that for open files
+    /// @param ownLimit true if the listener's connection limit is reached, false if the limit for
+    ///     open files is
     void paused(int connections, boolean ownLimit) {
         warn(listener + " is full, so new connections wait", ": it has " + connections
                 + ". Next: find the client that holds them, or " + (ownLimit

@@ -4,13 +4,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import kv.api.process.OpenFiles;
 
-/// Knows how many descriptors are free for the connections of all listeners. Any thread.
+/// Tracks how many file descriptors are free for the connections of all listeners. Any thread.
 ///
 /// Connections are counted as they come and go. All other descriptors are measured, so it does not
 /// matter who has them: a storage engine, a plugin, or the program in which the server is embedded.
 final class DescriptorBudget {
 
-    /// The limit is the process's, so all its servers share this.
+    /// The budget that all servers in this process share, because the limit for open files applies
+    /// to the process.
     static final DescriptorBudget PROCESS = ofProcess();
 
     private final OpenFiles files;

@@ -43,7 +43,7 @@ class DescriptorBudgetTest {
                 new ConnectionLimiter(config, MetricRegistry.none(), budget, checks::add));
     }
 
-    /// Connects for as long as the listener accepts, and returns how often.
+    /// Opens connections until the listener stops accepting, and returns their number.
     private int fill(EmbeddedChannel listener) {
         int before = connections.size();
         while (listener.config().isAutoRead() && connections.size() < 1000) {
@@ -88,7 +88,8 @@ class DescriptorBudgetTest {
         assertFalse(connections.get(190).isOpen());
     }
 
-    /// After a burst of lease renewals, a member of etcd keeps up to 1,024 of them for each peer.
+    /// After a burst of lease renewals, an etcd member keeps up to 1,024 pooled connections to each
+    /// peer.
     @Test
     void aFullListenerClosesPooledConnectionsThatAreNotUsed() {
         fill(listener());

@@ -3,33 +3,33 @@ package kv.api.events;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// Why a leader was elected, or how the run before a start has ended. Of two members that name
-/// different causes of one election, the one with the later constant knows more.
+/// Why a leader was elected, or how a member's previous run ended. If two members report different
+/// causes for one election, the constant that is declared later is the more informative.
 public enum EventCause {
-    /// The member has not seen the cause, or it is one of a later release.
+    /// The member did not observe the cause, or the cause is from a newer release.
     UNKNOWN,
-    /// The new leader no longer heard the previous one.
+    /// The new leader had stopped hearing from the previous leader.
     SILENT,
     /// The previous leader closed its connections, and refused new ones.
     GONE,
-    /// The previous leader handed over.
+    /// The previous leader transferred its leadership.
     TRANSFER,
-    /// An orderly stop.
+    /// The member was shut down in an orderly way.
     STOP,
-    /// The previous leader handed over because its disk had stalled.
+    /// The previous leader transferred its leadership because its disk had stalled.
     DISK,
     /// An error has stopped the member.
     FAILURE,
-    /// The member has recorded no stop.
+    /// The member's previous run ended without recording a stop, as after a crash.
     CRASH;
 
-    /// The cause that has a name in JSON, or [#UNKNOWN].
+    /// Returns the cause with the given JSON name, or [#UNKNOWN].
     public static EventCause of(String text) {
         return Arrays.stream(values()).filter(cause -> cause.text().equals(text)).findAny()
                 .orElse(UNKNOWN);
     }
 
-    /// The name in JSON.
+    /// The name of this cause in JSON.
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

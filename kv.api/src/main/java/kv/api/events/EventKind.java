@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a member has seen happen. `docs/events.md` describes each kind.
+/// The kinds of cluster events that a member records. `docs/events.md` describes each kind.
 public enum EventKind {
     ELECTION("election"),
     NO_LEADER("no-leader"),
@@ -36,10 +36,11 @@ public enum EventKind {
     DATA_UNDISPUTED("data-undisputed"),
     BACKUP_FAILS("backup-fails"),
     BACKUP_WORKS("backup-works"),
-    /// The backup works under a new leader, which cannot know whether that ends a failure.
+    /// A new leader has written to the backup. It cannot know whether the backup was failing
+    /// before.
     BACKUP_WRITTEN("backup-written"),
     BACKUP_GAP("backup-gap"),
-    /// A kind of a later release.
+    /// An event kind from a newer release, unknown to this one.
     OTHER("");
 
     private static final Map<String, EventKind> BY_TEXT =
@@ -51,12 +52,12 @@ public enum EventKind {
         this.text = text;
     }
 
-    /// The kind that has a name in JSON, or [#OTHER].
+    /// Returns the kind with the given JSON name, or [#OTHER].
     public static EventKind of(String text) {
         return BY_TEXT.getOrDefault(text, OTHER);
     }
 
-    /// The name in JSON.
+    /// The name of this kind in JSON.
     public String text() {
         return text;
     }

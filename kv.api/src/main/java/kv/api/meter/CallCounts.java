@@ -9,8 +9,8 @@ import kv.api.method.Route;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.metrics.MetricRegistry.Counter;
 
-/// Registers the metrics of all methods, under etcd's names. As in etcd, every series exists from
-/// the start, with the value zero.
+/// Registers the gRPC server metrics of all methods, under etcd's names. As in etcd, every series
+/// exists from the start, with the value zero.
 public final class CallCounts {
 
     /// The bucket boundaries of the histograms, which are the defaults of Prometheus client
@@ -22,7 +22,7 @@ public final class CallCounts {
     private final Counter receivedBytes;
     private final Counter sentBytes;
 
-    /// Several instances on one registry share their series.
+    /// Instances that use the same registry share their metric series.
     public CallCounts(MetricRegistry metrics) {
         this.metrics = metrics;
         receivedBytes = metrics.counter("etcd_network_client_grpc_received_bytes_total",

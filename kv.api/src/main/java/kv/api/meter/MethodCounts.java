@@ -4,7 +4,7 @@ import kv.api.StatusCode;
 import kv.api.spi.metrics.MetricRegistry.Counter;
 import kv.api.spi.metrics.MetricRegistry.Histogram;
 
-/// Metrics of one method's calls. Thread-safe.
+/// The gRPC server metrics of one method's calls. Thread-safe.
 ///
 /// @param started number of calls that have started
 /// @param messagesReceived number of request messages

@@ -21,11 +21,11 @@ import kv.api.service.Services;
 ///
 /// @param service the service behind the gate
 /// @param gate the gate of the routes
-/// @param routes by the lower-case name of the method
+/// @param routes the service's routes, keyed by the lower-case method name
 record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> routes)
         implements InvocationHandler {
 
-    /// Replaces the service of one type by its proxy.
+    /// Returns the services with the one of `type` wrapped in a proxy that calls the gate.
     ///
     /// @param all the routes of `services`
     static <S> Services replace(
@@ -38,13 +38,14 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
                 new Class<?>[] {type}, new GatedService(service, gate, routes))));
     }
 
-    /// Replaces the proxy of one type by what is behind it.
+    /// Returns the services with the proxy of `type` replaced by the service that it wraps.
     static <S> Services remove(Services services, Class<S> type, CallGate gate) {
         return services.find(type).map(service -> services.with(type, inside(type, service, gate)))
                 .orElse(services);
     }
 
-    /// Returns what is behind a proxy for this gate, and any other service unchanged.
+    /// Returns the wrapped service if `service` is a proxy for this gate, otherwise `service`
+    /// itself.
     static <S> S inside(Class<S> type, S service, CallGate gate) {
         return Proxy.isProxyClass(service.getClass())
                 && Proxy.getInvocationHandler(service) instanceof GatedService gated
@@ -83,7 +84,8 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
         return open(route, only, GatedStream.of(call, (ReplyStream<R>) reply));
     }
 
-    /// @return null if the method has only one request
+    /// @return the sink for further requests; null for a server-streaming method, which has only
+    ///     one
     private static <Q extends MessageLite, R extends MessageLite> RequestSink<Q> open(
             Route<Q, R> route, Q request, GatedStream<R> stream) {
         if (route instanceof Route.OfBidirectional<?, Q, R> both) {

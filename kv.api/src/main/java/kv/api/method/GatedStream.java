@@ -9,8 +9,8 @@ import kv.api.service.ClientCall;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
 
-/// A streaming call of a [GatedService]. It does what a protocol does for its [Route]: it tells the
-/// gate when the stream has ended, and ends the stream when the gate revokes it.
+/// A streaming call of a [GatedService]. Like a protocol for its [Route], it notifies the gate when
+/// the stream has ended, and ends the stream when the gate revokes it.
 ///
 /// @param call the caller's context
 /// @param reply the caller's receiver of responses
@@ -65,7 +65,7 @@ record GatedStream<R extends MessageLite>(
         }
     }
 
-    /// @return whether the stream was still open
+    /// Marks the stream as ended for the gate, and returns whether it was still open.
     private boolean end() {
         boolean open = !atGate.cancelled();
         atGate.cancel();

@@ -21,8 +21,8 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 
-/// A gate that also lends an event loop to each [ClientCall], which has none. The services need
-/// one: they would otherwise reply on whichever thread has the result.
+/// A call gate that also supplies an event loop to each [ClientCall], which has none. Without a
+/// loop, the services would reply on whichever thread produces the result.
 ///
 /// @param gate checks the calls
 /// @param loop runs tasks one after the other
@@ -37,12 +37,13 @@ record LoopGate(CallGate gate, Executor loop) implements CallGate {
         return new LoopGate(gate, loop);
     }
 
-    /// Returns the call with this loop as its own.
+    /// Returns a view of the call whose event loop is this gate's loop.
     CallContext adopt(CallContext call) {
         return new Adopted(call, loop);
     }
 
-    /// Runs a step of a call on the loop. No protocol catches its exceptions there.
+    /// Runs a step of a call on the loop, and passes its exceptions to `fail`, because no protocol
+    /// catches them there.
     void run(Runnable step, Consumer<KvException> fail) {
         loop.execute(() -> {
             try {
@@ -56,7 +57,8 @@ record LoopGate(CallGate gate, Executor loop) implements CallGate {
         });
     }
 
-    /// Opens a stream on the loop, and passes its requests there.
+    /// Opens a stream on the event loop, and returns a sink that delivers the stream's requests on
+    /// that loop too.
     <Q> RequestSink<Q> open(Supplier<RequestSink<Q>> opening, StreamCall call) {
         var opened = new AtomicReference<RequestSink<Q>>();
         run(() -> opened.set(opening.get()), call::revoke);

@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.util.function.Consumer;
 import kv.api.service.RequestSink;
 
-/// Shows each request of a stream to the gate before the service gets it.
+/// Passes each request of a stream to the call gate first, and then to the service.
 ///
 /// @param <Q> the request message
 record SeenRequests<Q extends MessageLite>(Consumer<MessageLite> gate, RequestSink<Q> service)

@@ -6,18 +6,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Recognises the errors that a server meets in a program whose libraries do not fit it. They say
-/// nothing about the stored data or the peers. Stateless.
+/// Recognises linkage errors, which occur when the server runs in a program with incompatible
+/// libraries. Such errors say nothing about the stored data or the peers. Stateless.
 public final class LibraryConflict {
 
-    /// What has failed.
+    /// The short description of a library conflict in error messages.
     public static final String SUMMARY = "a library does not fit kvd";
 
-    /// The two ways out.
+    /// The advice to the user, which names the two ways to resolve a conflict.
     public static final String NEXT_STEP = "depend on kv.bundle, which has libraries of its own,"
             + " or set the versions that docs/java.md lists for kvd-embedded.";
 
-    /// Causes may form a circle.
+    /// Bounds the walk along an exception's causes, which may form a cycle.
     private static final int MAX_CAUSES = 16;
 
     private LibraryConflict() {
@@ -33,7 +33,7 @@ public final class LibraryConflict {
                 ? Optional.of(causes.getLast()) : Optional.empty();
     }
 
-    /// The next step after a cause that [#in(Throwable)] has found.
+    /// The advice to the operator for a cause that [#in(Throwable)] has found.
     public static String nextStep(Throwable cause) {
         if (cause instanceof UnsatisfiedLinkError) {
             return "correct what the error names: a native library is missing, is for another"
@@ -43,7 +43,8 @@ public final class LibraryConflict {
                 : "check that each plugin has its libraries, and was built for this release.";
     }
 
-    /// In the image and in `kv.bundle`, kvd has chosen its libraries itself.
+    /// Whether kvd uses the libraries of an embedding program. In the jlink image and in
+    /// `kv.bundle`, kvd brings its own.
     private static boolean sharesLibraries() {
         URL own = LibraryConflict.class.getResource("LibraryConflict.class");
         return own == null || !List.of("jrt", "kvd").contains(own.getProtocol());

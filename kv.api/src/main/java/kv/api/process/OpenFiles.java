@@ -5,12 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 
-/// The process's limit for open files, and the parts of it that its users may take. Any thread.
+/// The process's limit for open files, and how it is divided among connections and storage engines.
+/// Any thread.
 ///
-/// Connections leave a quarter free. That is enough for two storage engines, as while a snapshot
-/// is loaded, to open all that they may.
+/// Connections leave a quarter of the limit free. That lets two storage engines, as exist while a
+/// snapshot is loaded, each open their maximum of files.
 ///
-/// @param limit [Integer#MAX_VALUE] if there is none, or the system does not tell it
+/// @param limit the maximum number of open files; [Integer#MAX_VALUE] if unlimited or unknown
 public record OpenFiles(int limit) {
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
@@ -23,7 +24,7 @@ public record OpenFiles(int limit) {
         return new OpenFiles(soft().orElse(Integer.MAX_VALUE));
     }
 
-    /// The limit for open files; empty if it is unlimited or cannot be read.
+    /// The soft limit for open files; empty if it is unlimited or cannot be read.
     public static OptionalInt soft() {
         try {
             return Files.readAllLines(LIMITS).stream().filter(line -> line.startsWith(ROW))
@@ -35,24 +36,25 @@ public record OpenFiles(int limit) {
         }
     }
 
-    /// Counts the descriptors of this process. That takes one more, so all count as used if it
-    /// fails.
+    /// Counts the open file descriptors of this process. Counting needs a descriptor itself, so a
+    /// failure is reported as all descriptors being in use.
     public int used() {
         String[] names = DESCRIPTORS.toFile().list();
         return names == null ? limit : names.length;
     }
 
-    /// The descriptors that new connections must leave free.
+    /// The number of file descriptors that new connections must leave free.
     public int reserve() {
         return limit / 4;
     }
 
-    /// The files that one storage engine may keep open.
+    /// The number of files that one storage engine may keep open.
     public int forEngine() {
         return reserve() / 2;
     }
 
-    /// The connections that a port may have even if others have taken the rest.
+    /// The number of connections that each port may have even if other ports have used up the
+    /// limit.
     public int forEachPort() {
         return limit / 20;
     }

@@ -5,24 +5,25 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Something that the system has denied to the process. It says nothing about the stored data.
+/// A resource or permission that the operating system has denied to the process. Such a failure
+/// says nothing about the stored data.
 ///
 /// Java and the libraries of storage engines do not provide the error number, so a shortage is
 /// recognised by the system's text for it, in any language: see [SystemErrors].
 public enum Shortage {
-    /// Descriptors, of the process or of the system.
+    /// The process or the system has run out of file descriptors.
     FILES("too many open files",
             "raise the limit for open files with ulimit -n, or LimitNOFILE of the service"),
-    /// Memory, or threads.
+    /// The process cannot allocate memory or create a thread.
     MEMORY("cannot allocate memory|outofmemoryerror|bad_alloc",
             "give the process more memory, or raise its limit of threads"),
-    /// Space on a disk, or in a disk quota.
+    /// A disk is full, or a disk quota is exceeded.
     SPACE("no space left|quota exceeded", "free space on that file system"),
-    /// The right to read or write a file.
+    /// The process lacks permission to read or write a file.
     RIGHTS("permission denied|accessdeniedexception|operation not permitted|read-only file system",
             "make the files readable and writable for user " + System.getProperty("user.name"));
 
-    /// Causes may form a circle.
+    /// Bounds the walk along an exception's causes, which may form a cycle.
     private static final int MAX_CAUSES = 16;
 
     private final Pattern texts;

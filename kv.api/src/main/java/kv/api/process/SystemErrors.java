@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Translates the system's texts for errors into English. Any thread.
+/// Translates the operating system's error messages (`strerror`) into English. Any thread.
 ///
 /// Java and the libraries of storage engines do not provide the number of an error, only its text
 /// in the language of the process. So this asks the C library for the text of each number that kvd
@@ -34,7 +34,7 @@ public final class SystemErrors {
             Map.entry(98, "Address already in use"),
             Map.entry(122, "Disk quota exceeded"));
 
-    /// The English text for each text of this process; empty if it speaks English.
+    /// Maps each localized error message to the English one; empty if the locale is English.
     private static final Map<String, String> TRANSLATIONS =
             System.getProperty("os.name").equals("Linux") && !isEnglish(System.getenv())
                     ? askLibrary() : Map.of();
@@ -42,12 +42,13 @@ public final class SystemErrors {
     private SystemErrors() {
     }
 
-    /// Reads the texts now. That needs memory and descriptors, which may be what an error lacks.
+    /// Loads the translations in advance. Loading needs memory and file descriptors, which may be
+    /// exhausted by the time an error occurs.
     public static void load() {
         // The first call initializes the class.
     }
 
-    /// Returns a message with each of the system's texts in English.
+    /// Returns the message with each localized system error replaced by its English text.
     public static String inEnglish(String message) {
         String english = message;
         for (Map.Entry<String, String> text : TRANSLATIONS.entrySet()) {
@@ -56,8 +57,8 @@ public final class SystemErrors {
         return english;
     }
 
-    /// Whether the variables select no other language. Then no native code is called, of which Java
-    /// would warn.
+    /// Whether the locale variables select no language but English. In that case no native code is
+    /// called, which avoids Java's warning about native access.
     static boolean isEnglish(Map<String, String> environment) {
         String locale = Stream.of("LC_ALL", "LC_MESSAGES", "LANG").map(environment::get)
                 .filter(Objects::nonNull).filter(value -> !value.isEmpty()).findFirst().orElse("");
@@ -85,7 +86,8 @@ public final class SystemErrors {
         }
     }
 
-    /// `MemorySegment.getString` takes only the standard character sets.
+    /// Decodes a C string in the native encoding. `MemorySegment.getString` accepts only the
+    /// standard character sets.
     private static String decode(MemorySegment text) {
         long length = 0;
         while (text.get(JAVA_BYTE, length) != 0) {

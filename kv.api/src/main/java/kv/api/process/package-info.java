@@ -1,6 +1,6 @@
-/// What the operating system gives to the process: [OpenFiles] has the limit of descriptors and its
-/// division, [Shortage] recognises the errors that say that something is lacking, and
-/// [LibraryConflict] those of a program whose libraries do not fit.
+/// The process's resources and the errors about them: [OpenFiles] divides the limit of file
+/// descriptors, [Shortage] recognises errors from exhausted resources or missing permissions, and
+/// [LibraryConflict] recognises errors from incompatible libraries.
 ///
 /// Not public API: only kvd's own modules use it.
 package kv.api.process;

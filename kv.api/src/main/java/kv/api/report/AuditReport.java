@@ -10,7 +10,8 @@ import java.util.Objects;
 /// @param records the newest first
 public record AuditReport(Long lost, List<Line> records) {
 
-    /// Refuses a response that does not say whether records are missing.
+    /// Requires the count of lost records, without which a reader cannot tell whether records are
+    /// missing.
     public AuditReport {
         Objects.requireNonNull(lost);
     }

@@ -6,64 +6,65 @@ import java.util.Optional;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
 
-/// One member's record of an event, in its file and in `/kvd/events`. Fields that its kind lacks
-/// are null.
+/// One member's record of an event, in its event file and in `/kvd/events`. Fields that do not
+/// apply to the event's kind are null.
 ///
 /// @param kind the text of an [EventKind], perhaps one of a later release
-/// @param subject the id of the member that it is about, in hexadecimal
+/// @param subject the id of the member that the event is about, in hexadecimal
 /// @param name the name of that member, if it was known
 /// @param cause the text of an [EventCause]
 /// @param before the id of the leader before an election; `0` if none was known
-/// @param ms how long something has lasted
-/// @param first the first index of the part of the log that has the change
-/// @param last the last index of that part
+/// @param ms the duration that the event reports, in milliseconds
+/// @param first the first index of the range of log entries that contains the change
+/// @param last the last index of that range
 /// @param recorded the original time, if the event was moved after the clock was set
 public record EventRecord(String time, String kind, String subject, String name, String detail,
         String cause, String before, Long term, Long ms, Long first, Long last, String recorded) {
 
-    /// Creates an event without a time and further fields.
+    /// Creates an event that has only a kind and a subject, and no time yet.
     public static EventRecord of(EventKind kind, long subject) {
         return new EventRecord(null, kind.text(), Long.toHexString(subject), null, null,
                 null, null, null, null, null, null, null);
     }
 
-    /// This event with a time, and the name of its subject.
+    /// Returns a copy with the event's time and the name of the member that it is about.
     public EventRecord withTimeAndName(Instant at, String subjectName) {
         return new EventRecord(at.toString(), kind, subject, subjectName, detail,
                 cause, before, term, ms, first, last, recorded);
     }
 
-    /// This event with a text that its sentence includes.
+    /// Returns a copy with a detail text, which clients include in the event's description.
     public EventRecord withDetail(String text) {
         return new EventRecord(time, kind, subject, name, text,
                 cause, before, term, ms, first, last, recorded);
     }
 
-    /// This event with its cause.
+    /// Returns a copy with the event's cause.
     public EventRecord withCause(EventCause why) {
         return new EventRecord(time, kind, subject, name, detail,
                 why.text(), before, term, ms, first, last, recorded);
     }
 
-    /// This event with the term of an election, and the leader before it.
+    /// Returns a copy with the term of an election and the id of the previous leader.
     public EventRecord withElection(long newTerm, long previousLeader) {
         return new EventRecord(time, kind, subject, name, detail,
                 cause, Long.toHexString(previousLeader), newTerm, ms, first, last, recorded);
     }
 
-    /// This event with a duration.
+    /// Returns a copy with a duration in milliseconds.
     public EventRecord withMs(long durationMs) {
         return new EventRecord(time, kind, subject, name, detail,
                 cause, before, term, durationMs, first, last, recorded);
     }
 
-    /// This event with the part of the log that has its change.
+    /// Returns a copy with the range of log entries that contains the event's change.
     public EventRecord withEntries(long firstIndex, long lastIndex) {
         return new EventRecord(time, kind, subject, name, detail,
                 cause, before, term, ms, firstIndex, lastIndex, recorded);
     }
 
-    /// This event at another time. A reader knows it again by its [#originalTime()].
+    /// Returns a copy with a corrected time. Readers recognise it as the same event by its
+    /// [#originalTime()].
     public EventRecord movedTo(Instant at) {
         return new EventRecord(at.toString(), kind, subject, name, detail,
                 cause, before, term, ms, first, last, originalTime());
@@ -74,7 +75,7 @@ public record EventRecord(String time, String kind, String subject, String name,
         return recorded == null ? time : recorded;
     }
 
-    /// The time; empty if it is damaged.
+    /// The event's time; empty if it is missing or cannot be parsed.
     public Optional<Instant> instant() {
         try {
             return Optional.ofNullable(time).map(Instant::parse);

@@ -4,7 +4,7 @@ package kv.api.report;
 ///
 /// @param state `joining`, `stuck`, `replica`, or empty
 /// @param error what the join waits for, or empty
-/// @param nextStep what to do if that lasts, or empty
+/// @param nextStep what the operator should do if the error persists, or empty
 /// @param otherCluster the id of the cluster that `--join` names; null unless the member's data
 ///     belongs to another one
 public record JoinStatusReport(String state, String error, String nextStep, String otherCluster) {

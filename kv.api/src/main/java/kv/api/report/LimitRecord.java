@@ -3,14 +3,15 @@ package kv.api.report;
 import com.google.gson.annotations.SerializedName;
 import java.util.OptionalLong;
 
-/// The limit of one user or one address: in requests, in a [LimitsReport] and in a member's file.
-/// The rates are any numbers, so that a member can say what is wrong with one.
+/// The rate limit of one user or one address, as it appears in requests, in a [LimitsReport] and in
+/// a member's file. The rates have the type `Number`, so that a member can parse an invalid rate
+/// and say what is wrong with it.
 ///
-/// @param user null for the limit of an address
-/// @param address null for the limit of a user
-/// @param requestsPerSecond null for any number
-/// @param bytesPerSecond null for any number
-/// @param refused the calls that were refused; null except in a report
+/// @param user the limited user; null for the limit of an address
+/// @param address the limited address; null for the limit of a user
+/// @param requestsPerSecond the maximum request rate; null if unlimited
+/// @param bytesPerSecond the maximum byte rate; null if unlimited
+/// @param refused the number of calls that the limit has refused; null except in a report
 public record LimitRecord(String user, String address,
         @SerializedName("requests_per_second") Number requestsPerSecond,
         @SerializedName("bytes_per_second") Number bytesPerSecond, Long refused) {
@@ -23,7 +24,7 @@ public record LimitRecord(String user, String address,
                 bytes.isPresent() ? bytes.getAsLong() : null, null);
     }
 
-    /// This limit as an entry of a report.
+    /// Returns a copy with the number of refused calls, for use in a report.
     public LimitRecord withRefused(long calls) {
         return new LimitRecord(user, address, requestsPerSecond, bytesPerSecond, calls);
     }

@@ -7,20 +7,20 @@ import java.util.Objects;
 
 /// The members that one member cannot reach: the response to `/kvd/lost-members`.
 ///
-/// @param lostMs for how long each has been lost, by its id in hexadecimal
-/// @param connectionFaults the members with which only older connections work
+/// @param lostMs how long each member has been unreachable, keyed by its id in hexadecimal
+/// @param connectionFaults the peers with which existing connections work but new ones fail
 public record LostMembersReport(@SerializedName("lost_ms") Map<String, Long> lostMs,
         @SerializedName("connection_faults") List<Fault> connectionFaults) {
 
-    /// Members up to 0.5.0 report no faults of connections.
+    /// Treats missing connection faults as none, because members up to 0.5.0 do not report them.
     public LostMembersReport {
         connectionFaults = Objects.requireNonNullElse(connectionFaults, List.of());
     }
 
     /// Why new connections with a peer fail.
     ///
-    /// @param peer its id in hexadecimal
-    /// @param outgoing whether they are those that the reporting member opens
+    /// @param peer the peer's id in hexadecimal
+    /// @param outgoing true if the failing connections are those that the reporting member opens
     public record Fault(String peer, boolean outgoing, String reason) {
     }
 }

@@ -8,7 +8,7 @@ public record MemberListReport(List<Entry> members) {
 
     /// One member.
     ///
-    /// @param id in hexadecimal
+    /// @param id the member's id in hexadecimal
     public record Entry(
             String id, String name, @SerializedName("client_urls") List<String> clientUrls) {
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
 public final class ReportJson {
 
     private static final Gson STRICT = new Gson();
-    /// A member of 0.5.0 passes damaged events on. They must not make its other events unreadable.
+    /// Reads a damaged event as null. A member of release 0.5.0 sends such events, and they must
+    /// not make the rest of its report unreadable.
     private static final Gson GSON = new GsonBuilder().registerTypeAdapter(EventRecord.class,
             (JsonDeserializer<EventRecord>) (json, _, _) -> eventOrNull(json)).create();
 
@@ -30,7 +31,7 @@ public final class ReportJson {
         return tree(report).toString();
     }
 
-    /// Reads a record, and ignores the fields that it does not have.
+    /// Deserializes a record, and ignores JSON fields that the record does not declare.
     ///
     /// @throws JsonParseException if a field has the wrong type
     public static <T> T read(JsonElement json, Class<T> type) {

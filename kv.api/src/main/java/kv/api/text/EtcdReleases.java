@@ -6,11 +6,12 @@ import java.util.List;
 /// report, and the versions that a member joins, takes over and exports, follow from it.
 public final class EtcdReleases {
 
-    /// For each version, the release with which kvd is compared; the oldest first. A new version
-    /// needs rows in `kv.member.cluster.version.EntryFields` for the fields that it adds.
+    /// For each minor version of etcd, the release that kvd is compared with; the oldest first. A
+    /// new version needs rows in `kv.member.cluster.version.EntryFields` for the fields that it
+    /// adds.
     public static final List<String> ALL = List.of("3.4.23", "3.5.33", "3.6.14", "3.7.1");
 
-    /// The release whose behaviour kvd has.
+    /// The newest etcd release, whose behaviour kvd follows.
     public static final String NEWEST = ALL.getLast();
 
     private EtcdReleases() {

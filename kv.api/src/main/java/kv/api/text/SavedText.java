@@ -14,14 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Reads text as editors save it: UTF-8, or what a byte order mark says. Stateless.
+/// Reads text files as editors save them: in UTF-8, or in the encoding that a byte order mark
+/// indicates. Stateless.
 public final class SavedText {
 
-    /// The error for a text of which [#isDamaged(String)] is true.
+    /// The error message for a text for which [#isDamaged(String)] is true.
     public static final String DAMAGED = "this is not valid UTF-8: save the file as UTF-8";
 
-    /// Replaces invalid bytes. Unlike an exception of the decoder, which reads ahead, it appears in
-    /// the line that has them. No valid text contains half of a surrogate pair.
+    /// A lone surrogate that stands for invalid bytes in decoded text; no valid text contains one.
+    /// Unlike an exception of the decoder, which reads ahead, it appears in the line that has the
+    /// invalid bytes.
     private static final String INVALID = String.valueOf(Character.MAX_LOW_SURROGATE);
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final int MAX_FILE_BYTES = 1 << 20;
@@ -29,7 +31,8 @@ public final class SavedText {
     private SavedText() {
     }
 
-    /// Decodes a stream. Waits for its first byte.
+    /// Returns a reader that decodes the stream. Blocks until the first byte arrives, to detect a
+    /// byte order mark.
     public static BufferedReader of(InputStream bytes) throws IOException {
         InputStream buffered = new BufferedInputStream(bytes);
         return reader(buffered, charset(buffered));
@@ -53,7 +56,8 @@ public final class SavedText {
         }
     }
 
-    /// Decodes a whole file. Here, UTF-16 needs no mark if it begins with a Latin character.
+    /// Decodes a whole file. UTF-16 is recognised even without a byte order mark if the text begins
+    /// with a Latin character.
     public static String decode(byte[] bytes) {
         InputStream in = new ByteArrayInputStream(bytes);
         try {
@@ -92,7 +96,8 @@ public final class SavedText {
         return true;
     }
 
-    /// Whether a part of the text had invalid bytes, so that storing it would change it.
+    /// Whether decoding has replaced invalid bytes in this text, so that storing the text would
+    /// change the data.
     public static boolean isDamaged(String text) {
         return text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE);
     }

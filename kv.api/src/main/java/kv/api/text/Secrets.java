@@ -9,17 +9,21 @@ import java.util.regex.Pattern;
 public final class Secrets {
 
     private static final String HIDDEN = "<hidden>";
-    /// Names of flags and variables. Those with `token` name a cluster or a method, not a secret.
+    /// Matches the names of flags and variables that hold a secret. Names with `token` are not
+    /// matched: they name a cluster or an authentication method.
     private static final Pattern SETTING = Pattern.compile("(?i)passw(or)?d|secret");
-    /// Parts of names, because the JSON gateway also takes tokens from `grpc-metadata-token`.
+    /// Matches the names of secret HTTP headers. Substrings count, because the JSON gateway also
+    /// takes tokens from `grpc-metadata-token`.
     private static final Pattern HEADER = Pattern.compile("(?i)authorization|token|cookie");
     private static final Pattern SUSPECT = Pattern.compile("(?i)pass|pw|pin|secret|token|key");
     private static final Pattern HARMLESS = Pattern.compile("(?i)[0-9]{0,5}|true|false|yes|no");
     private static final Pattern FLAG = Pattern.compile("(-[^=]*)(=(.*))?", Pattern.DOTALL);
-    /// A setting inside the value of another, as in the options of a Java agent.
+    /// Matches a secret setting nested in the value of another setting, as in the options of a Java
+    /// agent.
     private static final Pattern INNER =
             Pattern.compile("(?s)((?:" + SETTING.pattern() + ")=).*");
-    /// Also matches a password with a `/` or `@` that lacks its escape, but not a port and a path.
+    /// Matches the password in a URL, even one with an unescaped `/` or `@`, but not a port
+    /// followed by a path.
     private static final Pattern IN_URL =
             Pattern.compile("(://[^\\s/:\\[]{0,256}:)(?![0-9]*[/,])((?!://)\\S){1,256}@");
 
@@ -37,7 +41,7 @@ public final class Secrets {
         String pending = "";
         for (String argument : arguments) {
             Matcher flag = FLAG.matcher(argument);
-            // The value of a flag may begin with a dash, like the flag after a switch.
+            // A secret value may begin with a dash, and then looks like the next flag.
             if (isSecret(pending) || isLogin(pending) || !flag.matches()) {
                 shown.add(inSetting(pending, argument));
                 pending = "";
@@ -68,8 +72,8 @@ public final class Secrets {
         return inText("://" + text).substring("://".length());
     }
 
-    /// Hides the value of a variable that kvd does not know, and which may therefore be anything.
-    /// Only a switch or a small number is shown.
+    /// Hides the value of an environment variable that kvd does not know, and which may therefore
+    /// be a secret. Only a boolean or a small number is shown.
     public static String inUnknownVariable(String name, String value) {
         return HARMLESS.matcher(value).matches() && !SUSPECT.matcher(name).find() ? value : HIDDEN;
     }
@@ -83,7 +87,7 @@ public final class Secrets {
         return SETTING.matcher(setting).find();
     }
 
-    /// Whether the value may have the form `name:password`.
+    /// Whether the setting's value may have the form `name:password`.
     private static boolean isLogin(String setting) {
         return setting.matches("(?i).*[-_]user");
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Detects whether output goes to a terminal. The JDK only tells whether both standard input and
-/// standard output are one; that is the answer on systems without `/proc`.
+/// Detects whether an output stream is a terminal. Without `/proc` it falls back to the JDK, which
+/// only tells whether standard input and standard output are both terminals.
 public final class Terminal {
 
     private Terminal() {

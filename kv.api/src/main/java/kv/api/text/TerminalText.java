@@ -8,8 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Prints text on a terminal. Control characters and bytes that are not UTF-8 appear as `\x1b`, so
-/// that a key or value cannot change colors or move the cursor. Line feeds and tabs stay.
+/// An output stream that makes text safe for a terminal. Control characters and bytes that are not
+/// UTF-8 are escaped, as in `\x1b`, so that a key or value cannot change colors or move the cursor.
+/// Line feeds and tabs stay.
 public final class TerminalText extends FilterOutputStream {
 
     private static final int CONTINUATION = 0x80;
@@ -17,7 +18,7 @@ public final class TerminalText extends FilterOutputStream {
     private static final int FIRST_OF_THREE = 0xe0;
     private static final int FIRST_OF_FOUR = 0xf0;
 
-    /// The bytes of a character that is not complete yet.
+    /// The bytes received so far of an incomplete UTF-8 character.
     private final byte[] begun = new byte[4];
     private int count;
 
@@ -25,7 +26,7 @@ public final class TerminalText extends FilterOutputStream {
         super(terminal);
     }
 
-    /// Returns a text as such a stream would print it.
+    /// Returns the text with its control characters escaped, as this stream would print it.
     public static String of(String text) {
         var shown = new ByteArrayOutputStream();
         var filter = new TerminalText(shown);

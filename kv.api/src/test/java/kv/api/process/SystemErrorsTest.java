@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 
 class SystemErrorsTest {
 
-    /// Prints the error of a full disk, and the shortage that it is taken for.
+    /// A program that prints the error of a full disk, and the resource shortage that is recognised
+    /// in it.
     static final class FullDisk {
 
         private FullDisk() {

@@ -21,11 +21,12 @@ import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/// One question to one name server, with a random id and from a new port. It has sockets of its
-/// own, because dnsjava's share a thread and a shutdown hook with the whole JVM.
+/// One DNS query to one name server, with a random id and from a new port. It opens its own
+/// sockets, because dnsjava's sockets share a thread and a shutdown hook with the whole JVM.
 final class DnsExchange {
 
-    /// The size of a datagram that is offered to the server. It fits into any IPv6 packet.
+    /// The maximum UDP payload that is advertised to the server (EDNS). It fits into any IPv6
+    /// packet.
     private static final int DATAGRAM_BYTES = 1_232;
 
     private final Message query;
@@ -51,7 +52,8 @@ final class DnsExchange {
         return whole.isPresent() ? whole.get() : overTcp();
     }
 
-    /// Waits for the response and skips other datagrams. It is empty if it is truncated.
+    /// Waits for the response to the query, and skips other datagrams. Returns empty if the
+    /// response is truncated.
     private Optional<Message> receive(DatagramSocket socket) throws IOException {
         while (true) {
             var packet = new DatagramPacket(new byte[DATAGRAM_BYTES], DATAGRAM_BYTES);
@@ -93,7 +95,8 @@ final class DnsExchange {
         Optional<Message> run() throws IOException;
     }
 
-    /// Closes the socket after the conversation, or at the time limit, which ends a blocked call.
+    /// Runs an exchange and closes its socket afterwards. The socket is also closed at the timeout,
+    /// which ends a blocked call.
     private Optional<Message> within(Closeable socket, Conversation conversation)
             throws IOException {
         var timer = new CompletableFuture<Void>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
@@ -111,7 +114,7 @@ final class DnsExchange {
         try {
             socket.close();
         } catch (IOException _) {
-            // Nothing more is read from it.
+            // A failed close does not matter: the socket is no longer used.
         }
     }
 }

@@ -47,7 +47,7 @@ record DnsSettings(List<InetAddress> configured, List<String> search, Map<String
         return new DnsSettings(servers.stream().limit(MAX_SERVERS).toList(), search, options);
     }
 
-    /// The name servers to ask; those of this machine if the file lists none.
+    /// The name servers to query; the loopback addresses if the file lists none.
     List<InetAddress> servers() {
         return configured.isEmpty()
                 ? List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"))
@@ -78,7 +78,7 @@ record DnsSettings(List<InetAddress> configured, List<String> search, Map<String
         return Math.max(number("attempts", ATTEMPTS), 1);
     }
 
-    /// Whether each question starts with another server.
+    /// Whether successive lookups start with different name servers (option `rotate`).
     boolean rotates() {
         return has("rotate");
     }

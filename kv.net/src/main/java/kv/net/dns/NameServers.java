@@ -28,11 +28,12 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// One look-up in DNS. Results are empty if the servers have answered that there are no records.
-/// dnsjava is loaded with this class, so a process that needs only the hosts file does without it.
+/// One DNS lookup at the configured name servers. Results are empty if the servers have answered
+/// that there are no records. dnsjava is loaded only with this class, so a process that needs only
+/// the hosts file never loads it.
 ///
 /// @param port the port of all name servers
-/// @param turn counts the look-ups, to rotate the servers
+/// @param turn the number of earlier lookups, by which the list of servers is rotated
 record NameServers(DnsSettings settings, int port, int turn) {
 
     List<InetAddress> addresses(String host) throws LookupFailure {
@@ -48,7 +49,8 @@ record NameServers(DnsSettings settings, int port, int turn) {
                 .filter(DomainNames::valid).toList();
     }
 
-    /// The target `.` is left out. It says that there is no such service.
+    /// Looks up SRV records, by ascending priority. The target `.`, which means that there is no
+    /// such service, is left out.
     List<ServiceTarget> services(String name) throws LookupFailure {
         return search(name, settings.candidates(name), Type.SRV).stream()
                 .map(SRVRecord.class::cast).filter(record -> record.getTarget().labels() > 1)
@@ -57,9 +59,9 @@ record NameServers(DnsSettings settings, int port, int turn) {
                 .sorted(Comparator.comparingInt(ServiceTarget::priority)).toList();
     }
 
-    /// Returns the records of the first candidate that has any.
+    /// Returns the DNS records of the first candidate name that has any.
     ///
-    /// @throws LookupFailure if none has, and any question was not answered
+    /// @throws LookupFailure if no candidate has records and a query went unanswered
     private List<Record> search(String name, List<String> candidates, int... types)
             throws LookupFailure {
         Optional<String> failure = Optional.empty();

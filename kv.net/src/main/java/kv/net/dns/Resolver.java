@@ -126,7 +126,7 @@ public final class Resolver {
         return first(name, sources, question);
     }
 
-    /// Returns the answer of the first source that has one.
+    /// Returns the answer of the first lookup source that has any records.
     private static <T> List<T> first(String name, List<Source> sources, Question<T> question)
             throws LookupFailure {
         Optional<LookupFailure> unanswered = Optional.empty();

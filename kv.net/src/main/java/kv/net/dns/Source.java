@@ -13,11 +13,13 @@ enum Source {
     /// The C library, for sources that only it knows, such as mDNS or LDAP.
     SYSTEM;
 
-    /// The order on macOS and Windows, whose settings are not all in files.
+    /// The order of lookup sources on macOS and Windows, whose resolver settings are not all in
+    /// files.
     static final List<Source> WITHOUT_NSSWITCH = List.of(FILES, SYSTEM, DNS);
 
-    /// Finds the order in `/etc/nsswitch.conf`. The C library comes last, because Java caches its
-    /// answers. Any source but `files` implies DNS: `resolve`, for example, serves that too.
+    /// Parses the order of lookup sources from `/etc/nsswitch.conf`. The C library comes last,
+    /// because Java caches its answers. Any source but `files` implies DNS, because sources such as
+    /// `resolve` also answer from DNS.
     static List<Source> order(List<List<String>> lines) {
         Set<Source> sources = new LinkedHashSet<>();
         boolean others = false;

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import kv.net.FileThreads;
 
-/// A configuration file that is parsed again when it has changed. A virtual thread leaves the
-/// file calls to one of the [FileThreads]. Thread-safe.
+/// A configuration file that is parsed again when it has changed. If a virtual thread asks for the
+/// content, the file is read on one of the [FileThreads]. Thread-safe.
 ///
 /// @param <T> the parsed content
 final class SystemFile<T> {
@@ -72,7 +72,7 @@ final class SystemFile<T> {
         } catch (NoSuchFileException | AccessDeniedException _) {
             return parser.apply(List.of());
         } catch (IOException e) {
-            // A lack of file descriptors, for example, must not make the names unknown.
+            // Keep the last content: a lack of file descriptors must not make names unknown.
             if (known == null) {
                 throw e;
             }

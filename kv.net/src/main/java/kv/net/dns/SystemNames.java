@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What only the operating system knows about names. This is the one place that uses Java's
+/// Looks up names through the operating system's resolver. This is the only place that uses Java's
 /// resolver. Calls block.
 public final class SystemNames {
 

@@ -65,7 +65,8 @@ final class DnsServer implements AutoCloseable {
         records.add(Record.fromString(Name.fromString(name), type, DClass.IN, 3_600, data, null));
     }
 
-    /// Each response follows a damaged datagram, and a denial that has the wrong id.
+    /// Serves UDP queries. Before each response it sends a damaged datagram and an NXDOMAIN with
+    /// the wrong id, which the client must skip.
     private void serveUdp() {
         try {
             while (true) {

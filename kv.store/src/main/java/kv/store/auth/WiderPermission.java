@@ -5,22 +5,22 @@ import kv.api.pb.authpb.Permission;
 import kv.api.pb.authpb.Role;
 import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
 
-/// Finds a permission that defeats a grant: it is for the same range, and allows something that the
-/// grant does not. A grant should replace it, but etcd's rule in [PermissionList#with] can miss it.
-/// Stateless.
+/// Detects an older, wider permission that makes a grant ineffective: it covers the same key range,
+/// and allows something that the grant does not. The grant should replace it, but etcd's rule in
+/// [PermissionList#with] can miss it. Stateless.
 public final class WiderPermission {
 
     private WiderPermission() {
     }
 
-    /// Whether the role would still have such a permission after the grant.
+    /// Whether the role would still have a wider permission for the same range after the grant.
     public static boolean wouldStay(AuthState before, AuthRoleGrantPermissionRequest grant) {
         return isAmong(PermissionList.with(permissions(before, grant), grant.getPerm()),
                 grant.getPerm());
     }
 
-    /// Whether the role has such a permission beside the granted one. If the granted one is gone,
-    /// a later change has replaced it.
+    /// Whether the role has both the granted permission and a wider one for the same range. False
+    /// if the granted permission is gone, because a later change has then replaced it.
     public static boolean hasStayed(AuthState after, AuthRoleGrantPermissionRequest grant) {
         List<Permission> permissions = permissions(after, grant);
         return permissions.contains(grant.getPerm()) && isAmong(permissions, grant.getPerm());

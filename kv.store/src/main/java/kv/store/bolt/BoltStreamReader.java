@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import kv.api.spi.storage.Table;
 
-/// Reads the rows of a file that a [BoltStream] has produced, from its first byte to its last. So
-/// the file may come compressed or over the network, and needs no copy on disk. One thread.
+/// Reads the rows of a bbolt file that a [BoltStream] has produced, strictly sequentially. So the
+/// file may come compressed or over the network, and needs no copy on disk. One thread.
 ///
 /// It relies on the order in which the stream writes: all pages of one table and then those of the
 /// next, with the table's root last. The names of the tables only follow their pages, so the file
@@ -28,11 +28,11 @@ public final class BoltStreamReader {
     /// The small tables, whose only page is part of the root bucket.
     private final Map<Table, Page> inlineTables = new EnumMap<>(Table.class);
 
-    /// Delivers the file, as often as it is asked.
+    /// Supplies the bytes of the database file; called once for each pass.
     @FunctionalInterface
     public interface Source {
 
-        /// Writes all bytes.
+        /// Writes the whole file to the stream.
         void copyTo(OutputStream out) throws IOException;
     }
 
@@ -41,9 +41,9 @@ public final class BoltStreamReader {
         this.source = source;
     }
 
-    /// Reads the file for the first time, and finds its tables.
+    /// Makes the first pass over the file, which finds its tables.
     ///
-    /// @param name stands for the file in messages
+    /// @param name the file's name in error messages
     /// @throws BoltDamage if the file is damaged or has an unknown table
     public static BoltStreamReader open(Path name, Source source) throws IOException {
         var reader = new BoltStreamReader(name, source);
@@ -81,8 +81,8 @@ public final class BoltStreamReader {
         }
     }
 
-    /// Reads the file for the second time. The rows of each table ascend, but the tables are not in
-    /// the order of [EngineLoader#ORDER].
+    /// Makes the second pass over the file, and passes each row to the sink. The rows of each table
+    /// ascend, but the tables are not in the order of [EngineLoader#ORDER].
     ///
     /// @param sink may throw [UncheckedIOException] or [IllegalArgumentException] for an invalid
     ///     row

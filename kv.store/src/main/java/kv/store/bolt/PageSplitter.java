@@ -6,19 +6,20 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.function.ObjLongConsumer;
 
-/// Cuts the bytes of a database file without free pages into its tree pages, in the order of their
-/// numbers. It keeps one page, and ignores what follows the last one. One thread.
+/// Splits the byte stream of a bbolt file without free pages into its tree pages, in the order of
+/// their numbers. It buffers one page, and ignores the bytes after the last page. One thread.
 final class PageSplitter extends OutputStream {
 
     private final Path name;
     private final ObjLongConsumer<Page> pages;
-    /// Collects the bytes from `offset` on, up to its limit.
+    /// Collects the current page, which begins at `offset` in the file. Its limit is the number of
+    /// bytes expected.
     private ByteBuffer buffer = allocate(Meta.SIZE);
     private long offset;
     /// Null until the first meta page is read.
     private Meta meta;
 
-    /// @param name stands for the file in messages
+    /// @param name the file's name in error messages
     /// @param pages receives each page with its number; the page is only valid during the call
     PageSplitter(Path name, ObjLongConsumer<Page> pages) {
         this.name = name;
@@ -58,7 +59,8 @@ final class PageSplitter extends OutputStream {
         return meta != null && offset / meta.pageSize() >= meta.highWater();
     }
 
-    /// The first bytes tell how long the rest is, so the buffer is full twice for a long page.
+    /// Passes on the buffered page, or extends the buffer if the page's header shows that the page
+    /// is longer. So this runs twice for a page with overflow.
     private void onFull() {
         int length = offset == 0 ? metaPagesLength() : treePageLength();
         if (length > buffer.limit()) {

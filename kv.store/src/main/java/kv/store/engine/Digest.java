@@ -2,15 +2,17 @@ package kv.store.engine;
 
 import kv.store.index.Hit;
 
-/// A sum over the puts that a compaction leaves, by which members of kvd compare their data. It is
-/// made of the checksums in the key index, so it needs no row. It is not a hash of etcd.
+/// A checksum over the puts that remain after a compaction, by which members of kvd compare their
+/// data. It is computed from the checksums in the key index, so no row is read. It is not etcd's
+/// `HashKV`.
 ///
 /// @param value the sum
 /// @param compactRevision the revision of the compaction
 /// @param revision the store's revision when it accepted the compaction; later puts are left out
 public record Digest(long value, long compactRevision, long revision) {
 
-    /// What a put adds to the sum. Members of different releases must agree on it.
+    /// The number that one put adds to the digest's sum. Members of different releases must agree
+    /// on it.
     static long termOf(Hit put) {
         return mix(mix(put.main())
                 + (put.sub() << Integer.SIZE | Integer.toUnsignedLong(put.checksum())));

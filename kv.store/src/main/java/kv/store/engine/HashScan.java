@@ -11,11 +11,11 @@ final class HashScan {
 
     private final long revision;
     private final long previous;
-    /// The tree of the current step.
+    /// The root of the key index that the current step uses.
     private IndexRoot tree;
-    /// Null before the first step.
+    /// Accumulates the hash; null before the first step.
     private KvHasher hasher;
-    /// Null at the end.
+    /// The key of the next row to read; null when all rows have been read.
     private byte[] next = RevisionKey.of(0, 0);
     private int left;
 
@@ -25,9 +25,9 @@ final class HashScan {
         this.previous = previous;
     }
 
-    /// Reads some more rows.
+    /// Reads and hashes up to `rows` more rows.
     ///
-    /// @return whether all have been read
+    /// @return whether all rows have been read
     boolean step(StorageReads engine, IndexRoot newest, int rows) {
         tree = newest;
         if (hasher == null) {
@@ -48,7 +48,7 @@ final class HashScan {
         return next == null;
     }
 
-    /// The hash, after the last step.
+    /// The compaction's hash. Valid after the last step.
     KvHash result() {
         return new KvHash(hasher.value(), revision, previous);
     }

@@ -4,8 +4,9 @@ import java.util.stream.IntStream;
 import kv.store.index.Hit;
 import kv.store.index.IndexRoot;
 
-/// Weighs the history that a compaction at each revision would remove. A weight is the size without
-/// compression, and so the most that the removal can free. Reads no row. One thread.
+/// Estimates, for each revision, how many bytes of key history a compaction at that revision would
+/// remove. Sizes are uncompressed, and so an upper bound of what is freed. Reads only the key
+/// index, no rows. One thread.
 public final class HistoryWeights {
 
     /// The number of equal spans into which the revisions are divided.
@@ -40,12 +41,13 @@ public final class HistoryWeights {
         }
     }
 
-    /// The weight of what was replaced or deleted in a span, as rows or else in the index.
+    /// The size of the versions that were replaced or deleted in a span of revisions: as stored
+    /// rows if `rows` is true, otherwise in the key index.
     public long bytesIn(int span, boolean rows) {
         return rows ? rowBytes[span] : indexBytes[span];
     }
 
-    /// The weight of all spans that end at or before a revision.
+    /// The total size of the removable history in all spans that end at or before a revision.
     public long bytesUpTo(long revision, boolean rows) {
         return IntStream.range(0, SPANS).filter(span -> lastRevision(span) <= revision)
                 .mapToLong(span -> bytesIn(span, rows)).sum();

@@ -5,24 +5,25 @@ import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexRoot;
 
-/// Goes through the key index once, in steps. It finds the versions whose rows a compaction
-/// deletes, and sums up the others for the [Digest]. One thread.
+/// Walks the key index once, in steps. It finds the versions whose rows a compaction deletes, and
+/// adds the remaining puts to the [Digest]. One thread.
 final class IndexWalk {
 
-    /// About a millisecond of work.
+    /// The number of versions that one step visits: about a millisecond of work.
     private static final int STEP_VERSIONS = 32 << 10;
 
     private final long floor;
     private final long compactRevision;
     private final long revision;
     private final DeadVersions dead;
-    /// Null at the end.
+    /// The key at which the next step continues; null when the walk is finished.
     private byte[] nextKey = {};
     private long sum;
     private int visited;
-    /// The main revision of the version that was visited last, if it has the same key.
+    /// The revision that replaced the version being visited, or `Long.MAX_VALUE` for a key's newest
+    /// version.
     private long replacedAt;
-    /// Whether the key exists at the compact revision.
+    /// Whether the key being visited exists at the compact revision.
     private boolean exists;
     private boolean foundKeys;
     private long keptTombstoneBytes;
@@ -35,7 +36,8 @@ final class IndexWalk {
         void accept(Hit version, long endsAt, int deletedKeyBytes);
     }
 
-    /// @param floor the compaction up to which the index may have versions without rows
+    /// @param floor the revision of an earlier compaction, up to which the index may still have
+    ///     versions whose rows are deleted
     /// @param revision the newest revision in the digest
     /// @param dead receives the versions to delete, apart from the tombstones at `floor`
     IndexWalk(long floor, long compactRevision, long revision, DeadVersions dead) {
@@ -45,9 +47,9 @@ final class IndexWalk {
         this.dead = dead;
     }
 
-    /// Visits some more keys.
+    /// Visits the next batch of keys of the index.
     ///
-    /// @return whether all have been visited
+    /// @return whether all keys have been visited
     boolean step(IndexRoot tree) {
         if (nextKey == null) {
             return true;
@@ -69,7 +71,7 @@ final class IndexWalk {
         return true;
     }
 
-    /// The rule is that of [ReachableRows].
+    /// Decides whether a version survives the compaction, by the same rule as [ReachableRows].
     private void visit(Hit version, IndexCursor cursor) {
         long main = version.main();
         long endsAt = version.tombstone() ? main : replacedAt;
@@ -86,17 +88,17 @@ final class IndexWalk {
         visited++;
     }
 
-    /// Whether any key exists at the compact revision, after the last step.
+    /// Whether any key exists at the compact revision. Valid after the last step.
     boolean foundKeys() {
         return foundKeys;
     }
 
-    /// The weight of the tombstones at the compact revision, after the last step.
+    /// The uncompressed size of the tombstones at the compact revision. Valid after the last step.
     long keptTombstoneBytes() {
         return keptTombstoneBytes;
     }
 
-    /// The digest, after the last step.
+    /// The compaction's digest. Valid after the last step.
     Digest digest() {
         return new Digest(sum, compactRevision, revision);
     }

@@ -8,9 +8,9 @@ import kv.store.index.Hit;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
-/// Counts the tombstones at the compact revision, without compression. They stay stored until the
-/// next compaction, which needs a newer revision. A store that is full of them could never get one,
-/// so the quota leaves them out. Changed by kvd-apply; any thread may read.
+/// Tracks the uncompressed size of the tombstones at the compact revision. They stay stored until
+/// the next compaction, which needs a newer revision. A store that they fill up could never write
+/// one, so they do not count towards the quota. Changed by kvd-apply; any thread may read.
 public final class KeptTombstones {
 
     /// The time that an engine has to release the space of a compaction.
@@ -19,7 +19,8 @@ public final class KeptTombstones {
     private final LongSupplier nowNs;
     private volatile Count count;
 
-    /// @param deletedBytes those of an earlier compact revision, which may still take space
+    /// @param deletedBytes the size of an earlier compaction's tombstones, which are deleted but
+    ///     may still take space
     private record Count(long keptBytes, long deletedBytes, long releasedNs) {
     }
 
@@ -41,7 +42,8 @@ public final class KeptTombstones {
         count = new Count(bytes[0], 0, 0);
     }
 
-    /// Called when a compaction has deleted the former tombstones, and has kept these bytes.
+    /// Called when a compaction has deleted the previous compaction's tombstones, and has kept
+    /// `keptBytes` of its own.
     public void onCompaction(long keptBytes) {
         Count last = count;
         count = last.keptBytes >= unreleasedBytes(last)
@@ -49,12 +51,13 @@ public final class KeptTombstones {
                 : new Count(keptBytes, last.deletedBytes, last.releasedNs);
     }
 
-    /// The tombstones that the next compaction deletes.
+    /// The size of the tombstones that the next compaction will delete.
     public long keptBytes() {
         return count.keptBytes;
     }
 
-    /// The kept tombstones, and the former ones while the engine may still count them as in use.
+    /// The size of the kept tombstones, plus that of recently deleted ones whose space the engine
+    /// may still count as in use.
     public long storedBytes() {
         Count now = count;
         return now.keptBytes + unreleasedBytes(now);

@@ -5,18 +5,19 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.schema.MetaRows;
 
-/// Follows the newest finished compaction until the storage engine has released its space. Confined
+/// Tracks the newest finished compaction until the storage engine has released its space. Confined
 /// to kvd-engine.
 final class LastCompaction {
 
     private final StorageEngine engine;
-    /// Null once it is taken.
+    /// The summary of the finished compaction; null once [#takeSummary] has returned it.
     private CompactionPass.Summary summary;
     private long finishedRevision;
     private long finishedSequence;
     private long releasedRevision = -1;
 
-    /// An engine may still be releasing the space of the last compaction before its start.
+    /// Starts from the last compaction that the engine has stored, because the engine may still be
+    /// releasing its space after a restart.
     LastCompaction(StorageEngine engine) {
         this.engine = engine;
         finishedRevision = MetaRows.revision(

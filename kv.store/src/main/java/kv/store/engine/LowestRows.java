@@ -7,11 +7,12 @@ import java.util.Optional;
 import kv.store.index.Hit;
 import kv.store.schema.RevisionKey;
 
-/// Sorts keys of table `key` in limited memory. It keeps the lowest of those that it is offered,
-/// and leaves the others to a [#successor], which must be offered all of them again. One thread.
+/// Sorts row keys of table `key` in bounded memory, in several passes. An instance keeps the lowest
+/// keys that it is offered, and leaves the others to a [#successor], which must be offered all keys
+/// again. One thread.
 ///
-/// A key takes one `long`: its main revision above the first one, its sub revision, and a bit for a
-/// tombstone.
+/// Each key is packed into one `long`: its main revision relative to `firstMainRevision`, its sub
+/// revision, and a tombstone bit.
 final class LowestRows {
 
     private static final int MAIN_SHIFT = 1 + Integer.SIZE;
@@ -21,9 +22,9 @@ final class LowestRows {
     private final int capacity;
     private final long firstMain;
     private final long first;
-    /// The lowest key for which there was no room.
+    /// The lowest packed key that was dropped because the capacity was reached.
     private long end = NONE;
-    /// The lowest main revision that is too far from the first one.
+    /// The lowest offered main revision that is too far above `firstMainRevision` to be packed.
     private long distantMain = NONE;
     private long[] keys = new long[2];
     private int size;
@@ -40,7 +41,7 @@ final class LowestRows {
         this.first = first;
     }
 
-    /// Offers the row of a version, once.
+    /// Offers the row key of a version. Each version must be offered only once.
     void offer(Hit version) {
         long main = version.main() - firstMain;
         if (main >= MAINS) {
@@ -65,7 +66,8 @@ final class LowestRows {
         }
     }
 
-    /// Removes the lowest keys, after the last offer.
+    /// Removes and returns up to `limit` of the lowest keys, in order. Call it only after the last
+    /// offer.
     List<byte[]> take(int limit) {
         if (taken == 0) {
             Arrays.sort(keys, 0, size);
@@ -83,7 +85,8 @@ final class LowestRows {
         return taken == size;
     }
 
-    /// The instance for the keys that this one has not kept; empty if there are none.
+    /// The sorter for the next pass, which takes the keys that this one has dropped; empty if none
+    /// were dropped.
     Optional<LowestRows> successor() {
         if (end != NONE) {
             return Optional.of(new LowestRows(capacity, firstMain, end));

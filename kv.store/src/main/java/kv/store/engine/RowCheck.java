@@ -20,25 +20,29 @@ import kv.store.schema.RevisionKey;
 public final class RowCheck {
 
     private static final List<Table> TABLES = List.of(Table.values());
-    /// What a key of the index, a row of a scan and a single row cost besides their bytes.
+    /// The fixed costs, in bytes of a step's budget, of visiting an index key, scanning a row and
+    /// looking up a single row.
     private static final int KEY_BYTES = 64;
     private static final int ROW_BYTES = 256;
     private static final int LOOKUP_BYTES = 2048;
 
     private final long endRevision;
-    /// The number of a table; the index follows the last one.
+    /// The position in `TABLES` of the table being scanned, or the number of tables during the walk
+    /// of the key index.
     private int part;
     private byte[] next = {};
-    /// In the index, the versions of the key `next` above this revision are done.
+    /// During the walk of the index, the versions of `nextKey` above this revision have been
+    /// checked.
     private long nextRevision = Long.MAX_VALUE;
     private long left;
 
-    /// @param endRevision later rows are left out, or the check would never catch up with writes
+    /// @param endRevision the newest revision to check; without this bound the check would never
+    ///     catch up with writes
     public RowCheck(long endRevision) {
         this.endRevision = endRevision;
     }
 
-    /// Continues at a position that [#write] has written.
+    /// Restores a check at the position that [#write] has saved.
     public static RowCheck read(DataInput in) throws IOException {
         var check = new RowCheck(in.readLong());
         check.part = in.readUnsignedByte();
@@ -48,7 +52,7 @@ public final class RowCheck {
         return check;
     }
 
-    /// Writes the position.
+    /// Saves the position of the check, so that it can continue after a restart.
     public void write(DataOutput out) throws IOException {
         out.writeLong(endRevision);
         out.writeByte(part);
@@ -57,9 +61,10 @@ public final class RowCheck {
         out.write(next);
     }
 
-    /// Reads about this many more bytes, or none if the state is outdated.
+    /// Checks about `bytes` more bytes, or nothing if a compaction or snapshot has made `state`
+    /// outdated.
     ///
-    /// @return false when nothing is left
+    /// @return false when the check is complete
     /// @throws kv.api.spi.storage.StorageException if a row is damaged
     /// @throws kv.store.range.InconsistentStore if the rows differ from the index
     public boolean step(KeyReads state, int bytes) {
@@ -123,7 +128,8 @@ public final class RowCheck {
         }
     }
 
-    /// Goes back to the version that the key has at the compact revision.
+    /// Checks that a key's versions have their rows, from the newest back to the version at the
+    /// compact revision.
     private void walkVersions(IndexCursor key, long compacted, RowComparison comparison) {
         while (left > 0 && nextRevision >= compacted) {
             Hit version = key.newest(nextRevision);

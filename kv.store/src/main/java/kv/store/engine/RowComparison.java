@@ -20,7 +20,7 @@ final class RowComparison {
 
     /// Must be created before the rows are read.
     ///
-    /// @param state its compact revision is pinned
+    /// @param state the state to check, whose compact revision the caller has pinned
     RowComparison(KeyReads state) {
         this.state = state;
         long finished = MetaRows.revision(state.rows().engine()
@@ -28,8 +28,9 @@ final class RowComparison {
         compacting = finished < state.compactRevision() ? state.compactRevision() : -1;
     }
 
-    /// Checks a row up to the state's revision. It may be unknown to the index only if it has no
-    /// effect: if a later change hides it from all readers, or if it deletes what does not exist.
+    /// Checks that a stored row, not newer than the state's revision, matches the key index. The
+    /// row may be missing from the index only if it has no effect: if a later change hides it from
+    /// all readers, or if it deletes a key that does not exist.
     void requireIndexed(byte[] row, byte[] value, int valueSize) {
         long main = RevisionKey.main(row);
         Hit hit = state.index()
@@ -47,7 +48,8 @@ final class RowComparison {
         }
     }
 
-    /// Checks a version that is the newest one at the compact revision, or later.
+    /// Checks that the engine has the row of an indexed version. The version must be its key's
+    /// newest at the compact revision, or a later one.
     void requireStored(Hit version) {
         boolean compacted = version.tombstone() && version.main() <= state.compactRevision();
         if (!compacted && !state.rows().pendingSince(version.main())

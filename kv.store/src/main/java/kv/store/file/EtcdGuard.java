@@ -11,7 +11,8 @@ import kv.store.file.FileAccess.OpenMode;
 /// before it reads the log or a snapshot, and ends because it is no database. Stateless.
 public final class EtcdGuard {
 
-    /// Identifies the guard, so it must never change. A database begins with zeros.
+    /// The line by which a guard file is recognised, so it must never change. A bbolt database
+    /// begins with zeros instead.
     private static final String FIRST_LINE = "kvd guard: this is not a database of etcd.\n";
     private static final String TEXT = FIRST_LINE
             + "kvd has run in this directory, and etcd would serve only a part of its data.\n"
@@ -37,9 +38,10 @@ public final class EtcdGuard {
         }
     }
 
-    /// Explains a guard that is given as a database, as runbooks for etcd do.
+    /// Refuses, with an explanation, a guard file that the user has passed as a database, as
+    /// runbooks for etcd do.
     ///
-    /// @throws StoreRefusal if the file is one
+    /// @throws StoreRefusal if the file is a guard
     public static void refuseAsDatabase(FileAccess files, Path file) throws IOException {
         if (is(files, file)) {
             throw new StoreRefusal(file, "is the guard that keeps etcd from starting in a directory"

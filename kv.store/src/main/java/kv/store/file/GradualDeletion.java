@@ -10,9 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// Deletes a large file without holding up the disk. A disk that discards freed blocks serves no
-/// sync meanwhile, whichever thread has freed them. So the name is removed at once, and the open
-/// file is then shortened in steps. If the process ends before that, the system frees the rest.
+/// Deletes a large file without stalling the disk. While a disk discards freed blocks it serves no
+/// sync, whichever thread has freed them. So the file is unlinked at once, and the open file is
+/// then truncated in steps. If the process ends before that, the system frees the rest.
 final class GradualDeletion implements Runnable {
 
     static final int STEP_BYTES = 2 << 20;
@@ -28,7 +28,7 @@ final class GradualDeletion implements Runnable {
         this.file = file;
     }
 
-    /// Takes the name away from a file.
+    /// An operation that unlinks a file, such as deleting it or renaming another file over it.
     interface Unlinking {
 
         void run() throws IOException;
@@ -36,12 +36,12 @@ final class GradualDeletion implements Runnable {
 
     /// Deletes a file if it exists.
     ///
-    /// @param beside frees its space
+    /// @param beside runs the truncation that frees the file's space
     static void delete(Path path, Executor beside) throws IOException {
         unlink(path, () -> Files.deleteIfExists(path), beside);
     }
 
-    /// Like [#delete], for any way in which the file loses its name.
+    /// Like [#delete], but unlinks the file with the given operation.
     static void unlink(Path path, Unlinking how, Executor beside) throws IOException {
         if (!mayShorten(path)) {
             how.run();
@@ -57,8 +57,8 @@ final class GradualDeletion implements Runnable {
         beside.execute(new GradualDeletion(path, file));
     }
 
-    /// The content of a file with another name, such as a segment that a takeover has kept for
-    /// etcd, must stay.
+    /// Whether the file is large and may be truncated. A file with another hard link, such as a
+    /// segment that a takeover has kept for etcd, must keep its content.
     private static boolean mayShorten(Path path) throws IOException {
         return path.getFileSystem().supportedFileAttributeViews().contains("unix")
                 && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(path)
@@ -69,7 +69,7 @@ final class GradualDeletion implements Runnable {
     @Override
     public void run() {
         try (file; FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent())) {
-            // Otherwise a power failure could bring the name back, with a part of the content.
+            // Sync the unlink first, or a power failure could bring back a truncated file.
             directory.force(true);
             for (long left = file.size() - STEP_BYTES; left > 0; left -= STEP_BYTES) {
                 file.truncate(left);

@@ -8,29 +8,31 @@ import kv.api.process.Shortage;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
 
-/// The next steps for an operator whose data directory cannot be used. None of them destroys data.
+/// Advice for an operator whose data directory cannot be used. None of the advised steps destroys
+/// data.
 public final class WaysOut {
 
-    /// For any damage.
+    /// The advice for any kind of damaged data.
     public static final String DAMAGE = "keep the data directory DIR as it is. `kvd verify DIR`"
             + " lists the damage, and `kvd inspect DIR` shows what the member has. In a cluster"
             + " that has a majority, remove this member and add it again with an empty directory."
             + " Otherwise save the data with `kvd snapshot save FILE --data-dir DIR`, and restore"
             + " that file or a backup into a new directory.";
 
-    /// For a damaged storage engine, which the log may be able to replace.
+    /// The advice for a damaged storage engine, which may be rebuilt from the log.
     public static final String DAMAGED_ENGINE = DAMAGE + " If the log still begins at entry 1, it"
             + " is enough to move the engine's directory out of DIR/member and start again.";
 
-    /// For a directory without a log, whose most likely cause is a forgotten flag.
+    /// The advice for a data directory without a log, most likely because `--wal-dir` was
+    /// forgotten.
     public static final String MISSING_LOG =
             "check --wal-dir, or put the log back if it was moved. If it is lost, " + DAMAGE;
 
-    /// Causes may form a circle.
+    /// Bounds the walk along an exception's causes, which may form a cycle.
     private static final int MAX_CAUSES = 16;
     private static final Pattern DAMAGE_WORDS = Pattern.compile(" (is|are) damaged| checksum ");
 
-    /// For a failure that is not known to concern the stored data.
+    /// The advice for a failure that is not known to concern the stored data.
     private static final String UNKNOWN = "correct what the error names, then start again."
             + " `kvd verify DIR` checks the stored data.";
 
@@ -44,13 +46,14 @@ public final class WaysOut {
                         .anyMatch(WaysOut::reportsDamage);
     }
 
-    /// An engine that does not use [DamagedStorage] can say it only in words.
+    /// Whether this exception reports damage. For an engine that does not throw [DamagedStorage],
+    /// only the message shows it.
     private static boolean reportsDamage(Throwable failure) {
         return failure instanceof DamagedStorage || failure instanceof StorageException
                 && DAMAGE_WORDS.matcher(String.valueOf(failure.getMessage())).find();
     }
 
-    /// The next step after a failure that does not name one itself.
+    /// The advice for a failure whose own message gives none.
     public static String after(Throwable failure) {
         return isDamagedEngine(failure) ? DAMAGED_ENGINE
                 : Shortage.in(failure).map(Shortage::nextStep)

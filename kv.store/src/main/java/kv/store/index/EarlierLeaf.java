@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /// Copies a leaf as it was at a revision, while the writer appends to it. Any thread; stateless.
 ///
-/// The records stay where they are, and only the slots are new. So the copy may contain records of
-/// later revisions that nothing refers to, until it is packed again.
+/// The version records keep their positions, and only the slots are rebuilt. So the copy may
+/// contain unreferenced records of later revisions, until it is packed again.
 final class EarlierLeaf {
 
     private EarlierLeaf() {
@@ -13,7 +13,7 @@ final class EarlierLeaf {
 
     /// Returns a sorted leaf, which may have no keys.
     ///
-    /// @param from lower keys are left out
+    /// @param from the lowest key to include
     static Leaf of(Leaf leaf, byte[] from, long revision) {
         int[] order = leaf.order();
         int first = leaf.place(order, order.length, from);
@@ -39,7 +39,8 @@ final class EarlierLeaf {
                 Arrays.copyOfRange(newest, first, order.length), revision));
     }
 
-    /// @param newest for each slot the offset of its version at the revision, if it is in the leaf
+    /// @param newest for each slot, the offset of the key's version at the revision, if that
+    ///     version is in the leaf
     /// @return the number of keys
     private static int fillSlots(Leaf copy, Leaf leaf, int[] slots, int[] newest, long revision) {
         int shift = copy.start - leaf.start;
@@ -48,7 +49,7 @@ final class EarlierLeaf {
             OldVersions old = leaf.old(slots[at]);
             int version = newest[at] + shift;
             if (newest[at] == Versions.NONE) {
-                // The newest version must be in the leaf, so its chunk returns there.
+                // A key's newest version must be in the leaf, so its chunk is copied back.
                 byte[] chunk = old.lastChunk(revision);
                 if (chunk.length == 0) {
                     continue;

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// The versions of a key that have left its [Leaf], because there were too many. They are in
-/// chunks, oldest first, so no array limits a history and no change copies one. Immutable.
+/// The older versions of a key that were moved out of its [Leaf], because there were too many. They
+/// are kept in chunks, oldest first, so no array size limits a key's history and no change copies
+/// the whole history. Immutable.
 final class OldVersions {
 
-    /// Maximum number of versions in a chunk. A leaf that is packed keeps no more of one key.
+    /// Maximum number of versions in a chunk, and of one key in a freshly packed leaf.
     static final int CHUNK_VERSIONS = 2048;
 
-    /// Those of most keys.
+    /// The empty instance, for the many keys whose versions all fit into their leaf.
     static final OldVersions NONE = new OldVersions(new Chunk[0], 0);
 
     /// The heap that a chunk takes apart from its records.
@@ -46,7 +47,7 @@ final class OldVersions {
         return heapBytes;
     }
 
-    /// Returns these versions and a copy of the following ones.
+    /// Returns these versions plus a new chunk with a copy of the given, newer records.
     ///
     /// @param oldest offset of the first record, which has no previous version
     /// @param newest offset of the last record
@@ -76,7 +77,8 @@ final class OldVersions {
         }
     }
 
-    /// Returns the chunks that can be read after a compaction; this instance if all can.
+    /// Returns the chunks that remain readable after a compaction at this revision; this instance
+    /// if all do.
     OldVersions after(long compacted) {
         int first = chunkAt(compacted);
         return first <= 0 ? this : of(Arrays.copyOfRange(chunks, first, chunks.length));
@@ -89,7 +91,7 @@ final class OldVersions {
         return found < 0 ? NO_RECORDS : chunks[found].bytes;
     }
 
-    /// The offset of that version in [#lastChunk].
+    /// The offset, within [#lastChunk], of the newest version at or before a revision.
     int offsetInLastChunk(long revision) {
         Chunk chunk = chunks[chunkAt(revision)];
         return Versions.newestAt(chunk.bytes, chunk.newest, revision);
@@ -100,7 +102,7 @@ final class OldVersions {
         return of(Arrays.copyOf(chunks, chunkAt(revision)));
     }
 
-    /// The last chunk that begins at or before a revision; -1 if there is none.
+    /// The position of the last chunk that begins at or before a revision; -1 if there is none.
     private int chunkAt(long revision) {
         int low = 0;
         int high = chunks.length;

@@ -2,7 +2,8 @@ package kv.store.index;
 
 import java.util.Optional;
 
-/// The newest published tree of an index. Confined to the writer, except for [#newest].
+/// Holds the tree of the key index that was last published to readers. Confined to the writer,
+/// except for [#newest].
 ///
 /// A tree keeps its leaves and their pages in memory after the writer has replaced them. One large
 /// deletion or compaction replaces all of them before the next publication. So the published tree
@@ -11,7 +12,7 @@ import java.util.Optional;
 final class Publications {
 
     private volatile IndexRoot newest;
-    /// The edit token. Branches with another one may be visible to readers.
+    /// Identifies the writer's current edit. Branches with another token may be visible to readers.
     private long edit = 1;
     /// A revision at which exactly the keys of the published tree exist.
     private long revision = Long.MAX_VALUE;
@@ -24,7 +25,7 @@ final class Publications {
         return Optional.ofNullable(newest);
     }
 
-    /// Begins the next edit.
+    /// Publishes a tree to readers, and begins the next edit.
     ///
     /// @param tree the tree that is renewed from now on; null for none
     void publish(IndexRoot tree) {
@@ -44,13 +45,15 @@ final class Publications {
         }
     }
 
-    /// Called for a leaf that was packed from others.
+    /// Called for a new leaf that was packed from other leaves. Its key count in the published tree
+    /// is computed when needed.
     void packed(Leaf leaf) {
         leaf.edit = edit;
         leaf.publishedLive = -1;
     }
 
-    /// Lets the published tree use the leaves below the writer's root.
+    /// Switches the published tree to the writer's current leaves, so that replaced leaves can be
+    /// freed.
     void renew(Node root) {
         if (newest != null) {
             newest.renew(root instanceof Branch branch ? recounted(branch) : root);

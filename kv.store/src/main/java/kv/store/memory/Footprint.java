@@ -2,9 +2,9 @@ package kv.store.memory;
 
 /// The heap that stored data takes.
 ///
-/// @param usedBytes now
-/// @param neededBytes the most that it may take if nothing is added: after deletions, with the
-///     largest gaps, as the leader, or after a restart
+/// @param usedBytes the heap that the data takes now
+/// @param neededBytes the most heap that the data may take if nothing is added: after deletions,
+///     with the largest gaps, as the leader, or after a restart
 public record Footprint(long usedBytes, long neededBytes) {
 
     /// The footprint of this and other data together.

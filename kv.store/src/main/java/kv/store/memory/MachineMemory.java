@@ -9,8 +9,8 @@ import java.nio.file.Path;
 /// The memory of the machine or container, as this process sees it.
 final class MachineMemory {
 
-    /// The lowest limit that can be seen. Java knows those of control groups, but in a system
-    /// container only `/proc/meminfo` may show it.
+    /// The lowest memory limit that the process can see. Java knows the limits of control groups,
+    /// but in a system container only `/proc/meminfo` may show the limit.
     static final long BYTES = Math.min(bytesOfJava(), totalBytesIn(Path.of("/proc/meminfo")));
 
     private MachineMemory() {

@@ -8,10 +8,10 @@ import java.util.function.LongSupplier;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.memory.MemoryBudget;
 
-/// The plan of one member, and how much of each share is used. Thread-safe.
+/// The memory plan of one member, and how much of each share is used. Thread-safe.
 ///
-/// Parts that compete for a share count in its [#budget]. A part that limits itself, and knows its
-/// size anyway, reports it with [#measure].
+/// Components that compete for a share count their bytes in its [#budget]. A component that limits
+/// itself, and knows its size anyway, reports the size with [#measure].
 public final class MemberMemory {
 
     private record Meter(Share share, LongSupplier bytes) {
@@ -21,7 +21,7 @@ public final class MemberMemory {
     private final Map<Share, MemoryBudget> budgets = new EnumMap<>(Share.class);
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
 
-    /// Creates the memory of a member that uses nothing yet.
+    /// Creates an empty budget for each share of the plan.
     public MemberMemory(MemoryPlan plan) {
         this.plan = plan;
         for (Share share : Share.values()) {
@@ -44,18 +44,18 @@ public final class MemberMemory {
         return budget(share).limitBytes();
     }
 
-    /// The one budget of a share.
+    /// The budget of a share, which all consumers of that share use together.
     public MemoryBudget budget(Share share) {
         return budgets.get(share);
     }
 
-    /// The budgets for protocols.
+    /// The budgets that protocols use for the requests and responses of clients.
     public ClientMemory clients() {
         return new ClientMemory(
                 budget(Share.REQUESTS), budget(Share.UNREAD), budget(Share.RESPONSES));
     }
 
-    /// Adds memory that is not counted in the budget to the use of a share.
+    /// Registers a meter for memory that belongs to a share but is not counted in its budget.
     ///
     /// @param bytes called on any thread, as long as the member runs; must not block
     public void measure(Share share, LongSupplier bytes) {

@@ -6,16 +6,17 @@ import kv.api.spi.storage.StorageOptions;
 
 /// Divides the memory of one member into shares. Immutable.
 ///
-/// The shares of the heap add up to the heap. Those for work in progress stop growing at a size
-/// beyond which they bring no speed; stored data gets the rest.
+/// The shares of the heap add up to the heap. Shares for work in progress are capped at a size
+/// beyond which they add no speed; stored data gets the rest.
 ///
 /// @param totalBytes the memory that the member may use, including its heap
-/// @param heapBytes its part of the Java heap
-/// @param processors the processors that it may use
+/// @param heapBytes the member's part of the Java heap
+/// @param processors the number of processors that the member may use
 public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
 
     private static final long MB = 1 << 20;
-    /// A smaller heap has the serial collector, which compacts in place and so needs less room.
+    /// The smallest heap that runs with G1. A smaller heap has the serial collector, which compacts
+    /// in place and so needs less headroom.
     private static final long G1_HEAP_BYTES = 512 * MB;
     /// Each thread of a pool has buffers, a stack and a malloc arena, so a pool gets at most one
     /// thread for this much memory.
@@ -32,13 +33,14 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
         return fitting(Math.min(total, MachineMemory.BYTES), heap, runtime.availableProcessors());
     }
 
-    /// Java may have been allowed more heap than fits. Then only a part of that is planned.
+    /// Creates a plan whose heap is at most three quarters of the total, because Java's maximum
+    /// heap may be larger than fits.
     static MemoryPlan fitting(long totalBytes, long heapBytes, int processors) {
         return new MemoryPlan(totalBytes, Math.min(heapBytes, totalBytes / 4 * 3), processors);
     }
 
-    /// The plan for a member that may use only a part of this plan's memory. It keeps the heap if
-    /// that leaves a quarter of the part, and otherwise gets half of the part as its heap.
+    /// Returns the plan for a member that is limited to `limitBytes`. The heap stays the same if it
+    /// takes at most three quarters of the limit, and otherwise becomes half of the limit.
     public MemoryPlan within(long limitBytes) {
         if (limitBytes >= totalBytes) {
             return this;
@@ -51,7 +53,7 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
     ///
     /// @param settings from `--storage-option`; they may replace the sizes
     public StorageOptions engineOptions(Map<String, String> settings) {
-        // While the disk is slow, an engine holds two more tables that wait to be written.
+        // Halved: while the disk is slow, an engine holds two more memtables that await flushing.
         return new StorageOptions(
                 bytes(Share.ENGINE_CACHE), bytes(Share.ENGINE_WRITES) / 2, settings);
     }
@@ -80,7 +82,7 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
         };
     }
 
-    /// A heap whose share for data has at least this size, rounded up to a few digits.
+    /// The heap size, rounded up, at which the share for data has at least `dataBytes`.
     public static long heapForData(long dataBytes) {
         long heap = 64 * MB;
         while (heap < Long.MAX_VALUE / 4
@@ -99,7 +101,8 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
         return Math.min(heapBytes / 100 * percent, maxBytes);
     }
 
-    /// A part of what heap and runtime leave of nine tenths of the memory.
+    /// A capped percentage of the off-heap memory: nine tenths of the total, minus the heap and the
+    /// runtime's share.
     private long ofRest(int percent, long maxBytes) {
         long rest = totalBytes / 10 * 9 - heapBytes - bytes(Share.RUNTIME);
         return Math.min(Math.max(rest, 32 * MB) / 100 * percent, maxBytes);

@@ -2,7 +2,7 @@ package kv.store.memory;
 
 import java.util.Locale;
 
-/// The uses of a member's memory.
+/// The purposes among which a member's memory plan divides its memory.
 public enum Share {
 
     /// Stored data: the key index with its history, leases and their keys.
@@ -29,11 +29,11 @@ public enum Share {
     COLLECTOR(true),
     /// Direct buffers of sockets.
     BUFFERS(false),
-    /// The newest values.
+    /// The cache of the newest values.
     VALUE_CACHE(false),
     /// The storage engine's cache.
     ENGINE_CACHE(false),
-    /// The storage engine's tables of writes that are not yet in files.
+    /// The storage engine's write buffers (memtables), which are not yet flushed to files.
     ENGINE_WRITES(false),
     /// Java itself: classes, compiled code, tables of the collector, threads and malloc arenas.
     RUNTIME(false);
@@ -49,7 +49,7 @@ public enum Share {
         return inHeap;
     }
 
-    /// The name in the log and in metrics.
+    /// The name of this share in log messages and metrics.
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

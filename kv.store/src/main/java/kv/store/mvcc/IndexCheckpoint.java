@@ -9,8 +9,9 @@ import kv.store.restore.IndexOrigin;
 import kv.store.restore.SavedIndex;
 import kv.store.rows.RowCount;
 
-/// A published state whose key index is to be saved. It keeps no view, which under writes would
-/// become a second index. Immutable; any thread, except where a method says otherwise.
+/// A published state of the store whose key index is to be saved to a file. It keeps no read view,
+/// because under writes that would hold a second copy of the index. Immutable; any thread, except
+/// where a method says otherwise.
 public final class IndexCheckpoint {
 
     private final EngineState state;
@@ -22,12 +23,13 @@ public final class IndexCheckpoint {
                 owner, view.appliedIndex(), view.term(), view.revision(), view.compactRevision());
     }
 
-    /// Which state this is.
+    /// Identifies the state by its owner, log position and revisions.
     public IndexOrigin origin() {
         return origin;
     }
 
-    /// All changes that the engine has got since it was opened. Called on kvd-engine.
+    /// The number and size of all rows committed to the engine since it was opened. Called on
+    /// kvd-engine.
     public RowCount committedRows() {
         return state.keys().batches.committedRows();
     }
@@ -37,12 +39,12 @@ public final class IndexCheckpoint {
         return state.committer().syncedIndex() >= origin.appliedIndex();
     }
 
-    /// Syncs the engine, and releases no part of the log. Called on kvd-engine.
+    /// Syncs the engine, without releasing any of the write-ahead log. Called on kvd-engine.
     public void sync() {
         state.engine().sync();
     }
 
-    /// Whether the engine contains this state. It must not have been closed.
+    /// Whether the engine has committed this state. The engine must still be open.
     public boolean committed() {
         return state.engine().lastCommit().consistentIndex() >= origin.appliedIndex();
     }
@@ -54,7 +56,7 @@ public final class IndexCheckpoint {
 
     /// Writes the [SavedIndex] of a state that is [#committed]. Later compactions wait meanwhile.
     ///
-    /// @param canceled asked again and again
+    /// @param canceled polled during the write; true aborts it
     /// @return false if it was canceled, or a compaction or a snapshot has removed the state
     public boolean write(CheckedFile file, BooleanSupplier canceled) throws IOException {
         if (!state.keys().pins.pin(origin.compactRevision())) {

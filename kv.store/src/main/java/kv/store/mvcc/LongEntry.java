@@ -2,13 +2,13 @@ package kv.store.mvcc;
 
 import java.util.function.BooleanSupplier;
 
-/// What an entry with very many changes needs from the store while it is applied.
+/// The store's operations that a log entry with very many changes needs while it is applied.
 interface LongEntry {
 
-    /// Moves the published view to the current batches, at the revision that it has.
-    /// Otherwise it would keep batches in memory that are committed meanwhile.
+    /// Rebuilds the published read view on the current batches, at the same revision. The old view
+    /// would keep batches in memory that have been committed meanwhile.
     void renewView();
 
-    /// Returns when kvd-engine has made a condition true.
+    /// Blocks until the thread kvd-engine has made the condition true.
     void awaitEngine(BooleanSupplier condition);
 }

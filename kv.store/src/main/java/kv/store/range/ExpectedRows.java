@@ -18,23 +18,23 @@ public record ExpectedRows(KeyReads reads) {
 
     private static final int SAMPLE_KEYS = 8;
     private static final int SAMPLE_STEPS = 64;
-    /// The result for a request whose response has no rows in any state.
+    /// The estimate for a request whose response never contains rows, whatever the state.
     public static final long NONE = -1;
 
-    /// The size of the previous pair of a put.
+    /// The estimated size of the previous key-value pair that a put returns.
     public long of(PutRequest put) {
         return put.getPrevKv()
                 ? rows(Interval.of(put.getKey(), ByteString.EMPTY), Long.MAX_VALUE, false) : NONE;
     }
 
-    /// The size of the previous pairs of a deletion.
+    /// The estimated size of the previous key-value pairs that a deletion returns.
     public long of(DeleteRangeRequest deletion) {
         return deletion.getPrevKv() ? rows(
                 Interval.of(deletion.getKey(), deletion.getRangeEnd()), Long.MAX_VALUE, false)
                 : NONE;
     }
 
-    /// The size of the rows of a transaction's larger branch.
+    /// The estimated size of the rows that a transaction returns, for its larger branch.
     public long of(TxnRequest txn) {
         return Math.max(of(txn.getSuccessList()), of(txn.getFailureList()));
     }

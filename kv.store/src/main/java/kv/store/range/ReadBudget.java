@@ -5,8 +5,8 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.spi.memory.MemoryBudget;
 
-/// Counts the rows of one response, before they are read, in the memory of all responses. One
-/// thread at a time.
+/// Reserves memory for the rows of one response, before they are read, in the budget that all
+/// responses share. One thread at a time.
 ///
 /// A read cannot wait in the middle, because it holds a state and a thread. So if the memory is not
 /// free, it ends with a [Shortage]; its caller waits with [#await] and then repeats it.
@@ -28,7 +28,8 @@ public final class ReadBudget implements AutoCloseable {
     private boolean mayWait = true;
     private boolean kept;
 
-    /// Ends a read that must wait for memory.
+    /// Aborts a read for which there is not enough free memory. The caller waits for the memory and
+    /// repeats the read.
     public static final class Shortage extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -46,8 +47,9 @@ public final class ReadBudget implements AutoCloseable {
 
     /// Creates the budget of a read that can be repeated.
     ///
-    /// @param client waiting clients take turns
-    /// @param cost the memory that each byte of the response needs until its protocol counts it
+    /// @param client identifies the client, so that waiting clients are served round-robin
+    /// @param cost the bytes of memory that each byte of the response needs until its protocol
+    ///     counts it
     public static ReadBudget of(MemoryBudget shared, Object client, int cost) {
         return new ReadBudget(
                 shared.reservation(client), Math.min(MAX_BYTES, shared.limitBytes()), cost);
@@ -58,20 +60,20 @@ public final class ReadBudget implements AutoCloseable {
         return of(shared, shared, 1).withoutWaiting();
     }
 
-    /// Begins a read that cannot be repeated. If it needs more than is reserved, it passes those
-    /// that wait, and fails only when the memory is overdrawn.
+    /// Begins a read that cannot be repeated. If the read needs more than is reserved, it overtakes
+    /// waiting reads, and fails only when the shared budget is overdrawn.
     public ReadBudget withoutWaiting() {
         mayWait = false;
         used = 0;
         return this;
     }
 
-    /// The size of the largest response.
+    /// The maximum size of a response.
     long maxBytes() {
         return maxBytes;
     }
 
-    /// Counts memory for the response.
+    /// Reserves `more` additional bytes for the response.
     ///
     /// @throws KvException if the response would be too large
     public void take(long more) {
@@ -82,8 +84,8 @@ public final class ReadBudget implements AutoCloseable {
         need(more);
     }
 
-    /// Counts memory that the client cannot reduce, such as that of a single row. It is never too
-    /// large.
+    /// Reserves memory that the client cannot reduce, such as that of a single row. The maximum
+    /// size of a response does not apply.
     public void need(long more) {
         if (reservation == null) {
             return;
@@ -92,7 +94,7 @@ public final class ReadBudget implements AutoCloseable {
         if (used <= MemoryBudget.FREE_BYTES || cost * used <= reservation.bytes()) {
             return;
         }
-        // A little more than necessary, so that not every row takes the lock.
+        // Reserve a little more than necessary, so that not every row takes the lock.
         long bytes = cost * used + reservation.bytes() / 8;
         if (mayWait && !reservation.tryGrow(bytes)) {
             throw new Shortage();
@@ -103,27 +105,29 @@ public final class ReadBudget implements AutoCloseable {
         }
     }
 
-    /// Waits after a [Shortage] until there is memory for what the read has counted, and for twice
-    /// what it had, so that it is repeated only a few times.
+    /// Queues for memory after a [Shortage], and then runs `repeat`. It asks for what the read has
+    /// counted, and at least twice what it held, so that the read is repeated only a few times.
     public void await(Executor loop, Runnable repeat) {
         long bytes = Math.max(cost * used, 2 * reservation.bytes());
         used = 0;
         reservation.await(bytes, loop, repeat);
     }
 
-    /// Ends [#await]. Any thread.
+    /// Cancels the wait that [#await] has begun. Any thread.
     ///
-    /// @return false if it is too late, so that the read is repeated
+    /// @return false if the memory was already granted, so that the read is repeated anyway
     public boolean cancel() {
         return reservation.cancel();
     }
 
-    /// Whether the read has counted so much that it holds shared memory.
+    /// Whether the read has counted more than [MemoryBudget#FREE_BYTES], so that it holds memory of
+    /// the shared budget.
     boolean counts() {
         return used > MemoryBudget.FREE_BYTES;
     }
 
-    /// Keeps the memory beyond the read. The caller must close the budget.
+    /// Keeps the memory reserved after the read has returned. Whoever calls this must close the
+    /// budget.
     void keep() {
         kept = true;
     }

@@ -2,12 +2,12 @@ package kv.store.restore;
 
 import kv.store.index.KeyIndex;
 
-/// The key index of an engine's table `key`, which therefore need not be read.
+/// A ready-made key index for an engine's table `key`, so that the table need not be scanned.
 public interface BuiltIndex {
 
-    /// All keys.
+    /// The index of all keys in the table.
     KeyIndex index();
 
-    /// The newest revision.
+    /// The newest revision in the index.
     long revision();
 }

@@ -25,19 +25,19 @@ import kv.store.schema.RevisionKey;
 public record IndexOrigin(
         String owner, long appliedIndex, long term, long revision, long compactRevision) {
 
-    /// Number of rows among which a sample is searched.
+    /// The most rows that are tried to find one sample.
     private static final int TRIED_ROWS = 4;
 
     /// A row that no compaction up to the revision deletes, with the checksum of key and value.
     private record Sample(byte[] row, int checksum) {
     }
 
-    /// Writes the origin with samples of the rows, which tell this history from another one of the
-    /// same member, as after a restore. They are 0, 1, 2, 4, ... revisions old, because two
-    /// histories differ at their ends.
+    /// Writes the origin with checksums of sample rows, which distinguish this log history from
+    /// another one of the same member, as after a restore. The samples are 0, 1, 2, 4, ...
+    /// revisions old, because two histories differ in their newest revisions.
     ///
-    /// @param rows contain the revision
-    /// @param tree published at the revision or later
+    /// @param rows stored rows that include the origin's revision
+    /// @param tree the key index, published at the origin's revision or later
     void write(StorageReads rows, IndexRoot tree, DataOutput out) throws IOException {
         List<Sample> samples = new ArrayList<>();
         for (long age = 0; age >= 0 && age < revision; age = Math.max(1, 2 * age)) {
@@ -86,8 +86,9 @@ public record IndexOrigin(
         return origin;
     }
 
-    /// Whether a compaction makes the file useless, even an unfinished one. It deletes tombstones,
-    /// so the later rows no longer tell which keys of the file were deleted.
+    /// Whether a compaction at this revision, even an unfinished one, makes the saved index
+    /// useless. The compaction deletes tombstones, so the later rows no longer show which of the
+    /// saved keys were deleted.
     public boolean passedBy(long compacted) {
         return compacted > revision;
     }

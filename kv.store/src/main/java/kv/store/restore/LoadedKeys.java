@@ -27,7 +27,7 @@ public final class LoadedKeys {
         scan = keys.fed();
     }
 
-    /// Takes the next row. Table `meta` must come before table `key`.
+    /// Adds the next loaded row. Table `meta` must come before table `key`.
     public void row(Table table, byte[] key, byte[] value) {
         if (table == Table.KEY) {
             scan.row(key, key.length, value, value.length);

@@ -3,9 +3,9 @@ package kv.store.rows;
 /// Divides the rows of a log entry among several batches, if they are more than one batch may hold.
 /// Confined to kvd-apply.
 ///
-/// All parts but the last have only rows of table `key` of this entry, and the log position of the
-/// entry before. Its other changes go into the last part. So the state in the engine advances with
-/// that one commit, see [UnfinishedRevision].
+/// All parts but the last contain only this entry's rows of table `key`, and carry the log position
+/// of the previous entry. The entry's other changes go into the last part. So the engine's state
+/// advances only with the last commit, see [UnfinishedRevision].
 public final class RevisionParts {
 
     private final PendingBatches batches;
@@ -13,10 +13,11 @@ public final class RevisionParts {
     private long termBefore;
     private int changesBefore;
     private long bytesBefore;
-    /// Null while the entry is in one batch.
+    /// The key of the guard row of the unfinished revision; null while the entry fits into one
+    /// batch.
     private byte[] guard;
 
-    /// Creates the object for all entries of these batches.
+    /// Creates a splitter that is reused for every entry that is applied to these batches.
     public RevisionParts(PendingBatches batches) {
         this.batches = batches;
     }
@@ -36,7 +37,8 @@ public final class RevisionParts {
         return batches.open().heldBytes() - bytesBefore >= batches.limitBytes();
     }
 
-    /// Passes the rows so far to kvd-engine. More rows of the revision must follow.
+    /// Seals the entry's rows so far as one part, and passes it to kvd-engine. More rows of the
+    /// revision must follow.
     ///
     /// @param sub sub revision of the last row
     public void sealPart(long main, long sub) {
@@ -52,9 +54,10 @@ public final class RevisionParts {
         bytesBefore = 0;
     }
 
-    /// Ends the entry. If it has parts, passes the last one to kvd-engine.
+    /// Ends the log entry. If the entry was split, passes its last part to kvd-engine.
     ///
-    /// @return whether it has parts; they must all be committed before the entry is published
+    /// @return whether the entry was split; all its parts must then be committed before it is
+    ///     published
     public boolean end() {
         if (guard == null) {
             return false;

@@ -6,7 +6,8 @@ public record RowCount(long rows, long sizeBytes) {
     /// No rows.
     public static final RowCount NONE = new RowCount(0, 0);
 
-    /// Reading a row at a start takes as long as reading this many more bytes of its value.
+    /// The fixed cost of reading one row at startup, expressed as the bytes of a value that take
+    /// equally long to read.
     private static final int ROW_BYTES = 512;
 
     /// Adds rows.
@@ -19,7 +20,8 @@ public record RowCount(long rows, long sizeBytes) {
         return plus(-others.rows, -others.sizeBytes);
     }
 
-    /// What it costs a start to read the rows, as a size of large values that costs the same.
+    /// The cost of reading these rows at startup: their size plus a fixed cost for each row, in
+    /// bytes.
     public long costBytes() {
         return rows * ROW_BYTES + sizeBytes;
     }

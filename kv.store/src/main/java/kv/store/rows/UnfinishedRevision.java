@@ -9,9 +9,9 @@ import kv.api.spi.storage.Table;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 
-/// The rows that an engine has of a revision which is committed in parts, before the last part.
-/// They are not part of the state: the engine's consistent index is that of the entry before, so
-/// after a crash the log applies the entry again.
+/// Handles the rows of a revision that is committed to the engine in parts, while the last part is
+/// still missing. These rows are not part of the state: the engine's consistent index is that of
+/// the previous entry, so after a crash the entry is applied again from the log.
 ///
 /// The first part writes two rows, and the last one deletes them:
 ///
@@ -31,16 +31,16 @@ public final class UnfinishedRevision {
         return guard(rows) != null;
     }
 
-    /// Returns the rows without an unfinished revision.
+    /// Returns a view of the rows that hides those of an unfinished revision.
     ///
-    /// @param rows must not change
+    /// @param rows the stored rows, which must not change while the view is used
     public static StorageReads hiddenIn(StorageReads rows) {
         byte[] guard = guard(rows);
         return guard == null ? rows : new Hiding(rows, firstKey(guard));
     }
 
-    /// Deletes the rows of an unfinished revision, if there are any. Guard and mark go last, so a
-    /// crash may interrupt it.
+    /// Deletes the rows of an unfinished revision, if there are any. The guard and mark rows are
+    /// deleted last, so the deletion can be repeated after a crash.
     ///
     /// @param commitRows number of rows to delete in one commit
     public static void deleteFrom(StorageEngine engine, int commitRows) {
@@ -57,10 +57,10 @@ public final class UnfinishedRevision {
                 List.of(guard), new byte[][] {MetaRows.key(MARK), null}, engine.lastCommit()));
     }
 
-    /// Adds guard and mark to the first part.
+    /// Adds the guard row and the mark row to the first part of a revision.
     ///
-    /// @param sub of the part's last row. The guard sorts between it and the next one, because
-    ///     engines get the keys of table `key` in ascending order
+    /// @param sub the sub revision of the part's last row. The guard sorts between that row and the
+    ///     next one, because engines get the keys of table `key` in ascending order
     /// @return the guard's key
     static byte[] begin(PendingBatch first, long main, long sub) {
         byte[] guard = RevisionKey.of(main, sub, true);
@@ -70,7 +70,7 @@ public final class UnfinishedRevision {
         return guard;
     }
 
-    /// Makes the last part delete guard and mark.
+    /// Adds the deletion of the guard row and the mark row to the last part of a revision.
     static void finish(PendingBatch last, byte[] guard) {
         last.change(Table.KEY, guard, null);
         last.change(Table.META, MetaRows.key(MARK), null);
@@ -95,7 +95,8 @@ public final class UnfinishedRevision {
         return keys;
     }
 
-    /// Hides the mark, and table `key` from `end` on.
+    /// A view of the stored rows without the mark row, and without the rows of table `key` from
+    /// `endKey` on.
     private record Hiding(StorageReads rows, byte[] end) implements StorageReads {
 
         @Override

@@ -12,10 +12,12 @@ import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
 
-/// Reads a log as pieces between damaged places, each with a [LogScan]. Used once.
+/// Reads a damaged write-ahead log as a series of intact runs between the damaged spots, each with
+/// a [LogScan]. Used once.
 ///
-/// The tail comes from the last piece that reaches back to the position. Its first entry replaces
-/// all earlier records of that index or a higher one, so damage before it costs nothing.
+/// The tail comes from the last run that reaches back to the requested position. That run's first
+/// entry replaces all earlier records of the same or a higher index, so damage before it loses
+/// nothing.
 final class LogSalvage {
 
     private static final WalPosition SKIP_ALL = new WalPosition(Long.MAX_VALUE, 0);
@@ -31,13 +33,13 @@ final class LogSalvage {
     private ReadableLog.Tail tail = new ReadableLog.Tail(List.of(), 0, false);
     private Optional<TornTail> torn = Optional.empty();
 
-    /// The beginning of a piece.
+    /// The beginning of an intact run of log records.
     ///
-    /// @param segment position of its segment in the list of all
+    /// @param segment the position of the run's first segment in the list of all segments
     private record Piece(int segment, LogScan.Start start) {
     }
 
-    /// The place at which a piece ends early.
+    /// The damaged spot at which an intact run of records ends.
     ///
     /// @param offset negative if nothing more can be read from the file
     private record Break(Path file, long offset, String finding) {
@@ -101,7 +103,8 @@ final class LogSalvage {
         }
     }
 
-    /// A file that the process cannot open now may be intact, so its entries must not be given up.
+    /// Whether the failure is a lack of resources or permissions. The file may then be intact, so
+    /// its entries must not be given up.
     private static boolean isShortage(Throwable failure) {
         return Shortage.in(failure).isPresent();
     }
@@ -114,7 +117,8 @@ final class LogSalvage {
         }
     }
 
-    /// Finds the first entry after a break whose checksum can be verified.
+    /// Finds the next intact run: the first entry after a damaged spot whose checksum can be
+    /// verified.
     private Optional<Piece> after(Break broken) {
         int first = segments.stream().map(directory::file).toList().indexOf(broken.file());
         if (first < 0) {
@@ -129,7 +133,7 @@ final class LogSalvage {
         return Optional.empty();
     }
 
-    /// @param broken the break in this segment; null to search from its beginning
+    /// @param broken the damaged spot in this segment; null to search from the segment's beginning
     private Optional<LogScan.Start> entry(SegmentName segment, Break broken) {
         try (StoreFile file = directory.open(segment, OpenMode.READ)) {
             RunningChecksum checksum = new RunningChecksum(0);
@@ -168,9 +172,9 @@ final class LogSalvage {
                 && metadata.filter(own -> !own.equals(reader.copyOfContent())).isPresent();
     }
 
-    /// Notes what an intact record between two pieces says.
+    /// Keeps the metadata, state or snapshot from an intact record that lies between two runs.
     ///
-    /// @return the index if it is an entry, otherwise 0
+    /// @return the entry's index if the record is a log entry, otherwise 0
     private long take(SegmentReader reader) {
         try {
             switch (reader.type()) {

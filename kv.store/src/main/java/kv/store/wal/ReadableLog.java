@@ -7,7 +7,7 @@ import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
 
-/// What can be read of a log that may be damaged or missing.
+/// The readable content of a write-ahead log that may be damaged or missing.
 ///
 /// @param metadata content of the metadata record; empty if none can be read
 /// @param state the newest readable state record
@@ -15,8 +15,8 @@ import kv.store.file.StoreRefusal;
 /// @param snapshots all readable snapshot records, oldest first
 /// @param tail the part that continues from the requested position
 /// @param damage each place that cannot be read, in order, with file and offset
-/// @param endsWhole whether the end is readable, so that nothing came after `last`
-/// @param torn the incomplete write at the end, which is no damage
+/// @param endsWhole whether the log's end is readable, so that nothing came after `lastPosition`
+/// @param torn the incomplete write at the end of the log, which does not count as damage
 public record ReadableLog(Optional<ByteString> metadata, WalState state, WalPosition last,
         List<WalSnapshot> snapshots, Tail tail, List<String> damage, boolean endsWhole,
         Optional<TornTail> torn) {

@@ -6,8 +6,9 @@ import java.util.List;
 
 /// The consecutive entries that a [LogScan] has found after its position. Used by one thread.
 ///
-/// Above a limit, the oldest committed ones are left on disk. Their terms are kept, and so are
-/// changes of membership, which a start needs before it applies anything.
+/// When the entries exceed a memory limit, the oldest committed ones are dropped from memory and
+/// stay only on disk. Their terms are kept, and so are membership changes, which a start needs
+/// before it applies anything.
 final class ScannedEntries {
 
     /// Heap memory that an entry takes in addition to its data.
@@ -39,7 +40,8 @@ final class ScannedEntries {
         committed(commit);
     }
 
-    /// Leaves entries up to this index on disk, as far as the limit demands.
+    /// Drops the oldest entries from memory, up to this commit index, until the memory limit is
+    /// met.
     void committed(long commit) {
         while (heldBytes > maxBytes && held.peek().index() <= commit) {
             EncodedEntry oldest = held.remove();
@@ -54,7 +56,7 @@ final class ScannedEntries {
         }
     }
 
-    /// Removes all but the first entries.
+    /// Keeps the first `count` entries, and removes the rest.
     void truncate(long count) {
         while (!held.isEmpty() && size() > count) {
             heldBytes -= heapBytes(held.removeLast());
@@ -67,7 +69,7 @@ final class ScannedEntries {
         }
     }
 
-    /// The term of one of these entries.
+    /// The term of the scanned entry at this index, whether it is in memory or only on disk.
     long term(long index) {
         if (!held.isEmpty() && index >= held.peek().index()) {
             return held.stream().skip(index - held.peek().index()).findFirst().orElseThrow().term();
@@ -83,7 +85,8 @@ final class ScannedEntries {
         return entries;
     }
 
-    /// Of the entries that are left on disk: the first of each term, and the last one.
+    /// The positions that summarize the entries left on disk: the first entry of each term, and the
+    /// last entry.
     List<WalPosition> leftOnDisk() {
         List<WalPosition> positions = new ArrayList<>(leftTerms);
         long last = left == 0 ? 0 : leftTerms.getFirst().index() + left - 1;

@@ -8,8 +8,8 @@ import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
 
-/// Verifies the checksums of a log that is in use, in short steps. It leaves out the newest
-/// segment, whose end cannot be told from damage while it is written, and those that follow after
+/// Verifies the checksums of a write-ahead log that is in use, in short steps. It skips the newest
+/// segment, whose end looks like damage while it is written. It also skips segments created after
 /// the first step, because the log may grow faster than it is checked. One thread at a time.
 public final class SegmentCheck {
 
@@ -22,14 +22,14 @@ public final class SegmentCheck {
     private RunningChecksum checksum = new RunningChecksum(0);
     private Optional<String> damage = Optional.empty();
 
-    /// Begins at the oldest segment.
+    /// Creates a check that begins at the oldest segment.
     public SegmentCheck(WalDirectory directory) {
         this.directory = directory;
     }
 
-    /// Checks about this many more bytes.
+    /// Checks about `bytes` more bytes of the log.
     ///
-    /// @return false when nothing is left
+    /// @return false when all segments have been checked
     public boolean step(int bytes) {
         List<SegmentName> all = directory.segments();
         endSequence = Math.min(endSequence, all.isEmpty() ? 0 : all.getLast().sequence());
@@ -72,7 +72,8 @@ public final class SegmentCheck {
         }
     }
 
-    /// A segment that has been released meanwhile does not count.
+    /// Records the first damage and moves on to the next segment. A segment that has been released
+    /// meanwhile does not count as damaged.
     private void found(SegmentName segment, String problem) {
         if (damage.isEmpty() && directory.segments().contains(segment)) {
             damage = Optional.of(directory.file(segment) + " " + problem);

@@ -3,25 +3,27 @@ package kv.store.wal;
 import java.nio.ByteBuffer;
 import kv.store.file.StoreFile;
 
-/// Writes zeros behind the last record of one segment while batches are small. Confined to the
-/// log's owner.
+/// Preallocates a log segment by writing zeros after its last record, as long as the batches are
+/// small. Confined to the log's owner.
 ///
 /// The sync of a batch that reaches a new block of a sparse file must also allocate the block and
-/// record that in the file system. With zeros ahead, one sync does this for many. Large batches
-/// would only write everything twice.
+/// record that in the file system. With zeros written ahead, one sync allocates the blocks for many
+/// batches. For large batches, the zeros would only double the bytes written.
 final class ZerosAhead {
 
     private static final int STRETCH_BYTES = 256 << 10;
 
-    /// A stretch gets zeros if the one before it took at least this many syncs.
+    /// A window of the file is filled with zeros only if the previous window took at least this
+    /// many syncs.
     private static final int MANY_SYNCS = 48;
-    /// Linux may cache a larger write as one unit, and count all of it as written at each sync.
+    /// The size of each write of zeros. Linux may cache a larger write as one unit, and count all
+    /// of it as written at each sync.
     private static final int PAGE_BYTES = 4 << 10;
 
     private long stretchEnd;
     private int syncs;
 
-    /// Called before each sync.
+    /// Writes the next window of zeros if it is due. Called before each sync of the segment.
     ///
     /// @param offset the end of the records, which are all written
     void beforeSync(StoreFile segment, long offset, long segmentBytes) {

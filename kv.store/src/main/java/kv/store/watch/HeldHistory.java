@@ -2,8 +2,8 @@ package kv.store.watch;
 
 import java.util.TreeMap;
 
-/// The next revisions of the watchers of a hub that hold history, see [Watcher#holdHistory].
-/// Confined to the hub's event loop, except [#shown].
+/// Tracks the next revision of each watcher of a hub that delays the removal of compacted history,
+/// see [Watcher#holdHistory]. Confined to the hub's event loop, except [#shown].
 final class HeldHistory {
 
     private final TreeMap<Long, Integer> watchers = new TreeMap<>();
@@ -17,12 +17,13 @@ final class HeldHistory {
         watchers.computeIfPresent(next, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /// Shows other threads the oldest revision that these watchers or the synced ones need.
+    /// Publishes to other threads the oldest revision that the tracked watchers or the hub's synced
+    /// watchers still need.
     void show(long hubRevision) {
         shown = watchers.isEmpty() ? hubRevision : Math.min(hubRevision, watchers.firstKey() - 1);
     }
 
-    /// The revision that was shown last. Any thread.
+    /// The oldest revision that the hub's watchers need, as last published. Any thread.
     long shown() {
         return shown;
     }

@@ -2,16 +2,16 @@ package kv.store.watch;
 
 import kv.api.spi.memory.MemoryBudget;
 
-/// Lets a stream wait for the memory of a large response, before its protocol copies the events.
-/// Confined to the hub's event loop.
+/// Makes a watch stream wait until memory for a large response is reserved, before its protocol
+/// copies the events. Confined to the hub's event loop.
 final class SendTurn {
 
-    /// Smaller responses only make a reservation while memory is scarce.
+    /// Responses up to this size reserve memory only while memory is scarce.
     private static final int LARGE_BYTES = 64 << 10;
 
     private final WatchHub hub;
     private final Runnable granted;
-    /// Null unless the stream waits, or is about to send.
+    /// The memory for the next response; null unless the stream is waiting or about to send.
     private MemoryBudget.Reservation reservation;
     private boolean waits;
 
@@ -21,7 +21,8 @@ final class SendTurn {
         this.granted = granted;
     }
 
-    /// Whether a response may be sent now. If not, begins to wait.
+    /// Whether a response of this size may be sent now. If not, the stream begins to wait for
+    /// memory.
     boolean admits(int sizeBytes) {
         MemoryBudget responses = hub.limits().responses();
         if (reservation != null) {
@@ -56,7 +57,8 @@ final class SendTurn {
         return waits;
     }
 
-    /// Releases the memory after the tasks in which the protocol counts the response.
+    /// Releases the reservation in a later task of the event loop, by when the protocol has counted
+    /// the response itself.
     void sent() {
         if (reservation != null && !waits) {
             hub.loop().execute(reservation::close);

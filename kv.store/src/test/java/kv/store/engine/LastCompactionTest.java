@@ -15,7 +15,7 @@ class LastCompactionTest {
     private long committedSequence = 10;
     private OptionalLong releasedSequence = OptionalLong.of(-1);
 
-    /// Its last compaction before the start was at revision 5.
+    /// A fake engine whose last compaction before the start was at revision 5.
     private final StorageEngine engine = (StorageEngine) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {StorageEngine.class},
             (_, method, _) -> switch (method.getName()) {

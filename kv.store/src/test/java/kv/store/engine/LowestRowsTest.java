@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LowestRowsTest {
 
-    /// A restore can raise the revision by any number.
+    /// The revisions have huge gaps, because a restore can raise the revision by any number.
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 17, 1_000})
     void givesEachKeyOnceAndInOrder(int capacity) {

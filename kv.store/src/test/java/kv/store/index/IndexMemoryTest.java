@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The heap that the index takes, and what it says about that.
+/// Tests how much heap the key index takes, and that it reports that size correctly.
 class IndexMemoryTest {
 
     private static final int PAGE_BYTES = 128 << 10;
@@ -144,7 +144,7 @@ class IndexMemoryTest {
         }
     }
 
-    /// Compares the count with the arrays that the leaves keep in memory.
+    /// Compares the index's reported heap size with the arrays that its leaves keep in memory.
     private static void assertCounted(KeyIndex of) {
         long held = sizeBytes(arrays(of.root()));
         assertTrue(held <= of.heapBytes() && of.heapBytes() <= held * 1.05 + PAGE_BYTES,

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Rows that are altered with valid checksums of the engine: the verification finds them under the
-/// index that the store has, and the digest once the index is built from them.
+/// Tests rows that were altered although the engine's checksums are valid. The verification finds
+/// them by comparing with the existing key index, and the digest differs once the index is rebuilt
+/// from them.
 class AlteredRowsTest {
 
     private record Rows(long sequence, long consistentIndex, long sizeBytes,
@@ -52,7 +53,7 @@ class AlteredRowsTest {
                 .setRangeEnd(ByteString.copyFromUtf8(prefix + "~")).build());
     }
 
-    /// Has the revisions 2 to 9, and is compacted at 5.
+    /// Creates a store that has the revisions 2 to 9, and is compacted at 5.
     private static LiveStore written() {
         var live = new LiveStore();
         List.of(put("a"), put("b"), put("c"), deletePrefix("b"), deletePrefix("c"), put("d"),
@@ -69,7 +70,8 @@ class AlteredRowsTest {
         return rows;
     }
 
-    /// Writes all rows again, because an engine takes them only in ascending order.
+    /// Replaces or removes one row. It rewrites all rows, because an engine takes them only in
+    /// ascending order.
     private static void alter(StorageEngine engine, byte[] row, byte[] value) {
         Map<byte[], byte[]> rows = rows(engine);
         engine.commit(EngineBatch.deleting(List.copyOf(rows.keySet()), null, engine.lastCommit()));

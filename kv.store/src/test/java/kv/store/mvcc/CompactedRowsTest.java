@@ -39,13 +39,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A compaction finds its rows and its digest in the key index.
 class CompactedRowsTest {
 
-    /// The plan has room to sort a few thousand rows.
+    /// Options with a memory plan so small that only a few thousand rows can be sorted at once.
     private static final MvccOptions OPTIONS = MvccOptions
             .defaults(new MemberMemory(new MemoryPlan(1L << 30, 4 << 20, 1)))
             .withValueCacheBytes(1 << 16).withBatches(Long.MAX_VALUE, 10_000, 7);
 
     private final LiveStore live = new LiveStore(OPTIONS);
-    /// Never restarts.
+    /// The reference store, which gets the same changes but never restarts.
     private final LiveStore steady = new LiveStore(OPTIONS);
     private final LiveStore uncompacted = new LiveStore(OPTIONS);
 
@@ -79,7 +79,8 @@ class CompactedRowsTest {
         assertTrue(digests > 10);
     }
 
-    /// One revision, which may put and delete the same key several times.
+    /// Applies one random revision to all stores, which may put and delete the same key several
+    /// times.
     private void change(long seed) {
         applyToAll(txn -> {
             Random random = new Random(seed);

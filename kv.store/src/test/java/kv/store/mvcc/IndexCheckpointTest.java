@@ -42,7 +42,7 @@ class IndexCheckpointTest {
     private static final MemoryPlan PLAN = MemoryPlan.ofProcess();
     private static final int STEPS = 5_000;
     private static final int LEASES = 4;
-    /// So long that the keys need several leaves.
+    /// Makes the keys so long that they need several leaves of the index.
     private static final String PADDING = "-".repeat(700);
 
     private final LiveStore live = small();
@@ -86,7 +86,8 @@ class IndexCheckpointTest {
         assertTrue(used > 20 && unfinished > 0, used + " used, " + unfinished + " unfinished");
     }
 
-    /// Saves a state that the store has left, and changes the store after each leaf.
+    /// Saves the index of a state while the store moves on, with further changes after each saved
+    /// leaf.
     private void save() throws IOException {
         IndexCheckpoint state = live.store().checkpoint(_ -> "m").orElseThrow();
         while (!state.committed()) {
@@ -158,7 +159,8 @@ class IndexCheckpointTest {
         return ByteString.copyFromUtf8(1_000 + number + PADDING);
     }
 
-    /// Returns the saved index, if the engine may use it.
+    /// Checks that restoring with and without the saved index gives the same state. Returns the
+    /// saved index, or empty if it is refused.
     private Optional<SavedIndex> compare(HeapState stored) {
         HeapEngine engine = new HeapEngine(stored);
         SavedIndex saved;

@@ -30,7 +30,7 @@ import kv.store.memory.MemoryPlan;
 import kv.store.range.ReadBudget;
 import org.junit.jupiter.api.Test;
 
-/// A store whose data exceeds its share of the heap needs no more to recover.
+/// Tests that a store whose data exceeds its share of the heap can recover without additional heap.
 class StoredDataMemoryTest {
 
     private static final int KEYS = 2_000;

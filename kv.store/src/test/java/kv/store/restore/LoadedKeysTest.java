@@ -26,7 +26,7 @@ class LoadedKeysTest {
 
     private final HeapEngine engine = new HeapEngine(HeapState.EMPTY);
 
-    /// Every third revision is a deletion, also that of the compaction.
+    /// Every third revision is a deletion, including the compact revision.
     @Test
     void equalThoseThatAreReadFromTheEngine() {
         LoadedKeys keys = new LoadedKeys(PLAN);
@@ -49,7 +49,8 @@ class LoadedKeysTest {
         }
     }
 
-    /// Such an index is built after the old one was dropped, which is too late for a refusal.
+    /// An index that is built later is built after the old one was dropped, which is too late to
+    /// refuse invalid rows.
     @Test
     void areCheckedAlsoIfTheirIndexIsBuiltLater() {
         EngineLoader loader = new EngineLoader(engine);

@@ -57,7 +57,7 @@ class ReadableLogTest {
         return ReadableLog.read(directory, new WalPosition(index, index == 0 ? 0 : 2));
     }
 
-    /// Overwrites bytes, from the content of an entry on.
+    /// Overwrites bytes of the log, starting at the content of the entry with this index.
     private void damage(long index, byte[] bytes) throws IOException {
         for (Path file : directory.segmentFiles()) {
             byte[] content = Files.readAllBytes(file);

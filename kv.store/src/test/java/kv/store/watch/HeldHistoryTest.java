@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A compaction follows when a watcher of the key `mine` has fallen behind.
+/// Tests a compaction that happens while a watcher of the key `mine` has fallen behind.
 class HeldHistoryTest {
 
     private static final WatchOptions MINE =

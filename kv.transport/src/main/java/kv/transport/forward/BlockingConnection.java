@@ -20,15 +20,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import kv.api.spi.program.RemotePort;
 import kv.transport.peer.client.Dialer;
 
-/// A channel of any transport, for threads that block. It reads only when asked to, so a slow
-/// reader holds the sender back.
+/// A blocking adapter for a Netty channel of any transport. It reads from the channel only on
+/// demand, so a slow reader slows the sender down.
 public final class BlockingConnection implements RemotePort.Connection {
 
     private static final ByteBuffer END = ByteBuffer.allocate(0);
 
     private final BlockingQueue<ByteBuffer> received = new LinkedBlockingQueue<>();
     private final Channel channel;
-    /// What the reading thread has taken from the queue.
+    /// The buffer that the reading thread has last taken from the queue.
     private ByteBuffer current = ByteBuffer.allocate(0);
     private boolean ended;
 
@@ -82,7 +82,7 @@ public final class BlockingConnection implements RemotePort.Connection {
         channel.close();
     }
 
-    /// Fills the queue, on the channel's event loop.
+    /// Puts the received bytes into the reader's queue, on the channel's event loop.
     private final class Reception extends SimpleChannelInboundHandler<ByteBuf> {
 
         @Override

@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import kv.transport.http.ForwardableExchange;
 import kv.transport.peer.client.Dialer;
 
-/// Passes requests on to other servers. A connection is reused for 30 seconds after it was opened,
-/// so that renewed certificates and changed addresses take effect. All connections end with the
-/// dialer's event loops. Any thread; never blocks.
+/// Forwards HTTP requests to other servers. A connection is reused for only 30 seconds after it was
+/// opened, so that renewed certificates and changed addresses take effect. All connections end with
+/// the dialer's event loops. Any thread; never blocks.
 public final class Forwarder {
 
     private static final long LIFETIME_MS = 30_000;
@@ -42,8 +42,9 @@ public final class Forwarder {
     /// Sends the request of an exchange to a server, and responds with what the server responds.
     ///
     /// @param headers replace those of the request with the same names
-    /// @return the status, when the response begins. After a failure the exchange has no response
-    ///     yet. It is canceled if the client has left. The caller may fail it, to stop waiting
+    /// @return completes with the HTTP status when the response begins. If it fails, the exchange
+    ///     has no response yet. It is canceled if the client disconnects. The caller may fail it,
+    ///     to stop waiting
     /// @throws IllegalArgumentException if the request is not valid HTTP
     public CompletableFuture<Integer> forward(
             ForwardableExchange exchange, URI url, Map<String, String> headers) {

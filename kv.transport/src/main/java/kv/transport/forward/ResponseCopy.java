@@ -23,17 +23,18 @@ import java.util.function.Consumer;
 import kv.api.spi.http.HttpExchange.HttpBody;
 import kv.transport.http.ForwardableExchange;
 
-/// Sends one request and passes its response on, as fast as the client reads it. Confined to the
-/// event loop of the connection to the server.
+/// Sends one request to a server and relays the response to the client, as fast as the client reads
+/// it. Confined to the event loop of the connection to the server.
 final class ResponseCopy extends SimpleChannelInboundHandler<HttpObject> {
 
-    /// Headers that concern only one connection, or that the sender sets itself.
+    /// The headers that are not forwarded: hop-by-hop headers, and those that the sender sets
+    /// itself.
     static final Set<String> OF_CONNECTION = Set.of("connection", "keep-alive",
             "proxy-authenticate", "proxy-authorization", "te", "trailers", "transfer-encoding",
             "upgrade", "content-length", "host", "expect");
 
     /// @param status is completed when the response begins
-    /// @param left completes when the client has left
+    /// @param left completes when the client has disconnected
     record Call(ForwardableExchange exchange, FullHttpRequest request,
             CompletableFuture<Integer> status, CompletableFuture<Void> left) { }
 
@@ -54,7 +55,7 @@ final class ResponseCopy extends SimpleChannelInboundHandler<HttpObject> {
         this.unanswered = unanswered;
     }
 
-    /// Any thread.
+    /// Sends the request on this connection to the server. Any thread.
     void start(Channel toServer) {
         toServer.eventLoop().execute(() -> {
             channel = toServer;
@@ -92,8 +93,9 @@ final class ResponseCopy extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /// A response of known length is passed on as a whole, others piece by piece, because watches
-    /// may take hours. So is the response to HEAD, whose length is not that of its body.
+    /// Begins to relay a response. One of known length is buffered and sent whole; others are
+    /// streamed, because watches may take hours. The response to HEAD is streamed too, because its
+    /// length is not that of its body.
     private void begin(HttpResponse response) {
         head = response;
         if (call.exchange().method().equals("HEAD") || !HttpUtil.isContentLengthSet(head)) {

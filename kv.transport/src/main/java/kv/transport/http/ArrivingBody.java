@@ -21,21 +21,22 @@ import java.util.function.Consumer;
 import kv.api.spi.http.OpenBody;
 import kv.api.spi.memory.MemoryBudget;
 
-/// Passes a request on before its chunked body has arrived, if the handler takes an [OpenBody]. As
-/// in etcd, this needs `Connection: close`, so it is the last request of the connection. What the
-/// handler keeps of the body has the memory of a request. Confined to the channel's event loop.
+/// Passes a request to its handler before its chunked body has arrived, if the handler takes an
+/// [OpenBody]. As in etcd, this needs `Connection: close`, so it is the last request of the
+/// connection. The bytes of the body that the handler keeps are counted as request memory. Confined
+/// to the channel's event loop.
 final class ArrivingBody extends ChannelInboundHandlerAdapter implements OpenBody {
 
     private final HttpSite site;
     private final RequestMemory memory;
     private final Runnable waitsChanged;
     private ChannelHandlerContext ctx;
-    /// Null until such a request has begun.
+    /// The request whose body is streamed; null until such a request has begun.
     private HttpRequest request;
     private ByteArrayOutputStream unread = new ByteArrayOutputStream(0);
     private boolean complete;
     private boolean keepsLittle;
-    /// Null while the handler does not read.
+    /// Receives the next bytes of the body; null while the handler has no read pending.
     private Consumer<byte[]> receiver;
 
     /// @param waitsChanged called when the result of [#waitsOn] may have changed

@@ -6,10 +6,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AttributeKey;
 
-/// Lets the lines in the head of a connection's first request end with a line feed alone, as `echo`
-/// writes them: adds the carriage return, and then leaves the pipeline. Such a request is the last
-/// of its connection, because a proxy may see its end elsewhere. Netty's lenient mode would also
-/// skip control characters between requests. Confined to the channel's event loop.
+/// Accepts bare line feeds, as `echo` writes them, in the head of a connection's first request: it
+/// adds the missing carriage returns, and then leaves the pipeline. Such a request is the last of
+/// its connection, because a proxy may disagree about where it ends. Netty's lenient mode is not
+/// used, because it would also skip control characters between requests. Confined to the channel's
+/// event loop.
 final class LineEnds extends ChannelInboundHandlerAdapter {
 
     private static final AttributeKey<Boolean> MENDED = AttributeKey.valueOf("kvd-line-ends");
@@ -17,7 +18,7 @@ final class LineEnds extends ChannelInboundHandlerAdapter {
     private byte previous;
     private boolean emptyLine = true;
 
-    /// Whether a carriage return was added.
+    /// Whether a carriage return had to be added to the first request of this channel.
     static boolean mendedOn(Channel channel) {
         return channel.hasAttr(MENDED);
     }

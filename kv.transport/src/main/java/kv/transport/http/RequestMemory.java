@@ -10,9 +10,9 @@ import kv.api.spi.memory.MemoryBudget.Reservation;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.Stall;
 
-/// Reserves the memory of a large request, or of a large message of a WebSocket, and pauses reading
-/// until it has it. It precedes the codec in the pipeline, because it must see bytes, not requests.
-/// Confined to the channel's event loop.
+/// Reserves memory for a large HTTP request or WebSocket message, and pauses reading until the
+/// memory is granted. It precedes the codec in the pipeline, because it must see bytes, not
+/// requests. Confined to the channel's event loop.
 final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(RequestMemory.class.getName());
@@ -22,12 +22,12 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     private final RequestClock clock;
     private final Stall stall = new Stall();
     private ChannelHandlerContext ctx;
-    /// What was read since the last request was taken.
+    /// The bytes read since the last request was passed to its handler.
     private long readBytes;
     /// The length of the arriving body; -1 if it is not known.
     private long announcedBytes = -1;
-    /// The memory of the request that is not taken yet, and of the one that is not answered yet.
-    /// Each is null for a small request.
+    /// The reservations of the request that is still arriving, and of the request that its handler
+    /// has taken but not yet answered. Each is null for a small request.
     private Reservation arriving;
     private Reservation taken;
     private boolean waits;
@@ -94,9 +94,10 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Whether a complete request has its memory. It may have arrived in a single read.
+    /// Whether memory is reserved for a fully received request. Reserves it now if the request has
+    /// arrived in a single read.
     ///
-    /// @param granted runs when it has it, if the result is false
+    /// @param granted runs when the memory is granted, if the result is false
     boolean admits(int bodyBytes, Runnable granted) {
         if (arriving == null && bodyBytes > MemoryBudget.FREE_BYTES) {
             reserve(HttpSite.requestBytes(bodyBytes));
@@ -118,7 +119,8 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Called when the response to the taken request begins.
+    /// Releases the memory of the request that its handler has taken. Called when the response
+    /// begins.
     void answered() {
         if (taken != null) {
             taken.close();
@@ -126,8 +128,8 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Limits the time for which the taken request keeps its memory, because it may never get a
-    /// response.
+    /// Releases the memory of the request that its handler has taken after a delay, because a
+    /// WebSocket message may never get a response.
     void expireTaken() {
         if (taken != null) {
             ctx.executor().schedule(taken::close, Stall.LIMIT_S, TimeUnit.SECONDS);

@@ -8,23 +8,25 @@ import io.netty.util.AttributeKey;
 /// Its client then opens a new one when it needs it. Any thread.
 public final class IdleMark {
 
-    /// The calls of [#age] since the mark was set; null without a mark.
+    /// The number of calls of [#age] since the connection was marked idle; null if it is not
+    /// marked.
     private static final AttributeKey<Integer> AGE = AttributeKey.valueOf(IdleMark.class, "age");
 
     private IdleMark() {
     }
 
-    /// Called when every response of the connection has been sent.
+    /// Marks the connection as idle. Called when all its responses have been sent.
     public static void set(Channel channel) {
         channel.attr(AGE).set(0);
     }
 
-    /// Called when the connection is in use again.
+    /// Removes the idle mark. Called when the connection is in use again.
     public static void clear(Channel channel) {
         channel.attr(AGE).set(null);
     }
 
-    /// Makes the mark older by one, and returns its age; 0 without a mark.
+    /// Increments the age of the connection's idle mark, and returns the new age; 0 if the
+    /// connection is not marked.
     public static int age(Channel channel) {
         Attribute<Integer> mark = channel.attr(AGE);
         Integer age = mark.get();

@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadFactory;
 
 /// An event loop that returns to its sockets after a quarter of a millisecond of tasks.
 ///
-/// Netty's own loop runs tasks for up to a second, and looks at the time only after 64 of them. The
-/// tasks of large responses never run out while their client keeps up, so the requests of all other
-/// connections would stay unread, and with them renewals and messages of Raft.
+/// Netty's own loop runs tasks for up to a second, and checks the time only after every 64 tasks.
+/// The tasks of large responses never run out while their client keeps up, so the requests of all
+/// other connections would stay unread, including lease renewals and Raft messages.
 final class ShortTurnLoop extends SingleThreadIoEventLoop {
 
     private static final long TURN_NS = 250_000;
@@ -24,7 +24,7 @@ final class ShortTurnLoop extends SingleThreadIoEventLoop {
         super(parent, executor, io);
     }
 
-    /// Creates a group of such loops.
+    /// Creates a group of event loops that each limit their time for tasks.
     static IoEventLoopGroup group(int count, ThreadFactory threads, IoHandlerFactory io) {
         return new MultiThreadIoEventLoopGroup(count, threads, io) {
             @Override
@@ -35,7 +35,8 @@ final class ShortTurnLoop extends SingleThreadIoEventLoop {
         };
     }
 
-    /// Returns null to end the turn. The loop does not block while tasks are left.
+    /// Returns the next task, or null once the turn's time is used up, which ends the turn. The
+    /// loop does not block while tasks are left.
     @Override
     protected Runnable pollTask() {
         if (inTurn && ticker().nanoTime() - turnStartNs > TURN_NS) {

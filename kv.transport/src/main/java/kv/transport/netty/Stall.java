@@ -1,13 +1,14 @@
 package kv.transport.netty;
 
-/// Detects a client that holds memory which others wait for, and neither sends nor reads. Without
-/// others that wait, a client may pause for any time. Confined to one event loop.
+/// Detects a stalled client: one that neither sends nor reads while it holds memory that other
+/// clients wait for. If nobody waits, a client may pause for any time. Confined to one event loop.
 public final class Stall {
 
     /// For how many seconds a client may stall.
     public static final int LIMIT_S = 10;
 
-    /// Less than this is no progress, so that a trickle does not hold the memory either.
+    /// The fewest bytes that count as progress, so that a trickle of bytes cannot hold the memory
+    /// either.
     private static final int PROGRESS_BYTES = 16 << 10;
 
     private long movedBytes;
@@ -23,10 +24,10 @@ public final class Stall {
         movedBytes += bytes;
     }
 
-    /// Called once a second.
+    /// Checks for a stall. Called once a second.
     ///
     /// @param blocking whether the client holds memory, and that memory is scarce
-    /// @return true if the client must lose it
+    /// @return true if the client has stalled for too long and must lose its memory
     public boolean tick(boolean blocking) {
         if (!blocking || movedBytes >= PROGRESS_BYTES) {
             movedBytes = 0;

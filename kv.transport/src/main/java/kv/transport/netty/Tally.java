@@ -2,9 +2,9 @@ package kv.transport.netty;
 
 import kv.api.spi.memory.MemoryBudget;
 
-/// Counts the bytes that one connection holds in a budget of all connections. It counts whole
-/// steps only, so that small requests and responses touch no shared state. Confined to the
-/// connection's event loop.
+/// Counts the bytes that one connection holds against a budget that all connections share. The
+/// budget is updated only in whole steps of 16 KiB, so that small requests and responses touch no
+/// shared state. Confined to the connection's event loop.
 public final class Tally {
 
     private static final int STEP_BYTES = 16 << 10;
@@ -18,12 +18,12 @@ public final class Tally {
         this.budget = budget;
     }
 
-    /// What the connection holds.
+    /// The bytes that the connection holds.
     public long bytes() {
         return bytes;
     }
 
-    /// Adds bytes, whether they fit or not; removes them if negative.
+    /// Adds bytes, even beyond the budget's limit; a negative change removes bytes.
     public void add(long change) {
         bytes += change;
         long more = bytes - bytes % STEP_BYTES - countedBytes;
@@ -35,12 +35,13 @@ public final class Tally {
         }
     }
 
-    /// Whether the connection holds at least one step.
+    /// Whether the connection holds enough bytes (one step) to be counted in the shared budget.
     public boolean counts() {
         return countedBytes > 0;
     }
 
-    /// Whether the connection holds at least one step, and the memory is scarce.
+    /// Whether the connection may be blocking others: it is counted in the shared budget, and that
+    /// budget is scarce.
     public boolean blocks() {
         return counts() && budget.scarce();
     }

@@ -12,7 +12,7 @@ public interface Transports {
     /// TCP and Unix sockets.
     Transports SOCKETS = of(List.of(new TcpTransport(), new UnixTransport()));
 
-    /// Chooses among these transports. The first that has a scheme serves it.
+    /// Creates a lookup over these transports. The first one that supports a scheme serves it.
     static Transports of(List<? extends TransportProvider> providers) {
         List<NettyTransport> all = providers.stream().filter(NettyTransport.class::isInstance)
                 .map(NettyTransport.class::cast).toList();

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.memory.MemoryBudget;
 
-/// Counts what waits for the socket of a connection in the memory for responses, and closes the
+/// Counts a connection's unsent bytes against the memory budget for responses, and closes the
 /// connection at a [Stall]. In the pipeline it comes before the handlers of the protocol. Confined
 /// to the channel's event loop.
 public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
@@ -17,8 +17,8 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
     private final Tally unsent;
     private final Stall stall = new Stall();
     private ChannelHandlerContext ctx;
-    /// What the socket had not accepted at the last count. Unlike the memory, it also shrinks
-    /// while a large buffer is sent.
+    /// The bytes that the socket had not accepted at the last count. Unlike the counted memory,
+    /// this number also shrinks while a large buffer is being sent.
     private long leftBytes;
     private boolean awaitingSocket;
     private boolean ticking;
@@ -55,7 +55,7 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
         }
     }
 
-    /// Counts again when the socket has accepted everything that is queued now.
+    /// Recounts the unsent bytes once the socket has accepted everything that is queued now.
     private void awaitSocket(long bytes) {
         awaitingSocket = true;
         ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
@@ -76,7 +76,7 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
             LOG.log(System.Logger.Level.WARNING, "closed the connection of "
                     + ctx.channel().remoteAddress() + ", which does not read its responses while"
                     + " other clients wait for memory");
-            // Without TLS's last message, which would wait behind the responses.
+            // Close without TLS's close_notify, which would wait behind the responses.
             ctx.pipeline().firstContext().close();
         }
     }

@@ -1,11 +1,12 @@
 package kv.transport.peer;
 
-/// New connections between this member and a peer fail, while older ones still work. The cluster
-/// then depends on those, so a restart of either member would cut it off.
+/// A fault in which new connections between this member and a peer fail, while existing ones still
+/// work. The cluster then depends on the existing connections, so a restart of either member would
+/// cut the link.
 ///
 /// @param peer the id of the other member
-/// @param outgoing true if this member cannot open them, false if it does not accept those of the
-///     peer
-/// @param reason why they fail, as the member that opens them sees it
+/// @param outgoing true if this member cannot open new connections, false if it does not accept the
+///     peer's
+/// @param reason why the connections fail, as seen by the member that opens them
 public record ConnectionFault(long peer, boolean outgoing, String reason) {
 }

@@ -28,37 +28,40 @@ import kv.transport.tls.chain.ChainRules;
 import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.TlsIdentity;
 
-/// Creates TLS handlers with BoringSSL, for one content of the files. Its [TlsContext] calls it
-/// under its lock.
+/// Creates TLS handlers with BoringSSL, for one version of the certificate files. Its [TlsContext]
+/// calls it under its lock.
 ///
-/// Certificates are judged by the same trust manager as with Java's TLS. But before it asks,
-/// BoringSSL refuses some that Go admits: those with a key of Ed25519 or P-521, and those whose key
-/// usage lacks `digitalSignature`. A server learns of the certificate too late to change to Java's
-/// TLS. So a member whose own certificate is none of these says so in its hello, and a port that
-/// asks for certificates uses BoringSSL only for such clients, and for those with which Java's TLS
-/// shares no key exchange. A client can simply connect again. netty-tcnative has no call that would
-/// lift these limits.
+/// Certificates are verified by the same trust manager as with Java's TLS. But before it calls the
+/// trust manager, BoringSSL refuses some that Go admits: those with a key of Ed25519 or P-521, and
+/// those whose key usage lacks `digitalSignature`. A server sees the certificate too late to switch
+/// to Java's TLS. So a member whose certificate BoringSSL supports puts a marker into its
+/// ClientHello. A port that asks for certificates uses BoringSSL only for clients with the marker,
+/// and for those with which Java's TLS shares no key exchange. A client can simply connect again.
+/// netty-tcnative has no call that would lift these limits.
 ///
-/// It is used only for TLS 1.3, which has no weak signatures. With TLS 1.2 it would make and accept
-/// signatures with SHA-1, and Netty cannot turn that off.
+/// BoringSSL is used only for TLS 1.3, which has no weak signatures. With TLS 1.2 it would make and
+/// accept signatures with SHA-1, and Netty cannot turn that off.
 final class BoringTls {
 
     private static final System.Logger LOG = System.getLogger(BoringTls.class.getName());
     private static final Cleaner CLEANER = Cleaner.create();
-    /// Offered by ALPN as that sign, and never selected.
+    /// The ALPN protocol name by which a client signals that BoringSSL supports its certificate. It
+    /// is never selected.
     private static final String FITS = "kvd-boringssl";
     private static final String VERSION = "TLSv1.3";
     private static final Set<Integer> CURVE_BITS = Set.of(256, 384);
     /// `SSL_CVERIFY_REQUIRED` of netty-tcnative.
     private static final int VERIFY_REQUIRED = 2;
 
-    /// What a native context is made for. Each has its own sessions.
+    /// The settings that distinguish one native SSL context from another. Each context has its own
+    /// sessions.
     private record Use(boolean server, boolean asksClients, List<String> applicationProtocols) {
     }
 
     private final Optional<TlsIdentity> identity;
     private final TrustManager trust;
-    /// Empty for a use for which BoringSSL has refused the files.
+    /// The native SSL contexts created so far; a value is empty if BoringSSL has refused the
+    /// certificate files.
     private final Map<Use, Optional<ReferenceCountedOpenSslContext>> contexts;
     private final Cleaner.Cleanable release;
     /// The servers with which a handshake has failed, as host and port.
@@ -73,7 +76,7 @@ final class BoringTls {
                 context -> context.ifPresent(ReferenceCountedOpenSslContext::release)));
     }
 
-    /// Loads the native library at the first call.
+    /// Creates an instance if BoringSSL is usable. The first call loads the native library.
     ///
     /// @return empty if the library is missing, or cannot use this certificate or these versions
     static Optional<BoringTls> of(
@@ -94,8 +97,8 @@ final class BoringTls {
         return key && (usage == null || usage[0]) && ChainRules.malformation(own).isEmpty();
     }
 
-    /// Whether a client has the sign that BoringSSL can verify its certificate. A client that lies
-    /// only risks its own refusal.
+    /// Whether the ClientHello has the ALPN marker, which says that BoringSSL can verify the
+    /// client's certificate. A client that lies only risks its own refusal.
     static boolean invitedBy(ClientHello hello) {
         return hello.contains(FITS);
     }
@@ -107,8 +110,9 @@ final class BoringTls {
                 .map(handler -> asksClients ? verifying(handler, Purpose.CLIENT) : handler);
     }
 
-    /// The trust manager is shown only the beginning of a long chain. With one certificate more
-    /// than the limit, it sees each chain either whole or as too long.
+    /// Requires a certificate from the peer, and sets the verification depth to one above the chain
+    /// limit. BoringSSL cuts off a longer chain, so the trust manager then sees each chain either
+    /// whole or as too long.
     private static SslHandler verifying(SslHandler handler, Purpose purpose) {
         ((ReferenceCountedOpenSslEngine) handler.engine())
                 .setVerify(VERIFY_REQUIRED, Math.clamp(JavaTls.maxChain(purpose) + 1L, 1, 1 << 16));

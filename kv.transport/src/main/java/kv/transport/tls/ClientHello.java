@@ -8,19 +8,21 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What a client offers in its first record (RFC 8446 §4.1.2). It only selects the library, which
-/// then reads the record itself.
+/// Reads what a client offers in its first TLS record (RFC 8446 §4.1.2). It is used only to select
+/// the TLS library, which then parses the record itself.
 ///
 /// @param bytes the first bytes of a connection, which may be anything; they are not consumed
 record ClientHello(ByteBuf bytes) {
 
-    /// The headers of the record and of the message, the legacy version and the random number.
+    /// The size of the fixed start of a ClientHello: the headers of the record and of the message,
+    /// the legacy version and the random number.
     private static final int FIXED_BYTES = 5 + 4 + 2 + 32;
     private static final int SUPPORTED_GROUPS = 10;
     private static final int SUPPORTED_VERSIONS = 43;
     private static final int TLS_13 = 0x0304;
     private static final int X25519_MLKEM768 = 0x11EC;
-    /// The groups of Java's TLS: P-256, P-384, P-521, X25519, X448, and five of finite fields.
+    /// The key exchange groups of Java's TLS: P-256, P-384, P-521, X25519, X448, and five of finite
+    /// fields.
     private static final Set<Integer> JAVA_GROUPS =
             Set.of(23, 24, 25, 29, 30, 256, 257, 258, 259, 260);
 
@@ -29,7 +31,8 @@ record ClientHello(ByteBuf bytes) {
                 Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.US_ASCII)), bytes) >= 0;
     }
 
-    /// False also if the hello is malformed, or continues in another record.
+    /// Whether the client offers TLS 1.3. False also if the hello is malformed, or continues in
+    /// another record.
     boolean offersTls13() {
         return offers(SUPPORTED_VERSIONS, Byte.BYTES).contains(TLS_13);
     }
@@ -40,7 +43,8 @@ record ClientHello(ByteBuf bytes) {
         return groups.contains(X25519_MLKEM768) && Collections.disjoint(groups, JAVA_GROUPS);
     }
 
-    /// The numbers that an extension lists after their length; none if they cannot be read.
+    /// The 16-bit values that an extension of the hello lists after its length field; empty if they
+    /// cannot be read.
     private Set<Integer> offers(int extension, int lengthBytes) {
         try {
             ByteBuf hello = bytes.slice().skipBytes(FIXED_BYTES);

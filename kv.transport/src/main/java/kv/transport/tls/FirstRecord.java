@@ -72,7 +72,8 @@ final class FirstRecord extends ByteToMessageDecoder {
         ctx.pipeline().remove(this);
     }
 
-    /// A record that is too long is not awaited; the TLS handler refuses it.
+    /// Whether more bytes of the first record are expected. An oversized record is not awaited; the
+    /// TLS handler refuses it.
     private static boolean incomplete(ByteBuf in) {
         if (in.readableBytes() < HEADER_BYTES) {
             return true;

@@ -10,8 +10,9 @@ import kv.transport.tls.file.Certificates;
 /// before the first handshake.
 final class JavaTls {
 
-    /// Set by the programs `kvd` and `kvsh`. An application that uses kvd as a library decides for
-    /// itself, because its own connections are affected too.
+    /// The system property that lets kvd change the TLS settings of the whole process. The programs
+    /// `kvd` and `kvsh` set it. An application that uses kvd as a library decides for itself,
+    /// because its own connections are affected too.
     static final String OWNS_PROCESS = "kvd.tls.process";
 
     /// The data in a full record of TLS 1.3: Java subtracts the type and its padding from 16 KiB.
@@ -24,15 +25,17 @@ final class JavaTls {
     private JavaTls() {
     }
 
-    /// Netty would pass 16 KiB at a time, and copy the next data behind what Java has left of them.
+    /// Creates a handler that passes Java's engine exactly one record's data at a time. By default
+    /// Netty would pass 16 KiB, and then copy the next data behind the remainder that Java has
+    /// left.
     static SslHandler handler(SSLEngine engine) {
         SslHandler handler = new SslHandler(engine);
         handler.setWrapDataSize(RECORD_BYTES);
         return handler;
     }
 
-    /// The most certificates that the other side may send, with either library. Java's properties
-    /// change it, because Java's TLS refuses a longer chain before kvd sees it.
+    /// The most certificates that the peer may send, with either TLS library. The limit follows
+    /// Java's system properties, because Java's TLS refuses a longer chain before kvd sees it.
     static int maxChain(Purpose other) {
         return Integer.getInteger(maxChainProperty(other), Integer.getInteger(
                 MAX_CHAIN, other == Purpose.CLIENT ? MAX_CLIENT_CHAIN : MAX_SERVER_CHAIN));
@@ -43,10 +46,12 @@ final class JavaTls {
                 : "jdk.tls.client.maxInboundCertificateChainLength";
     }
 
-    /// Called whenever certificates are loaded, so that a process without TLS pays nothing.
+    /// Applies the process-wide TLS settings, if kvd owns the process. Called only when
+    /// certificates are loaded, so that a process without TLS pays nothing.
     static void adjust() {
         if (Boolean.getBoolean(OWNS_PROCESS)) {
-            // What endHandshakes does for one connection, also for servers that do not use Netty.
+            // Like disableRenegotiation, but for the whole process, including servers without
+            // Netty.
             System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
             // A port has one certificate, so it needs no server name (SNI). If Java reads the name,
             // it ends the handshake for an underscore or a colon in it.

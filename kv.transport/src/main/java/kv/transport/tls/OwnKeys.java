@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import kv.transport.tls.file.TlsIdentity;
 
-/// Presents the configured certificate to every peer, as etcd does. Java's key manager withholds
-/// one that it expects the peer to refuse, and then neither side learns the reason.
+/// Presents the configured certificate to every peer, as etcd does. Java's key manager withholds a
+/// certificate that it expects the peer to refuse, and then neither side learns the reason.
 final class OwnKeys extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "own";

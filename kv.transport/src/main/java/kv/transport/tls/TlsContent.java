@@ -9,11 +9,11 @@ import java.util.Set;
 import kv.transport.tls.chain.ChainRules;
 import kv.transport.tls.file.TlsIdentity;
 
-/// The content of the files of one side.
+/// The parsed content of the TLS files of a server or a client.
 ///
 /// @param identity our certificate and key; empty if none is configured
-/// @param authorities empty for those of the system
-/// @param revoked serial numbers
+/// @param authorities the trusted CA certificates; empty to use those of the system
+/// @param revoked the serial numbers of revoked certificates
 record TlsContent(Optional<TlsIdentity> identity, List<X509Certificate> authorities,
         Set<BigInteger> revoked) {
 

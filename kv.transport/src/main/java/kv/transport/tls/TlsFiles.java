@@ -14,15 +14,16 @@ import kv.transport.tls.file.TlsIdentity;
 import kv.transport.tls.file.WatchedFiles;
 import kv.transport.tls.file.WatchedFiles.Version;
 
-/// The files of one side, in three parts that are read separately, so that a revocation does not
-/// wait for a key that is missing or hangs. Any thread.
+/// Watches the TLS files of a server or a client. Identity, authorities and revocation list are
+/// read separately, so that a revocation does not wait for a key file that is missing or hangs. Any
+/// thread.
 final class TlsFiles {
 
     private final WatchedFiles<Optional<TlsIdentity>> identity;
     private final WatchedFiles<List<X509Certificate>> authorities;
     private final WatchedFiles<Set<BigInteger>> revoked;
 
-    /// What the files held when they were last read.
+    /// The latest read results of the identity, the authorities and the revocation list.
     record Reading(Version<Optional<TlsIdentity>> identity,
             Version<List<X509Certificate>> authorities, Version<Set<BigInteger>> revoked) {
 
@@ -30,13 +31,14 @@ final class TlsFiles {
             return new TlsContent(identity.content(), authorities.content(), revoked.content());
         }
 
-        /// The reason for each part that has kept its previous content.
+        /// The errors of the files that could not be read again, and so keep their previous
+        /// content.
         List<String> failures() {
             return Stream.of(identity.failure(), authorities.failure(), revoked.failure())
                     .flatMap(Optional::stream).toList();
         }
 
-        /// Changes with each new outcome of a read.
+        /// A number that changes whenever a read of any of the files has a new result.
         long number() {
             return identity.number() + authorities.number() + revoked.number();
         }
@@ -80,7 +82,7 @@ final class TlsFiles {
                 : Optional.of(TlsIdentity.read(certificate.get(), key.orElseThrow()));
     }
 
-    /// Never waits for a file.
+    /// The latest read results. Never waits for a file.
     Reading latest() {
         return new Reading(identity.latest(), authorities.latest(), revoked.latest());
     }

@@ -2,8 +2,8 @@ package kv.transport.tls;
 
 import java.util.Locale;
 
-/// Which implementation of TLS the connections of a server use. Java's takes the place of BoringSSL
-/// wherever that is missing, or lacks one of the settings.
+/// Which TLS implementation the connections of a server use. Java's TLS is the fallback wherever
+/// BoringSSL is missing, or does not support one of the settings.
 public enum TlsProvider {
 
     /// BoringSSL wherever it admits the same peers as Java's TLS, and for clients that offer only

@@ -59,7 +59,7 @@ class HandshakeRulesTest {
                 InstantSource.system(), provider);
     }
 
-    /// TLS 1.3 has no weak signatures, and encrypts this request.
+    /// Uses TLS 1.2, because TLS 1.3 has no weak signatures, and encrypts the certificate request.
     @Test
     void asksAClientWithTls12ForAStrongSignature() throws IOException {
         var client = new EmbeddedChannel(context("stranger", Set.of(),
@@ -76,7 +76,7 @@ class HandshakeRulesTest {
         server.finishAndReleaseAll();
     }
 
-    /// Another version of Java may pad differently.
+    /// Guards [JavaTls#RECORD_BYTES], because another version of Java may pad records differently.
     @Test
     void agreesOnRecordsThatTakeWhatTheHandlerPassesToJava() throws IOException {
         SslHandler tls =

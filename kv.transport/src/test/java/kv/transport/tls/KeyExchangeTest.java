@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Who gets which key exchange, as docs/security.md says. It is read from the server's hello.
+/// Tests which client gets which key exchange, as docs/security.md describes. The group is read
+/// from the ServerHello.
 @EnabledIf("kv.transport.tls.MemberCall#hasLibrary")
 class KeyExchangeTest {
 

@@ -36,7 +36,7 @@ import kv.transport.netty.TcpTransport;
 import kv.transport.netty.Transports;
 import kv.transport.peer.client.Dialer;
 
-/// Asks a port as a member does, and finds out which TLS the two sides use.
+/// Sends a request to a port as a member does, and finds out which TLS library each side uses.
 public final class MemberCall extends SimpleChannelInboundHandler<FullHttpResponse> {
 
     /// The outcome if both sides use BoringSSL.
@@ -47,13 +47,13 @@ public final class MemberCall extends SimpleChannelInboundHandler<FullHttpRespon
     private MemberCall() {
     }
 
-    /// Whether the build has BoringSSL for this platform. It is not asked, so that the tests fail
-    /// if it does not load.
+    /// Whether the build has BoringSSL for this platform. BoringSSL itself is not queried, so that
+    /// the tests fail if it does not load.
     public static boolean hasLibrary() {
         return Epoll.isAvailable();
     }
 
-    /// Opens a port that tells which TLS it uses.
+    /// Opens a test port that responds with the name of the TLS library that it uses.
     public static TestPort port(TlsPort tls) throws IOException {
         return new TestPort().at("https://127.0.0.1:0").with(tls)
                 .with("/hi", TestPort.says("hello")).with("/tls", MemberCall::tell).open();
@@ -70,7 +70,7 @@ public final class MemberCall extends SimpleChannelInboundHandler<FullHttpRespon
                 instanceof ReferenceCountedOpenSslEngine ? "boringssl" : "java";
     }
 
-    /// Connects to a port on this machine, whatever the host.
+    /// Creates a dialer that connects to the loopback address, whatever host the URL names.
     static Dialer dialer(TlsContext client) {
         return new Dialer(TestPort.LOOPS, 60_000, () -> client)
                 .over(Transports.of(List.of(new Loopback())));

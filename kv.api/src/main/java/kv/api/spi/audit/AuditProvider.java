@@ -3,10 +3,10 @@ package kv.api.spi.audit;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.PluginProvider;
 
-/// An audit plugin. A member uses all that are present and have their required settings.
+/// An audit plugin. A member uses every installed audit plugin whose required settings are given.
 public interface AuditProvider extends PluginProvider {
 
-    /// Called once, before the member starts. It should not wait for another server. An exception
-    /// ends the start.
+    /// Creates the sink. Called once, before the member starts. It should not wait for another
+    /// server. An exception aborts the member's start.
     AuditSink create(PluginContext context);
 }

@@ -12,12 +12,12 @@ import java.util.List;
 /// @param address the caller's host and port; `member` for the member's own changes, and `process`
 ///     for those of a plugin or of the embedding program
 /// @param forwardedFor the caller's header `X-Forwarded-For`, which nobody has verified
-/// @param call such as `KV/DeleteRange`
+/// @param call the method, such as `KV/DeleteRange`
 /// @param keys the first keys and ranges that the call changes, or has tried to
-/// @param changed the number of keys that it has changed
+/// @param changed the number of keys that the call has changed
 /// @param detail what else the request names, such as `user=alice role=reader`
-/// @param revision the revision after the call, which has created it if `changed` is not 0; 0 if
-///     it is unknown
+/// @param revision the store's revision after the call, or 0 if unknown. The call has created this
+///     revision if `changed` is not 0
 /// @param result `ok`, or the error. After a timeout the change may still have been made
 public record AuditRecord(Instant time, String member, String user, String address,
         String forwardedFor, String call, List<Keys> keys, long changed, String detail,

@@ -14,8 +14,8 @@ public interface AuditSink extends AutoCloseable {
     /// list begins with a record of the call `audit/Lost` that has their number.
     void write(List<AuditRecord> records) throws IOException;
 
-    /// Called when the member has stopped and the queue is empty, or after two seconds. The stop
-    /// waits one second for it.
+    /// Releases the sink's resources. Called when the member has stopped and the queue is empty, or
+    /// after two seconds. The shutdown waits one second for this method.
     @Override
     default void close() {
         // nothing to release by default

@@ -11,8 +11,8 @@ public sealed interface Verdict {
     ///
     /// @param user the name of a user of the cluster. Give it a prefix, so that others cannot
     ///     choose the name of a user that was meant for somebody else
-    /// @param expiry when a token ends. It does not apply to a password, for which the client gets
-    ///     one of the cluster's own tokens
+    /// @param expiry when the token expires. It does not apply to a password, for which the client
+    ///     gets one of the cluster's own tokens
     record Valid(String user, Instant expiry) implements Verdict {
 
         /// Rejects null.

@@ -8,9 +8,10 @@ import java.util.List;
 
 /// A flat store of immutable objects. Formats, compression, encryption and retention are kvd's job.
 ///
-/// A name consists of parts that are joined by `/`. A part has ASCII letters, digits and `._-`,
-/// and does not begin with a dot. No name continues another one with `/`. No name continues a
-/// folder's with `-` or `.`, because some servers would list it after that folder.
+/// An object's name consists of segments that are joined by `/`. A segment has ASCII letters,
+/// digits and `._-`, and does not begin with a dot. No object's name is also the folder of another
+/// object. No name consists of a folder's name followed by `-` or `.` and more, because some
+/// servers would list it after that folder.
 ///
 /// Several threads and several processes use a target at once. Calls may block, but a target on
 /// the network limits their time and ends them at an interrupt. Every failure is an [IOException],
@@ -29,8 +30,8 @@ public interface BackupTarget extends Closeable {
     /// Stores an object of any size in bounded memory. When this returns, the object is durable,
     /// and all readers and lists see it. Nobody ever sees a part of it.
     ///
-    /// After a failure of the target the object may exist, so a name may be written again. It then
-    /// has one of the two contents.
+    /// After a failed write the object may exist anyway, so the same name may be written again. The
+    /// object then has one of the two contents.
     ///
     /// @param content is called at most once, on this thread. If it throws, nothing is stored and
     ///     its exception is passed on
@@ -48,10 +49,11 @@ public interface BackupTarget extends Closeable {
 
     /// Lists objects in the order of their names.
     ///
-    /// @param prefix the beginning of their names: empty, or whole parts with a `/` after each
-    /// @param after empty, or a name from an earlier list with this prefix, after which this one
-    ///     continues
-    /// @param limit positive. Fewer objects are returned only if there are no more
+    /// @param prefix the beginning of the names: empty, or whole segments with a `/` after each
+    /// @param after empty, or a name from an earlier list with this prefix; the list continues
+    ///     after that name
+    /// @param limit the maximum number of objects; positive. Fewer are returned only if there are
+    ///     no more
     List<StoredObject> list(String prefix, String after, int limit) throws IOException;
 
     /// Lists all objects whose names begin with a prefix.
@@ -65,6 +67,6 @@ public interface BackupTarget extends Closeable {
     /// Releases connections and threads.
     @Override
     default void close() throws IOException {
-        // a target without any has nothing to do
+        // a target without connections or threads has nothing to release
     }
 }

@@ -2,8 +2,8 @@ package kv.api.spi.backup;
 
 import java.io.IOException;
 
-/// The target has delivered an object, but it cannot be decrypted with the given keys. Unlike after
-/// a failure of the target, trying again does not help.
+/// Thrown if a backup object was read but cannot be decrypted with the given keys. Unlike after a
+/// failure of the target, retrying does not help.
 public final class UnreadableObject extends IOException {
 
     private static final long serialVersionUID = 1L;

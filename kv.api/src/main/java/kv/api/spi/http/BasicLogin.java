@@ -22,7 +22,8 @@ public final class BasicLogin {
         this.text = text.contains(":") ? text : text + ":";
     }
 
-    /// The login of a request; empty if it has none of this kind. A malformed one has no name.
+    /// The HTTP Basic login of a request; empty if the request has none. A malformed login gets an
+    /// empty name.
     public static Optional<BasicLogin> of(HttpExchange exchange) {
         return exchange.header("authorization")
                 .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
@@ -37,13 +38,13 @@ public final class BasicLogin {
         }
     }
 
-    /// Whether the [#readings] depend on the users.
+    /// Whether the text has several colons, so that its [#readings] depend on which users exist.
     public boolean ambiguous() {
         return text.indexOf(':') != text.lastIndexOf(':');
     }
 
-    /// The logins to try, in order: one for each user whose name ends at a colon, or else the one
-    /// that ends at the first.
+    /// The ways to split the text into name and password, in the order to try them: one for each
+    /// colon that ends an existing user's name, or else only the split at the first colon.
     public List<AuthenticateRequest> readings(Predicate<String> isUser) {
         List<AuthenticateRequest> found = new ArrayList<>();
         int colon = text.indexOf(':');

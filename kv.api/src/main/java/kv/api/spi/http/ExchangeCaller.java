@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 
-/// The sender of an HTTP request as the caller of a service.
+/// Adapts an HTTP request to the [CallContext] that services expect.
 ///
 /// @param cancellation cancelled when the client disconnects
 record ExchangeCaller(HttpExchange exchange, ClientCall cancellation) implements CallContext {

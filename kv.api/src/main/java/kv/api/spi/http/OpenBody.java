@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 /// [HttpExchange#openBody]. Confined to the connection's event loop.
 public interface OpenBody {
 
-    /// Passes the next bytes to `receiver`, once, and never before this method has returned; an
-    /// empty array at the end of the body. While bytes wait for this call, the client is held
-    /// back.
+    /// Passes the next bytes of the body to `receiver`, once, and never before this method has
+    /// returned. An empty array marks the end of the body. While received bytes wait for this call,
+    /// no more are read from the client.
     ///
-    /// @param keptBytes how much of the earlier bytes the caller still holds; above the limit of a
-    ///     request's body, the exchange is broken off
+    /// @param keptBytes how many of the earlier bytes the caller still holds; if that exceeds the
+    ///     size limit of a request body, the exchange is aborted
     void read(int keptBytes, Consumer<byte[]> receiver);
 }

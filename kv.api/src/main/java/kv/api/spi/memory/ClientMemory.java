@@ -1,12 +1,12 @@
 package kv.api.spi.memory;
 
-/// The memory for the calls of clients. All protocols and connections of a member share it.
+/// The memory budgets for client calls. All protocols and connections of a member share them.
 ///
 /// A call may wait for `responses` while it holds memory of `requests`, never the other way round.
 ///
 /// @param requests a protocol reserves a request here before it receives it, and releases it when
 ///     the response begins
-/// @param unread what clients send without being asked, while their requests wait
+/// @param unread the budget for bytes that clients send ahead while their requests wait for memory
 /// @param responses a service reserves a response here before it reads it, and releases it in a
 ///     task on the call's loop after the reply. By then the protocol counts what it has not sent
 public record ClientMemory(MemoryBudget requests, MemoryBudget unread, MemoryBudget responses) {

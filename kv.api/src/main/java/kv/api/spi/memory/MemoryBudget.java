@@ -10,12 +10,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Counts the bytes that several users hold against one limit. They count before they allocate.
-/// Thread-safe.
+/// A memory limit that several consumers share. Each consumer counts its bytes here before it
+/// allocates them. Thread-safe.
 ///
-/// A user that can wait makes a [Reservation]. Waiting clients take turns, and each gets its own
-/// reservations in order. An eighth of the limit is kept for small reservations, so that they pass
-/// large ones. One that is too large for the rest is granted when little else is in use.
+/// A consumer that can wait makes a [Reservation]. Waiting clients are served round-robin, and each
+/// client's reservations are granted in order. An eighth of the limit is kept for small
+/// reservations, so that they can overtake large ones. A reservation that is too large for the
+/// remainder is granted when little else is in use.
 public final class MemoryBudget {
 
     /// Requests and responses up to this size need no reservation. Their call takes about as much
@@ -26,24 +27,26 @@ public final class MemoryBudget {
 
     private final long limitBytes;
     private final AtomicLong used = new AtomicLong();
-    /// The waiting reservations by client. This object's lock guards them and `smallBytes`.
+    /// The waiting reservations of each client, in round-robin order. This object's lock guards
+    /// them and `smallBytes`.
     private final SequencedMap<Object, SequencedSet<Reservation>> turns = new LinkedHashMap<>();
     private long smallBytes;
-    /// The callbacks that the current thread still has to run; null outside of `grant`.
+    /// The callbacks of granted reservations that the current thread still has to run; null outside
+    /// of `grantWaiting`.
     private final ThreadLocal<Queue<Runnable>> due = new ThreadLocal<>();
     private volatile int waiting;
 
-    /// @param limitBytes what all users together may hold
+    /// @param limitBytes the most bytes that all consumers together may hold
     public MemoryBudget(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
-    /// What all users together may hold.
+    /// The most bytes that all consumers together may hold.
     public long limitBytes() {
         return limitBytes;
     }
 
-    /// What they hold now. May exceed the limit.
+    /// The bytes that all consumers hold now. May exceed the limit.
     public long usedBytes() {
         return used.get();
     }
@@ -53,12 +56,12 @@ public final class MemoryBudget {
         return waiting;
     }
 
-    /// Whether others wait for memory, or would have to.
+    /// Whether memory is scarce: a reservation is waiting, or the limit is exceeded.
     public boolean scarce() {
         return waiting > 0 || used.get() > limitBytes;
     }
 
-    /// Whether the limit is exceeded by half. Then even small reservations wait.
+    /// Whether usage is more than 50% above the limit. Then even small reservations wait.
     public boolean overdrawn() {
         return overdraws(0);
     }
@@ -67,7 +70,7 @@ public final class MemoryBudget {
         return used.get() + more - limitBytes > limitBytes / 2;
     }
 
-    /// Counts bytes if they fit.
+    /// Takes bytes from the budget if they fit within the limit.
     ///
     /// @return false if they do not fit; nothing is counted then
     public boolean tryTake(long bytes) {
@@ -79,13 +82,13 @@ public final class MemoryBudget {
         return false;
     }
 
-    /// Counts bytes even if they do not fit, because they are already allocated or cannot be
-    /// refused.
+    /// Takes bytes from the budget even beyond the limit, for memory that is already allocated or
+    /// cannot be refused.
     public void take(long bytes) {
         used.addAndGet(bytes);
     }
 
-    /// Returns bytes that were taken.
+    /// Gives bytes back to the budget, and grants waiting reservations that now fit.
     public void release(long bytes) {
         used.addAndGet(-bytes);
         grant();
@@ -93,13 +96,15 @@ public final class MemoryBudget {
 
     /// Creates a reservation that holds nothing yet.
     ///
-    /// @param client the same for all reservations of a connection, by `equals`
+    /// @param client identifies the client for fair queueing; equal for all reservations of a
+    ///     connection
     public Reservation reservation(Object client) {
         return new Reservation(client);
     }
 
-    /// A callback may release memory and so grant the next reservation. That callback runs after
-    /// it, not inside it, because thousands of cancelled calls would overflow the stack.
+    /// Grants the waiting reservations that now fit. A callback may release memory and so grant
+    /// another reservation. The second callback then runs after the first, not nested in it,
+    /// because thousands of cancelled calls would overflow the stack.
     private void grant() {
         if (waiting == 0) {
             return;
@@ -135,19 +140,20 @@ public final class MemoryBudget {
         private volatile long bytes;
         private boolean small;
         private long wantedBytes;
-        /// Not null while the reservation waits.
+        /// The callback to run when the memory is granted; null unless the reservation is waiting.
         private Runnable whenGranted;
 
         private Reservation(Object client) {
             this.client = client;
         }
 
-        /// What it holds now.
+        /// The bytes that this reservation holds now.
         public long bytes() {
             return bytes;
         }
 
-        /// Grows to a size if that is possible without waiting and without passing others.
+        /// Grows the reservation to a size, if that is possible without waiting and without
+        /// overtaking waiting reservations.
         public boolean tryGrow(long sizeBytes) {
             long size = Math.min(sizeBytes, limitBytes);
             synchronized (MemoryBudget.this) {
@@ -156,7 +162,8 @@ public final class MemoryBudget {
             }
         }
 
-        /// Grows to a size unless that would overdraw the budget. For a user that cannot wait.
+        /// Grows the reservation even beyond the limit, unless the budget would become
+        /// [overdrawn][MemoryBudget#overdrawn()]. For a consumer that cannot wait.
         public boolean overdraw(long sizeBytes) {
             long size = Math.min(sizeBytes, limitBytes);
             synchronized (MemoryBudget.this) {
@@ -164,7 +171,8 @@ public final class MemoryBudget {
             }
         }
 
-        /// Releases the memory that it holds, and queues for `sizeBytes` bytes. Returns at once.
+        /// Releases the memory that this reservation holds, and queues for `sizeBytes` bytes. Does
+        /// not block.
         ///
         /// @param granted runs on `loop` when the reservation holds these bytes. It may still run
         ///     after [#close()]
@@ -188,7 +196,8 @@ public final class MemoryBudget {
             }
         }
 
-        /// Changes to the size that turned out to be needed, whether it fits or not.
+        /// Sets the reservation to the size that turned out to be needed, even beyond the budget's
+        /// free memory.
         public void resize(long sizeBytes) {
             synchronized (MemoryBudget.this) {
                 hold(Math.min(sizeBytes, limitBytes), small && sizeBytes <= bytes);
@@ -196,9 +205,10 @@ public final class MemoryBudget {
             grant();
         }
 
-        /// Stops waiting.
+        /// Removes this reservation from the queue of waiting reservations.
         ///
-        /// @return false if it did not wait, so that an earlier [#await] has been granted
+        /// @return false if it was not waiting, which means that an earlier [#await] has been
+        ///     granted
         public boolean cancel() {
             boolean waited;
             synchronized (MemoryBudget.this) {
@@ -208,7 +218,7 @@ public final class MemoryBudget {
             return waited;
         }
 
-        /// Stops waiting and releases what it holds. It can be used again.
+        /// Stops waiting and releases the reserved memory. The reservation can be used again.
         @Override
         public void close() {
             synchronized (MemoryBudget.this) {
@@ -257,7 +267,7 @@ public final class MemoryBudget {
                     && hold(size, false);
         }
 
-        /// Returns true, for use in conditions.
+        /// Sets the bytes that this reservation holds. Always returns true, for use in conditions.
         private boolean hold(long size, boolean asSmall) {
             smallBytes += (asSmall ? size : 0) - (small ? bytes : 0);
             used.addAndGet(size - bytes);

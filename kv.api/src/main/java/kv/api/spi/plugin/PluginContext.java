@@ -14,15 +14,16 @@ public interface PluginContext {
     /// Writes to kvd's log, at the level that the operator has chosen.
     PluginLog log();
 
-    /// Creates metrics that appear beside kvd's own. It discards them where there are none: in a
-    /// tool, and for the metrics plugin itself.
+    /// The registry for the plugin's metrics, which appear beside kvd's own. It discards them in an
+    /// offline tool, and for the metrics plugin itself.
     MetricRegistry metrics();
 
-    /// For work that may block. Each task gets a virtual thread, with the plugin's class loader as
-    /// its context class loader. A failure is logged. kvd does not wait for tasks when it stops.
+    /// An executor for work that may block. Each task gets a virtual thread, with the plugin's
+    /// class loader as its context class loader. A failure is logged. kvd does not wait for tasks
+    /// when it stops.
     ///
-    /// A file call holds one of the few carriers that all virtual threads share. If many tasks may
-    /// hang on a file at once, run them on a platform thread of your own.
+    /// File I/O occupies one of the few carrier threads that all virtual threads share. If many
+    /// tasks may hang on a file at once, run them on a platform thread of your own.
     Executor executor();
 
     /// The member's services. Each call is checked like one of a client, and has the rights of the

@@ -22,8 +22,8 @@ public interface PluginProvider {
         return List.of();
     }
 
-    /// Called once before the plugin is first used, and not at all if it is left out. An exception
-    /// ends the start.
+    /// Initializes the plugin. Called once before the plugin is first used, and not at all if it is
+    /// left out. An exception aborts the start.
     default void initialize(PluginContext context) {
         // a plugin that needs its context keeps it
     }

@@ -4,7 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 
-/// A port of another process, for a program that copies bytes and knows no protocol. Any thread.
+/// A TCP-like endpoint of another process, for a proxy that copies bytes and knows no protocol. Any
+/// thread.
 @FunctionalInterface
 public interface RemotePort {
 

@@ -4,7 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import kv.api.text.SizeText;
 
-/// Reads the settings with which the user replaces the planned sizes of a storage engine.
+/// Reads the `--storage-option` settings that override the planned cache and write buffer sizes of
+/// a storage engine.
 public final class EngineSizes {
 
     /// The setting that replaces [StorageOptions#cacheBytes].
@@ -17,7 +18,8 @@ public final class EngineSizes {
     private EngineSizes() {
     }
 
-    /// Returns the options with the sizes from these settings, and without the settings.
+    /// Returns the options with the two size settings applied, and removed from the remaining
+    /// settings.
     ///
     /// @throws StorageException if a value is no size
     public static StorageOptions apply(StorageOptions options) {

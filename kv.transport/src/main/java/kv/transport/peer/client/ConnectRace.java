@@ -39,7 +39,7 @@ final class ConnectRace {
         this.winner = winner;
     }
 
-    /// Any thread.
+    /// Starts connecting to the first address. Any thread.
     void start() {
         loop.execute(() -> attempt(0));
     }

@@ -17,17 +17,18 @@ import java.util.function.Consumer;
 /// home event loop.
 final class ConnectionPool {
 
-    /// Connections that are opened at the same time. A burst of requests is served sooner by a few
-    /// connections than after a TLS handshake for each request.
+    /// The most connections that are being opened at the same time. A burst of requests is served
+    /// sooner by a few connections than after a TLS handshake for each request.
     private static final int MAX_DIALING = 16;
-    /// How long a response may be late on a connection that cannot be replaced.
+    /// The extra time after a request's timeout before its connection is closed, if new connections
+    /// fail so that it cannot be replaced.
     private static final long LATE_MS = 30_000;
 
-    /// What the pools of one client share.
+    /// The settings and collaborators that all pools of one client share.
     ///
     /// @param home the event loop that owns the pools
-    /// @param maxConnections limit for each URL
-    /// @param later runs a task when it is time to look at a connection again
+    /// @param maxConnections the most connections to each URL
+    /// @param later runs a task after the interval between two reviews of a connection
     record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor later) {
     }
 
@@ -45,7 +46,7 @@ final class ConnectionPool {
     private final ArrayDeque<PeerConnection> idle = new ArrayDeque<>();
     /// The connections, idle or busy, that may take another request.
     private final Set<PeerConnection> reusable = new HashSet<>();
-    /// The connections that have taken a request since they were last looked at.
+    /// The connections that have taken a request since their last review.
     private final Set<PeerConnection> used = new HashSet<>();
     private int busy;
     private int dialing;
@@ -73,13 +74,14 @@ final class ConnectionPool {
         waiting.clear();
     }
 
-    /// Called when a new connection has not worked, so that the present ones must last.
+    /// Keeps connections with outdated certificates open. Called when a new connection has failed,
+    /// so that they cannot be replaced.
     void keepOutdated() {
         renewal = Renewal.FAILED;
     }
 
-    /// Replaces the outdated connections by a new one that has worked. Closes that if it is not
-    /// needed.
+    /// Replaces the connections with outdated certificates by a new connection that has worked.
+    /// Closes the new connection if others remain.
     void replaceOutdated(PeerConnection successor) {
         renewal = Renewal.WORKED;
         reusable.stream().filter(PeerConnection::outdated).toList().forEach(this::retire);
@@ -104,7 +106,7 @@ final class ConnectionPool {
                 reusable.remove(connection);
             }
         }
-        // One at first: a peer that is down or starting does not get several handshakes at once.
+        // Dial only one at first, to spare a peer that is down or starting several handshakes.
         while (dialing < Math.min(waiting.size(), busy == 0 ? 1 : MAX_DIALING)
                 && dialing + busy < setup.maxConnections()) {
             dialing++;
@@ -115,7 +117,8 @@ final class ConnectionPool {
         }
     }
 
-    /// Whether a request waits. Drops those at the front that have timed out.
+    /// Whether a request is waiting for a connection. Drops timed-out requests from the front of
+    /// the queue.
     private boolean hasWaiting() {
         while (!waiting.isEmpty() && waiting.getFirst().answer().isDone()) {
             waiting.remove();
@@ -146,7 +149,8 @@ final class ConnectionPool {
         reviewLater(connection);
     }
 
-    /// Keeps a connection while it is needed and its certificates allow that.
+    /// Schedules a periodic review that closes the connection once it is unused, or its
+    /// certificates no longer allow it.
     private void reviewLater(PeerConnection connection) {
         setup.later().execute(() -> setup.home().execute(() -> {
             boolean needed = used.remove(connection) || !idle.contains(connection);
@@ -188,9 +192,9 @@ final class ConnectionPool {
     }
 
     private void failed(Call call, Throwable failure, boolean hadWorked) {
-        // If the peer's machine has restarted, the idle connections are broken too and do not show
-        // it. Each of them would cost another request. The refusal of a new one says nothing
-        // about them.
+        // If the peer's machine has restarted, the idle connections are silently broken too, and
+        // each would fail another request. The refusal of a new connection, however, says nothing
+        // about the idle ones.
         if (hadWorked || renewal == Renewal.NOT_TRIED) {
             List.copyOf(idle).forEach(this::retire);
         }

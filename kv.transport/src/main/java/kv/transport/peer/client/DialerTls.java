@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import kv.net.FileThreads;
 import kv.transport.tls.TlsContext;
 
-/// The certificates of a dialer. Their supplier may read files at its first call, so that is made
-/// on another thread than the event loop that dials. Any thread.
+/// The TLS context of a dialer. Its supplier may read files at its first call, so that call runs on
+/// a file thread, not on the event loop that dials. Any thread.
 final class DialerTls {
 
     private final Supplier<TlsContext> supplier;

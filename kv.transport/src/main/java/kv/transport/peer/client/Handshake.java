@@ -10,8 +10,9 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.CompletableFuture;
 import kv.transport.tls.TlsFailures;
 
-/// The TLS handshake of a dialed connection. It ends the pipeline until it has succeeded, so the
-/// caller's handlers see no connection that fails here. Confined to the channel's event loop.
+/// The TLS handshake of a dialed connection. It stays the last handler of the pipeline until the
+/// handshake has succeeded, so the caller's handlers never see a connection that fails here.
+/// Confined to the channel's event loop.
 final class Handshake extends ChannelInboundHandlerAdapter {
 
     /// A handshake with BoringSSL has failed, which may succeed with Java's TLS.

@@ -13,8 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import kv.net.Url;
 
-/// Addresses the requests of a connection without TLS to an HTTP proxy, which needs their whole URL
-/// (RFC 9112 §3.2.2). Confined to the channel's event loop.
+/// Rewrites the requests of a connection without TLS for an HTTP proxy, which needs their absolute
+/// URL (RFC 9112 §3.2.2). Confined to the channel's event loop.
 final class ProxyRequests extends ChannelOutboundHandlerAdapter {
 
     private final Url proxy;
@@ -26,7 +26,7 @@ final class ProxyRequests extends ChannelOutboundHandlerAdapter {
         this.origin = "http://" + authority;
     }
 
-    /// Adds the user and password of a proxy's URL, if it has them.
+    /// Adds the header `Proxy-Authorization` if the proxy's URL has a user and password.
     static void logIn(Url proxy, HttpHeaders headers) {
         proxy.user().map(user -> user.contains(":") ? user : user + ":").ifPresent(login ->
                 headers.set(HttpHeaderNames.PROXY_AUTHORIZATION, "Basic " + Base64.getEncoder()
@@ -38,7 +38,8 @@ final class ProxyRequests extends ChannelOutboundHandlerAdapter {
         ctx.write(message instanceof HttpRequest request ? addressed(request) : message, promise);
     }
 
-    /// Makes a copy, because the sender may repeat its request at another member.
+    /// Returns a copy of the request with an absolute URL. The original stays unchanged, because
+    /// the sender may repeat it at another member.
     private HttpRequest addressed(HttpRequest request) {
         HttpHeaders headers = request.headers().copy();
         logIn(proxy, headers);

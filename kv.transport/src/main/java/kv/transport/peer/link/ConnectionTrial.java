@@ -10,21 +10,24 @@ import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.client.PeerRequest;
 import kv.transport.tls.TlsFailures;
 
-/// Finds out whether new connections to a peer still work, which the open streams do not show. They
-/// fail once a certificate has expired, for example. The state is changed on the peer's home event
-/// loop; any thread may read the faults.
+/// Checks with trial connections whether new connections to a peer still work, which the open
+/// streams do not show. They fail once a certificate has expired, for example. The state is changed
+/// on the peer's home event loop; any thread may read the faults.
 ///
-/// The peer does not know who has failed at its port, so it is told over an older connection.
+/// The peer cannot tell whose connections fail at its port, so the fault is reported to it over an
+/// existing connection.
 final class ConnectionTrial {
 
     private static final System.Logger LOG = System.getLogger(ConnectionTrial.class.getName());
-    /// While trials succeed, one comes with every fifth probe.
+    /// While trials succeed, a trial connection is opened with every fifth probe.
     private static final int PROBES_PER_TRIAL = 5;
-    /// A peer that stops closes its port before its streams, so one failure means nothing.
+    /// The number of failed trials in a row that count as a fault. A stopping peer closes its port
+    /// before its streams, so one failure means nothing.
     private static final int FAILURES_OF_A_FAULT = 2;
-    /// A report of the peer counts until it has not been repeated for so many probes.
+    /// A fault that the peer has reported expires after this many probes, unless it is reported
+    /// again.
     private static final int PROBES_PER_REPORT = 4;
-    /// The warning is repeated every minute.
+    /// The number of probes between two warnings about a fault, which is about a minute.
     private static final int PROBES_PER_WARNING = 15;
 
     private final PeerContext peer;
@@ -96,7 +99,9 @@ final class ConnectionTrial {
         }
     }
 
-    /// A refusal by this member names the peer's certificate. One by the peer names none.
+    /// Describes why a trial has failed. If this member refused the peer's certificate, the error
+    /// names it. Otherwise this member's certificate is added, because a refusal by the peer names
+    /// none.
     private String reason(URI url, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         String text = TlsFailures.reason(cause)

@@ -20,14 +20,15 @@ record FaultHandler(NettyPeerLinks links, RequestCheck check) implements HttpHan
     private static final int NO_CONTENT = 204;
     private static final int PRECONDITION_FAILED = 412;
 
-    /// Creates the report for the member at a URL.
+    /// Creates the request that reports a connection fault to the peer at a URL.
     static PeerRequest report(PeerIdentity self, URI url, String reason) {
         Map<String, String> headers = self.requestHeaders();
         headers.put(REASON, printable(reason));
         return new PeerRequest("POST", url, PATH, headers, new byte[0], TIMEOUT_MS);
     }
 
-    /// The text is put into a header, and later printed on terminals.
+    /// Shortens the reason and reduces it to printable ASCII, because it is put into a header and
+    /// later printed on terminals.
     private static String printable(String reason) {
         return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS))
                 .replaceAll("[^ -~]", "?").strip();

@@ -7,8 +7,8 @@ import kv.net.RefusalLog;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.codec.StreamKind;
 
-/// The log records about one stream that start scripts wait for, such as that of Bitnami's image.
-/// Their messages and fields must stay etcd's.
+/// Writes the log records about one peer stream that start scripts wait for, such as the script of
+/// Bitnami's image. Their messages and fields must stay the same as etcd's.
 ///
 /// @param side `reader` or `writer`
 record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side, RefusalLog refusals) {
@@ -23,13 +23,13 @@ record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side, Ref
         warn("lost TCP streaming connection with remote peer", "error", reason);
     }
 
-    /// The peer belongs to another cluster.
+    /// Logs that the peer belongs to another cluster.
     void otherCluster() {
         refused("request sent was ignored by remote peer due to cluster ID mismatch",
                 "error", RequestCheck.OTHER_CLUSTER);
     }
 
-    /// The peer expects a member with another id at this member's address.
+    /// Logs that the peer expects a member with another id at this member's address.
     void otherMember(String expected) {
         refused("ignored streaming request; ID mismatch", "remote-peer-id-header", expected);
     }

@@ -30,7 +30,7 @@ final class Algorithms {
             PKCSObjectIdentifiers.sha256WithRSAEncryption, X9ObjectIdentifiers.ecdsa_with_SHA256,
             PKCSObjectIdentifiers.sha384WithRSAEncryption, X9ObjectIdentifiers.ecdsa_with_SHA384,
             PKCSObjectIdentifiers.sha512WithRSAEncryption, X9ObjectIdentifiers.ecdsa_with_SHA512);
-    /// The salt of RSA-PSS must be as long as the hash.
+    /// The required salt length of RSA-PSS for each hash algorithm: the length of the hash.
     private static final Map<ASN1ObjectIdentifier, BigInteger> SALT_BYTES = Map.of(
             NISTObjectIdentifiers.id_sha256, BigInteger.valueOf(32),
             NISTObjectIdentifiers.id_sha384, BigInteger.valueOf(48),
@@ -39,7 +39,7 @@ final class Algorithms {
     private Algorithms() {
     }
 
-    /// The reason if no signature by this key is accepted.
+    /// The reason why signatures by this public key are not accepted; empty if they are.
     ///
     /// @throws IllegalArgumentException if the key makes the whole certificate malformed
     static Optional<String> keyFault(ASN1Encodable encoded) {

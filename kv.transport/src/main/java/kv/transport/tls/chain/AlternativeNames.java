@@ -30,7 +30,7 @@ public record AlternativeNames(
         return names;
     }
 
-    /// Sorts general names by their kind, without a check of their syntax.
+    /// Groups ASN.1 general names by their kind, without checking their syntax.
     static AlternativeNames of(List<ASN1Encodable> names) {
         return new AlternativeNames(
                 kind(names, GeneralName.dNSName).map(NameSyntax::ascii).toList(),
@@ -74,7 +74,7 @@ public record AlternativeNames(
                 || dot > 0 && pattern.equals("*" + name.substring(dot));
     }
 
-    /// An IPv4 address that is mapped into IPv6 becomes that IPv4 address.
+    /// Converts the bytes of an IP address. An IPv4-mapped IPv6 address becomes the IPv4 address.
     static InetAddress address(byte[] bytes) {
         try {
             return InetAddress.getByAddress(bytes);

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The rules for a path: the peer's own certificate, followed by its issuers. The dates and limits
-/// of the trusted certificate at its end count like those of the others.
+/// The rules that a certification path must satisfy. A path is the peer's own certificate, followed
+/// by its issuers. The dates and limits of the trusted certificate at its end count like those of
+/// the others.
 ///
 /// @param purpose what the peer uses its certificate for
 /// @param now the time at which all certificates must be valid
@@ -63,7 +64,8 @@ public record ChainRules(Purpose purpose, Instant now) {
         }
     }
 
-    /// Checks what holds for the last certificate of a path, wherever it is in the chain.
+    /// Checks the last certificate of a path by the rules that apply at every position: validity,
+    /// critical extensions, key and extended key usage.
     void checkLast(List<X509Certificate> path) throws Refusal {
         Fields fields = fields(path, path.getLast());
         Optional<String> fault = validity(path.getLast(), now)
@@ -85,7 +87,7 @@ public record ChainRules(Purpose purpose, Instant now) {
                 "spells or encodes the name of its authority differently (Issuer)");
         require(fields.soundSignature(), path, issued, "is signed with " + issued.getSigAlgName()
                 + ", which is insecure or not supported (Signature Algorithm)");
-        // Before the signature, because the time for that grows with the key.
+        // Check the key first, because verifying a signature takes longer with a larger key.
         require(signer.keyFault().isEmpty(), path, issuer,
                 signer.keyFault().orElse("") + " (Subject Public Key Info)");
         try {
@@ -98,8 +100,8 @@ public record ChainRules(Purpose purpose, Instant now) {
 
     /// Checks that the last certificate of a path may issue those before it.
     ///
-    /// @param trusted whether it is among the authorities; then it may have version 1, which has
-    ///     no extensions
+    /// @param trusted whether that certificate is a trusted authority; then it may have X.509
+    ///     version 1, which has no extensions
     void checkIssuer(List<X509Certificate> path, boolean trusted) throws Refusal {
         X509Certificate issuer = path.getLast();
         Usage usage = fields(path, issuer).usage();

@@ -12,14 +12,16 @@ import java.util.stream.Stream;
 /// that the peer sent may be in any order, and need not all be used. One instance for each search.
 public final class ChainSearch {
 
-    /// Limits the work that a peer can cause with certificates that sign each other.
+    /// The most signatures to verify in one search. Limits the work that a peer can cause with
+    /// certificates that sign each other.
     private static final int MAX_SIGNATURES = 100;
 
     private final List<X509Certificate> sent;
     private final Authorities authorities;
     private final ChainRules rules;
     private int signatures;
-    /// The first fault of an issuer that has really signed. It says more than [#unsigned].
+    /// The first refusal of an issuer whose signature was valid. It is more informative than
+    /// [#unsigned].
     private Refusal broken;
     private Refusal unsigned;
 
@@ -29,7 +31,7 @@ public final class ChainSearch {
         this.rules = rules;
     }
 
-    /// Verifies what a peer has sent. Any thread.
+    /// Verifies the certificate chain that a peer has sent. Any thread.
     ///
     /// @param sent the peer's own certificate, followed by others
     /// @return the path from the peer's certificate to a trusted one
@@ -61,7 +63,8 @@ public final class ChainSearch {
         return Optional.empty();
     }
 
-    /// Checks the last step of a path, and completes it.
+    /// Checks the issuer that was last added to a path, and extends the path to a trusted
+    /// certificate.
     private Optional<List<X509Certificate>> follow(List<X509Certificate> path) {
         try {
             rules.checkSignature(path);
@@ -83,8 +86,8 @@ public final class ChainSearch {
         }
     }
 
-    /// The possible issuers of the last certificate of a path: the trusted ones first, and among
-    /// them those with the key that it names.
+    /// The possible issuers of the last certificate of a path. Trusted ones come first, and within
+    /// each group those that match its authority key identifier.
     private List<X509Certificate> issuers(List<X509Certificate> path) {
         X509Certificate last = path.getLast();
         var keyId = ChainRules.wellFormed(last).map(fields -> fields.keyIds().issuer());

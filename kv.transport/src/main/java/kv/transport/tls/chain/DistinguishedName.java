@@ -17,11 +17,12 @@ import org.bouncycastle.asn1.x509.X509ObjectIdentifiers;
 
 /// The subject or the issuer of a certificate.
 ///
-/// @param encoded two names are the same only if these bytes are
+/// @param encoded the ASN.1 encoding; two names are the same only if these bytes are equal
 /// @param commonName the last common name (CN), also if it is joined with other attributes
 record DistinguishedName(ByteBuffer encoded, Optional<String> commonName) {
 
-    /// With `*` and `&`, which ASN.1 does not allow but authorities use.
+    /// The characters of an ASN.1 PrintableString, plus `*` and `&`, which ASN.1 does not allow but
+    /// authorities use.
     private static final Pattern PRINTABLE = Pattern.compile("[A-Za-z0-9 '()+,./:=?*&-]*");
     private static final Pattern NUMERIC = Pattern.compile("[0-9 ]*");
     private static final Pattern ASCII = Pattern.compile("\\p{ASCII}*");

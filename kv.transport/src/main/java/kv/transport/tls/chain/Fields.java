@@ -19,10 +19,10 @@ import org.bouncycastle.asn1.x509.Extension;
 /// The fields of a certificate as Go reads them. Java's parser has accepted the certificate before,
 /// but it skips a malformed extension that is not critical, and normalizes names. Immutable.
 ///
-/// @param issuer the name of its authority
-/// @param subject its own name
-/// @param keyFault the reason if no signature by its key is accepted
-/// @param soundSignature whether the algorithm of its own signature is accepted
+/// @param issuer the name of the certificate's issuer
+/// @param subject the name of the certificate's subject
+/// @param keyFault why signatures by the certificate's key are not accepted; empty if they are
+/// @param soundSignature whether the algorithm that signed the certificate is accepted
 /// @param unsupported a critical extension that is not understood, which makes it unusable
 /// @param usage what it may be used for
 /// @param names its alternative names
@@ -33,8 +33,8 @@ record Fields(DistinguishedName issuer, DistinguishedName subject, Optional<Stri
         boolean soundSignature, Optional<String> unsupported, Usage usage, AlternativeNames names,
         Optional<NameConstraints> constraints, Policies policies, KeyIds keyIds) {
 
-    /// Java keeps recent certificates and the result of their signature check. With this, a client
-    /// that connects again is not parsed again either.
+    /// Caches the parsed fields of each certificate. Java caches recent certificates and their
+    /// signature checks, so a client that reconnects is neither verified nor parsed again.
     private static final Map<X509Certificate, Fields> KNOWN =
             Collections.synchronizedMap(new WeakHashMap<>());
     /// Tag, length and text of a UTCTime, or of a GeneralizedTime without a fraction of a second.
@@ -111,7 +111,8 @@ record Fields(DistinguishedName issuer, DistinguishedName subject, Optional<Stri
                 .orElse(List.of()));
     }
 
-    /// Nothing is fetched from these locations, but they must be well-formed.
+    /// Checks that the extensions Authority Information Access and CRL Distribution Points are
+    /// well-formed. Nothing is fetched from their locations.
     private static void checkLocations(ExtensionReader extensions) throws CertificateException {
         extensions.readHint(Extension.authorityInfoAccess, "Authority Information Access",
                 value -> Asn1.elements(value).stream().map(Asn1::elements)

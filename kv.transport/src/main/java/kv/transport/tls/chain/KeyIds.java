@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.Extension;
 
-/// The key identifiers of a certificate. They only decide which issuer is tried first, so an
-/// authority can be issued again with other ones.
+/// The key identifiers of a certificate. They only decide which issuer is tried first, so a CA
+/// certificate can be reissued with other identifiers.
 ///
 /// @param own the subject key identifier
 /// @param issuer the authority key identifier

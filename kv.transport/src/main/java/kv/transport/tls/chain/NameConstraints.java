@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import kv.net.IpAddresses;
 import org.bouncycastle.asn1.ASN1Encodable;
 
-/// The names for which an authority may issue certificates. They apply to alternative names only,
-/// never to the subject. An address is followed by its mask.
+/// The names for which an authority may issue certificates. The constraints apply to alternative
+/// names only, never to the subject. Each IP address in them is followed by its network mask.
 ///
-/// @param permitted for each kind of name; without one of a kind, all of that kind are permitted
+/// @param permitted the permitted names by kind; a kind without any entry is unrestricted
 /// @param excluded names that are refused even if they are permitted
 /// @param understood false if there are constraints on other kinds of names, which are ignored
 record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, boolean understood) {
@@ -66,8 +66,8 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
                 || mask.getLowestSetBit() + mask.bitCount() == half * Byte.SIZE);
     }
 
-    /// The first of the names that the authority may not certify. A malformed name is one, even if
-    /// there is no constraint on its kind.
+    /// The first of the names that the authority may not certify. A malformed name always counts,
+    /// even if there is no constraint on its kind.
     Optional<String> violation(AlternativeNames names) {
         return Stream.of(
                 names.addresses().stream()
@@ -110,14 +110,15 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
                 || kind.apply(excluded).stream().anyMatch(base -> excludes.test(name, base));
     }
 
-    /// A base that begins with a dot contains only the names below it.
+    /// Whether a name is within the domain `base`. A base that begins with a dot matches only
+    /// subdomains.
     private static boolean inDomain(String name, String base) {
         String suffix = base.isEmpty() || base.startsWith(".") ? base : "." + base;
         return name.equalsIgnoreCase(base)
                 || name.toLowerCase(Locale.ROOT).endsWith(suffix.toLowerCase(Locale.ROOT));
     }
 
-    /// Also true for a wildcard that could stand for the base.
+    /// Like [#inDomain], but also true for a wildcard name that could match `base`.
     private static boolean mayBeInDomain(String name, String base) {
         return inDomain(name, base) || name.startsWith("*") && name.contains(".")
                 && base.contains(".") && name.substring(name.indexOf('.'))

@@ -15,10 +15,10 @@ import org.bouncycastle.asn1.x509.Extension;
 /// 6.1). A limit is the number of certificates that may follow before it applies.
 ///
 /// @param own the policies of the certificate
-/// @param mappings for a policy, those that stand for it below this certificate
-/// @param required limit for certificates without a valid policy
-/// @param noMapping limit for mappings
-/// @param noAny limit for `anyPolicy`
+/// @param mappings for each policy, the policies that are equivalent to it below this certificate
+/// @param required the limit after which a valid policy is required
+/// @param noMapping the limit after which policy mappings are not allowed
+/// @param noAny the limit after which `anyPolicy` no longer matches
 record Policies(Set<String> own, Map<String, Set<String>> mappings,
         int required, int noMapping, int noAny) {
 
@@ -88,7 +88,8 @@ record Policies(Set<String> own, Map<String, Set<String>> mappings,
                 || mappings.values().stream().anyMatch(targets -> targets.contains(ANY));
     }
 
-    /// The policies of the next certificate that continue these.
+    /// The policies of the next certificate in the path that are valid under these expected
+    /// policies.
     private Set<String> valid(Policies next, boolean selfIssued) {
         Set<String> valid = next.own.stream()
                 .filter(id -> !id.equals(ANY) && (own.contains(id) || own.contains(ANY)))
@@ -99,7 +100,7 @@ record Policies(Set<String> own, Map<String, Set<String>> mappings,
         return valid;
     }
 
-    /// What is expected of the certificate below the next one.
+    /// The policies and limits that apply to the certificate below `next` in the path.
     private Policies below(Policies next, boolean selfIssued) {
         Set<String> mapped = valid(next, selfIssued).stream()
                 .filter(id -> noMapping > 0 || !next.mappings.containsKey(id))

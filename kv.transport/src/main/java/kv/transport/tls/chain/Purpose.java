@@ -3,9 +3,9 @@ package kv.transport.tls.chain;
 /// The side of a connection that presents a certificate, as an extended key usage.
 public enum Purpose {
 
-    /// Accepts connections.
+    /// The certificate of a TLS server, which accepts connections.
     SERVER("serverAuth", "1.3.6.1.5.5.7.3.1"),
-    /// Opens connections.
+    /// The certificate of a TLS client, which opens connections.
     CLIENT("clientAuth", "1.3.6.1.5.5.7.3.2");
 
     private final String label;
@@ -16,12 +16,12 @@ public enum Purpose {
         this.id = id;
     }
 
-    /// The name in OpenSSL's configuration.
+    /// The name of this extended key usage in OpenSSL's configuration.
     String label() {
         return label;
     }
 
-    /// The object identifier.
+    /// The object identifier of this extended key usage.
     String id() {
         return id;
     }

@@ -5,13 +5,13 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// A certificate is refused. The message names it, the authority if the fault is there, and the
-/// field.
+/// Thrown when a peer's certificate is refused. The message names the certificate, the issuing
+/// authority if the fault is there, and the faulty field.
 public final class Refusal extends CertificateException {
 
     private static final long serialVersionUID = 1L;
 
-    /// @param certificate the peer's own
+    /// @param certificate the peer's own certificate
     /// @param fault what is wrong with it
     public Refusal(X509Certificate certificate, String fault) {
         // The peer chooses the names, and the message may be printed on a terminal.

@@ -23,17 +23,18 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 
-/// Signs certificates that can sign nothing themselves. Any thread.
+/// A certificate authority that issues only leaf certificates. Any thread.
 ///
-/// @param certificate the authority's own, self-signed
-/// @param key an EC key
+/// @param certificate the authority's self-signed certificate
+/// @param key the authority's private EC key
 public record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
 
-    /// A new certificate is also valid on a machine whose clock is behind.
+    /// How far the validity of a new certificate begins in the past, so that it is also valid on a
+    /// machine whose clock is behind.
     private static final Duration BACKDATED = Duration.ofHours(1);
     private static final int KEY_ID_BYTES = 20;
 
-    /// Creates an authority that cannot have others below it.
+    /// Creates a self-signed authority that cannot have intermediate authorities.
     public static CertificateAuthority create(X500Principal name, Instant until)
             throws GeneralSecurityException, IOException {
         KeyPair keys = newKeys();
@@ -83,12 +84,12 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                 MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_ID_BYTES);
     }
 
-    /// The text of a certificate's file.
+    /// The certificate in PEM format.
     public static String pem(X509Certificate certificate) throws GeneralSecurityException {
         return new Pem("CERTIFICATE", certificate.getEncoded()).text();
     }
 
-    /// The text of a key's file, in PKCS#8 without a passphrase.
+    /// The key in PEM format, as PKCS#8 without a passphrase.
     public static String pem(PrivateKey key) {
         return new Pem("PRIVATE KEY", key.getEncoded()).text();
     }

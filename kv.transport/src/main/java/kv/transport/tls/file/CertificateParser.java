@@ -19,14 +19,15 @@ import java.util.Iterator;
 import java.util.List;
 import org.bouncycastle.util.Properties;
 
-/// Java's parser of certificates, followed by Bouncy Castle's for those that Java refuses. Go
-/// accepts an empty issuer, and an empty subject with alternative names that are not critical;
-/// cert-manager makes such certificates. Stateless.
+/// Parses certificates with Java's parser, and falls back to Bouncy Castle's for those that Java
+/// refuses. Go accepts an empty issuer, and an empty subject with alternative names that are not
+/// critical; cert-manager makes such certificates. Stateless.
 final class CertificateParser extends CertificateFactorySpi {
 
     private final CertificateFactory java = javaFactory();
 
-    /// Offers the parser to Java's TLS, which asks the first provider that has one.
+    /// The security provider through which Java's TLS finds this parser. Java uses the first
+    /// provider that has an X.509 parser.
     static final class Offer extends Provider {
 
         private static final long serialVersionUID = 1L;

@@ -34,27 +34,28 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private final List<Path> files;
     private final Callable<T> reader;
     private final Executor threads;
-    /// Whether the newest check has got the state of the files. Confined to the timer, like
-    /// [#missedTicks].
+    /// Completes when the newest check has read the attributes of the files. Confined to the timer,
+    /// like [#missedTicks].
     private CompletableFuture<Void> looked = CompletableFuture.completedFuture(null);
     private long missedTicks;
     private volatile Version<T> latest;
     private volatile boolean closed;
-    /// The state of the files before the newest read; empty if that must be repeated. This object's
-    /// lock guards it and [#reads], and is never held during a file call.
+    /// The attributes of the files before the newest read; empty if that read must be repeated.
+    /// This object's lock guards this field and [#reads], and is never held during file I/O.
     private List<Object> seen;
     private long reads;
 
     /// The outcome of a read.
     ///
     /// @param <T> the parsed content
-    /// @param number higher for a later read
-    /// @param content that of the last read that has succeeded
-    /// @param failure why this read has not
+    /// @param number the sequence number of the read; higher for a later read
+    /// @param content the content from the last successful read
+    /// @param failure why this read has failed; empty if it has succeeded
     public record Version<T>(long number, T content, Optional<String> failure) {
     }
 
-    /// Notes the state of the files. The caller then reads them, and calls [#start].
+    /// Records the current attributes of the files. The caller then reads the files, and calls
+    /// [#start].
     ///
     /// @param reader reads and parses the files
     public WatchedFiles(List<Path> files, Callable<T> reader) {
@@ -68,7 +69,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         seen = state(files);
     }
 
-    /// Begins the checks.
+    /// Begins to check the files for changes.
     ///
     /// @param content what the caller has read since it has created this object
     public WatchedFiles<T> start(T content) {
@@ -79,7 +80,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         return this;
     }
 
-    /// Returns the same object until a read has a new outcome. Never waits.
+    /// The latest read result. It is the same object until a read has a new result. Never waits.
     public Version<T> latest() {
         return latest;
     }
@@ -105,7 +106,8 @@ public final class WatchedFiles<T> implements AutoCloseable {
         }
     }
 
-    /// The next check does not wait for the read, so a file that hangs can be replaced.
+    /// Reads the files if their attributes have changed. The next check does not wait for this
+    /// read, so a file that hangs can be replaced.
     private void check(CompletableFuture<Void> stateKnown) {
         long number = numberOfRead(state(files));
         stateKnown.complete(null);
@@ -133,7 +135,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         }).toList();
     }
 
-    /// @return 0 if the files need not be read
+    /// @return the sequence number for a new read, or 0 if the files are unchanged and need no read
     private synchronized long numberOfRead(List<Object> state) {
         if (state.equals(seen)) {
             return 0;
@@ -168,7 +170,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         }
     }
 
-    /// Ends the checks. The content stays available.
+    /// Stops checking the files for changes. The content stays available.
     @Override
     public void close() {
         closed = true;

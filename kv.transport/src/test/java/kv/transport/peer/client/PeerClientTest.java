@@ -393,7 +393,8 @@ class PeerClientTest {
         }
     }
 
-    /// A request that found the old connection busy has left one with the expired certificate.
+    /// Accepts connections until one completes its handshake, and echoes on it. A request that
+    /// found the old connection busy may have opened one with the expired certificate.
     private Socket echoOnValidConnection() throws IOException {
         while (true) {
             Socket next = server.accept();

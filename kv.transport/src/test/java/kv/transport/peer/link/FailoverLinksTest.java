@@ -20,7 +20,8 @@ import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsSettings;
 import org.junit.jupiter.api.Test;
 
-/// What the links tell about a peer's end, and to whom they send proposals with a term.
+/// Tests when the peer links report that a peer has exited, and to which peers they send proposals
+/// with a term.
 class FailoverLinksTest {
 
     @Test
@@ -51,8 +52,8 @@ class FailoverLinksTest {
         }
     }
 
-    /// All members may use that proxy, and would depose their leader when it restarts. The second
-    /// URL is dialed directly, and counts the attempts.
+    /// All members may use the same HTTP proxy, and would depose their leader when the proxy
+    /// restarts. The second URL is dialed directly, and counts the attempts.
     @Test
     void doesNotReportAPeerBecauseTheHttpProxyRefuses() throws IOException {
         TlsContext tls = TlsContext.forClient(TlsSettings.STANDARD);

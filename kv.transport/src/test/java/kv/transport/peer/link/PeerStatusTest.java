@@ -23,7 +23,8 @@ class PeerStatusTest {
         return status.isNews(reason);
     }
 
-    /// Its failing connections would otherwise count as a fault that forbids its restart.
+    /// An inactive peer's failing connections would otherwise count as a connection fault, which
+    /// forbids its restart.
     @Test
     void aPeerThatStaysInactiveIsSilent() {
         status.activate();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotPostTest {
 
-    /// More than the queues of sender and receiver hold.
+    /// A snapshot size larger than the queues of sender and receiver hold.
     private static final int BYTES = 8 << 20;
     private static final int PIECES = 64;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The records are those that the start script of Bitnami's image waits for.
+/// Tests the log records that the start script of Bitnami's image waits for.
 class StreamLogTest {
 
     private final Logger log = Logger.getLogger(StreamLog.class.getName());

@@ -13,7 +13,8 @@ final class Recipes {
     private static final String THREE = "root>mid>leaf";
     private static final List<String> LEVELS = List.of("root", "mid", "leaf");
 
-    /// Each is given to the root, the intermediate and the leaf in turn.
+    /// Certificate traits, each of which is applied to the root, the intermediate and the leaf in
+    /// separate chains.
     private static final List<String> TRAITS = """
             key=RSA,512
             key=EC,secp256r1
@@ -169,7 +170,8 @@ final class Recipes {
             leaf leaf:subject=empty leaf:critical=names
             """.lines().toList();
 
-    /// The two intermediates above a leaf with each of the policies 1, 2 and any.
+    /// Policy traits of two intermediates. Each line is combined with a leaf that has the policy 1,
+    /// 2 or any.
     private static final List<String> POLICIES = """
             mid:require=0 mid:policies=1 low:policies=1
             mid:require=0 mid:policies=any low:policies=any

@@ -179,7 +179,7 @@ class RecordedChainsTest {
                         .createSocket(plain, host, port.url().getPort(), true)) {
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            // Spares the key of a second group, which Java would generate for each handshake.
+            // Offer only one group, or Java would generate a second key for each handshake.
             parameters.setNamedGroups(new String[] {"x25519"});
             socket.setSSLParameters(parameters);
             socket.setTcpNoDelay(true);

@@ -27,7 +27,7 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 record Signer(String type, KeyPair keys, boolean foreign) {
 
     private static final Provider LIBRARY = new BouncyCastleProvider();
-    /// All chains share their keys, which take long to generate.
+    /// Caches the generated keys for all chains, because generating keys is slow.
     private static final Map<String, Signer> MADE = new ConcurrentHashMap<>();
     private static final Map<String, String> IDS = Map.of(
             "MD5withRSA", "1.2.840.113549.1.1.4", "SHA1withRSA", "1.2.840.113549.1.1.5",

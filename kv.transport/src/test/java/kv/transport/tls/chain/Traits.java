@@ -27,7 +27,8 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.util.Strings;
 
-/// Changes a draft by a trait of the form `kind=value`. A value may be a list with commas.
+/// Applies a trait of the form `kind=value` to a certificate draft. A value may be a list with
+/// commas.
 final class Traits {
 
     private static final ASN1ObjectIdentifier UNKNOWN = new ASN1ObjectIdentifier("1.2.3.4");

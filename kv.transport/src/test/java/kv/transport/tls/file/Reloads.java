@@ -19,7 +19,7 @@ public final class Reloads {
     /// A check that fails until the change has taken effect.
     @FunctionalInterface
     public interface Check {
-        /// Throws if it fails.
+        /// Runs the check, and throws if it fails.
         void run() throws IOException;
     }
 
