@@ -24,8 +24,8 @@ class JoinReportTest implements Clock {
     }
 
     private void assertReport(String state, String error) {
-        assertEquals(state, report.json(Optional.empty()).get("state").getAsString());
-        assertEquals(error, report.json(Optional.empty()).get("error").getAsString());
+        assertEquals(state, report.status(Optional.empty()).state());
+        assertEquals(error, report.status(Optional.empty()).error());
     }
 
     @Test
