@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import kv.server.assembly.DryRun;
-import kv.server.assembly.Findings;
+import kv.server.assembly.CheckResults;
+import kv.server.assembly.TakeoverDryRun;
 import kv.server.flags.NothingToRun;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,9 +40,9 @@ final class CheckCommand {
             out.println("Usage: kvd check [flags]\n\n" + DESCRIPTION);
             return ExitCode.STOPPED;
         }
-        var findings = new Findings(out::println);
+        var findings = new CheckResults(out::println);
         try {
-            DryRun.run(arguments, environment, findings);
+            TakeoverDryRun.run(arguments, environment, findings);
         } catch (NothingToRun e) {
             out.print(e.text().out());
             err.print(e.text().err());
@@ -52,7 +52,7 @@ final class CheckCommand {
                     + " KVD_JVM_OPTS=-Djava.io.tmpdir=DIR");
             return ExitCode.REFUSED;
         }
-        out.println(findings.verdict());
-        return findings.refused() ? ExitCode.REFUSED : ExitCode.STOPPED;
+        out.println(findings.summary());
+        return findings.hasRefusal() ? ExitCode.REFUSED : ExitCode.STOPPED;
     }
 }

@@ -1,7 +1,7 @@
 package kv.daemon;
 
 import java.util.Optional;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.StorageException;
 import kv.daemon.process.ThreadShortage;
 import kv.member.cluster.RemovedMember;
@@ -33,7 +33,7 @@ enum ExitCode {
     FILE_NAME_FAILED(69),
     /// Stored data is corrupt.
     CORRUPT(70),
-    /// The storage engine failed, and not for a [Shortage].
+    /// The storage engine failed, and not for a [ResourceShortage].
     ENGINE_FAILED(71),
     /// Memory or threads are exhausted. If it is the Java heap, the JVM of the image itself exits
     /// with this code, and none of our code runs.
@@ -62,7 +62,7 @@ enum ExitCode {
     }
 
     private static Optional<ExitCode> ofShortage(Throwable broken) {
-        return Shortage.in(broken).map(shortage -> switch (shortage) {
+        return ResourceShortage.in(broken).map(shortage -> switch (shortage) {
             case SPACE -> DISK_FULL;
             case FILES, RIGHTS -> FILE_NAME_FAILED;
             case MEMORY -> OUT_OF_MEMORY;

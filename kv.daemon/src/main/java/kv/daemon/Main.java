@@ -15,7 +15,7 @@ public final class Main {
         // Lets kv.transport change the settings of Java's TLS that apply to the whole process.
         System.setProperty("kvd.tls.process", "true");
         List<String> words = List.of(arguments);
-        System.exit(Tools.run(words)
+        System.exit(ToolCommands.run(words)
                 .orElseGet(() -> new ServerProcess(words, System.getenv()).run().number()));
     }
 }

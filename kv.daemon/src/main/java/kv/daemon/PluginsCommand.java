@@ -8,7 +8,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.server.flags.Flags;
 import kv.server.plugin.PluginCatalog;
-import kv.server.plugin.PluginUse;
+import kv.server.plugin.PluginSelection;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -62,7 +62,7 @@ final class PluginsCommand {
 
     private static ExitCode list(ServerConfig config, PrintStream out, PrintStream err) {
         PluginCatalog catalog = PluginCatalog.inspect(config.storage().plugins());
-        out.print(new PluginUse(catalog, config).text());
+        out.print(new PluginSelection(catalog, config).text());
         List<RefusedStart> problems = catalog.problems();
         problems.forEach(problem -> report(problem, err));
         if (!problems.isEmpty()) {

@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kv.api.spi.storage.StorageException;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 import kv.api.text.SizeText;
-import kv.api.text.Terminal;
+import kv.api.text.TerminalDetector;
 import kv.daemon.process.AddressWait;
 import kv.daemon.process.HeapShrinker;
 import kv.daemon.process.JdkHttpLimits;
@@ -32,7 +32,7 @@ import kv.server.StartException;
 import kv.server.assembly.Host;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
-import kv.store.file.WaysOut;
+import kv.store.file.RecoveryAdvice;
 import kv.store.memory.MemoryPlan;
 
 /// A process that runs one server, from the arguments to the exit code. The main thread waits for
@@ -48,7 +48,7 @@ final class ServerProcess implements Host {
 
     private final List<String> arguments;
     private final Map<String, String> environment;
-    private final boolean terminal = Terminal.onStandardError();
+    private final boolean terminal = TerminalDetector.isStderrTerminal();
     /// Standard error without the log's queue, for text that must wait for a slow reader.
     private final PrintStream err = System.err;
     private final ServiceNotifier notifier;
@@ -91,7 +91,7 @@ final class ServerProcess implements Host {
     }
 
     @Override
-    public void configured(ServerConfig config, Runnable stop) {
+    public void onConfigured(ServerConfig config, Runnable stop) {
         LogConfig log = config.log();
         Logging.installForServer(log, terminal);
         conversational = terminal && !log.format().equals(Optional.of(LogConfig.Format.JSON));
@@ -109,7 +109,7 @@ final class ServerProcess implements Host {
     }
 
     private static void warnOfLargeHeap(ServerConfig config) {
-        MemoryPlan plan = MemoryPlan.ofProcess().within(config.limits().memoryBytes());
+        MemoryPlan plan = MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
         long heapBytes = Runtime.getRuntime().maxMemory();
         if (heapBytes > plan.heapBytes()) {
             LOG.warn("Java's heap may grow beyond what fits into the memory limit",
@@ -120,15 +120,15 @@ final class ServerProcess implements Host {
     }
 
     @Override
-    public void working() {
+    public void onStartProgress() {
         notifier.starting();
     }
 
     @Override
-    public void serving(
+    public void onServing(
             URI client, Optional<URI> console, Supplier<CompletableFuture<Void>> probe) {
         OldGeneration.watch();
-        HeapShrinker.watch();
+        HeapShrinker.start();
         notifier.ready();
         SystemdWatchdog.start(notifier, probe, Clock.SYSTEM);
         if (conversational) {
@@ -137,13 +137,13 @@ final class ServerProcess implements Host {
     }
 
     @Override
-    public void proxying() {
+    public void onProxyServing() {
         notifier.ready();
         SystemdWatchdog.startWithoutReads(notifier, Clock.SYSTEM);
     }
 
     @Override
-    public void failed(Throwable failure) {
+    public void onFailure(Throwable failure) {
         ExitCode code = ExitCode.of(failure);
         failedWith = Optional.of(code);
         hook.disarm();
@@ -156,7 +156,8 @@ final class ServerProcess implements Host {
             LOG.failure("stopping after an internal error", failure);
         }
         if (failure instanceof StorageException) {
-            LOG.error("the storage engine has failed", "next-step", WaysOut.after(failure));
+            LOG.error("the storage engine has failed", "next-step",
+                    RecoveryAdvice.forFailure(failure));
         }
         LOG.fatal("stopping after a fatal error", "error", failure, "reason", code,
                 "exit-code", code.number());
@@ -171,7 +172,7 @@ final class ServerProcess implements Host {
     private ExitCode refuse(StartException refusal) {
         hook.disarm();
         if (conversational) {
-            System.err.println(Secrets.inText(
+            System.err.println(SecretRedactor.redactUrls(
                     "kvd cannot start: " + refusal.summary() + ": " + refusal.reason()));
             refusal.nextStep().ifPresent(step -> System.err.println("Next: " + step));
         } else {

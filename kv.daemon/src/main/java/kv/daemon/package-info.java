@@ -1,5 +1,5 @@
-/// One run of the program. [Main] calls one of the [Tools], or [ServerProcess], which runs a server
-/// until a signal ([StopHook]) or a failure ends it. [ExitCode] defines the exit codes.
+/// One run of the program. [Main] calls one of the [ToolCommands], or [ServerProcess], which runs a
+/// server until a signal ([StopHook]) or a failure ends it. [ExitCode] defines the exit codes.
 ///
 /// | Topic | Package |
 /// |---|---|

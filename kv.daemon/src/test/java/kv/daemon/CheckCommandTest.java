@@ -41,7 +41,7 @@ class CheckCommandTest {
 
     @BeforeEach
     void unpack() throws IOException {
-        Fixtures.unpack("v3.4.23-full-kill9", data);
+        ToolFixtures.unpack("v3.4.23-full-kill9", data);
         variables.put("ETCD_NAME", "m1");
         variables.putAll(Map.of("ETCD_DATA_DIR", data.toString(), "ETCD_LISTEN_PEER_URLS", ANY_PORT,
                 "ETCD_LISTEN_CLIENT_URLS", ANY_PORT, "ETCD_ADVERTISE_CLIENT_URLS", ANY_PORT));
@@ -49,13 +49,13 @@ class CheckCommandTest {
 
     /// Runs the command, which must not change the directory.
     private String check(ExitCode expected, String... arguments) throws IOException {
-        Map<String, Integer> before = Fixtures.tree(data);
+        Map<String, Integer> before = ToolFixtures.fileHashes(data);
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         ExitCode code = CheckCommand.run(List.of(arguments), variables, out, out);
         String output = bytes.toString(StandardCharsets.UTF_8);
         assertEquals(expected, code, output);
-        assertEquals(before, Fixtures.tree(data));
+        assertEquals(before, ToolFixtures.fileHashes(data));
         return output;
     }
 
@@ -125,7 +125,7 @@ class CheckCommandTest {
         try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, data)) {
             EtcdTakeover.run(DiskFiles.INSTANCE, directory,
                     WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()),
-                    Fixtures.engine("rocksdb"), () -> { });
+                    ToolFixtures.engine("rocksdb"), () -> { });
         }
         Files.write(EtcdGuard.path(data),
                 Files.readAllBytes(EtcdGuard.path(DataDirectory.etcdOriginal(data))));

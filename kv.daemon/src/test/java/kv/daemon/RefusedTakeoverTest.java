@@ -31,8 +31,8 @@ class RefusedTakeoverTest {
         """)
     void changesNothing(String flag, String value, String reason, @TempDir Path data)
             throws IOException {
-        Fixtures.unpack("v3.7.1-full-kill9", data);
-        Map<String, Integer> before = Fixtures.tree(data);
+        ToolFixtures.unpack("v3.7.1-full-kill9", data);
+        Map<String, Integer> before = ToolFixtures.fileHashes(data);
         try (var busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Kvd.Builder server = Kvd.builder().flag("data-dir", data)
                     .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
@@ -42,6 +42,6 @@ class RefusedTakeoverTest {
                     assertThrows(StartException.class, () -> server.start().close());
             assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
         }
-        assertEquals(before, Fixtures.tree(data));
+        assertEquals(before, ToolFixtures.fileHashes(data));
     }
 }

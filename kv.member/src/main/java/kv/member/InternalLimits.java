@@ -2,7 +2,7 @@ package kv.member;
 
 import kv.raft.model.RaftConfig;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccOptions;
 import kv.store.wal.WalDirectory;
 
@@ -27,19 +27,20 @@ public record InternalLimits(long segmentBytes, long tailBytes, long backlogByte
 
     /// The limits of a server.
     public static InternalLimits of(MemoryPlan plan) {
-        long log = plan.bytes(Share.LOG);
-        long proposals = plan.bytes(Share.PROPOSALS);
+        long log = plan.bytes(MemoryShare.LOG);
+        long proposals = plan.bytes(MemoryShare.PROPOSALS);
         RaftConfig.Limits etcd = RaftConfig.Limits.DEFAULT;
         // The entries of this member's proposals are in memory anyway.
         return new InternalLimits(WalDirectory.SEGMENT_BYTES, Math.min(MAX_TAIL_BYTES, log / 4),
-                log / 2 + proposals, plan.bytes(Share.VALUE_CACHE), MvccOptions.batchBytes(plan),
-                UNSAVED_BYTES,
+                log / 2 + proposals, plan.bytes(MemoryShare.VALUE_CACHE),
+                MvccOptions.batchBytes(plan), UNSAVED_BYTES,
                 new RaftConfig.Limits(etcd.messageBytes(), etcd.inflightMessages(), linkBytes(plan),
                         etcd.applyingBytes(), PROPOSING_MEMBERS * proposals));
     }
 
     /// The size of the entries that may be on their way from or to one other member.
     public static long linkBytes(MemoryPlan plan) {
-        return Math.max(2 * RaftConfig.Limits.DEFAULT.messageBytes(), plan.bytes(Share.LOG) / 4);
+        return Math.max(2 * RaftConfig.Limits.DEFAULT.messageBytes(),
+                plan.bytes(MemoryShare.LOG) / 4);
     }
 }

@@ -15,24 +15,24 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.backup.BackupMetrics;
 import kv.member.backup.BackupWriter;
-import kv.member.backup.MemberSource;
-import kv.member.backup.archive.ApplyInputs;
+import kv.member.backup.MemberBackupSource;
+import kv.member.backup.archive.ApplySettings;
 import kv.member.backup.archive.EngineSize;
-import kv.member.backup.archive.Notes;
-import kv.member.backup.archive.Origin;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.TickAdvance;
-import kv.member.cluster.version.VersionMetric;
+import kv.member.cluster.version.ClusterVersionMetric;
 import kv.member.config.BackupConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.CompactionConfig;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.events.EventRecorder;
-import kv.member.events.Observed;
+import kv.member.events.ObservedMember;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
@@ -42,21 +42,21 @@ import kv.member.service.ReadPool;
 import kv.member.service.ServiceContext;
 import kv.member.storage.Engines;
 import kv.member.storage.IndexFile;
-import kv.member.storage.IndexSaver;
+import kv.member.storage.KeyIndexSaver;
 import kv.member.upkeep.AutoCompactor;
+import kv.member.upkeep.ChecksumPages;
 import kv.member.upkeep.CompactionProposals;
 import kv.member.upkeep.CompactionSchedule;
+import kv.member.upkeep.ContradictedStepDown;
 import kv.member.upkeep.CorruptionChecks;
+import kv.member.upkeep.DataQuarantine;
 import kv.member.upkeep.FileVerification;
-import kv.member.upkeep.HeldHashes;
-import kv.member.upkeep.Integrity;
+import kv.member.upkeep.IntegrityChecks;
 import kv.member.upkeep.PeerHashes;
-import kv.member.upkeep.Quarantine;
-import kv.member.upkeep.StepDown;
-import kv.member.upkeep.space.SpaceMode;
+import kv.member.upkeep.space.SpaceCompactionMode;
 import kv.member.upkeep.timeline.RevisionSampler;
-import kv.member.upkeep.timeline.TimelineFile;
-import kv.store.memory.Share;
+import kv.member.upkeep.timeline.RevisionTimelineFile;
+import kv.store.memory.MemoryShare;
 import kv.store.wal.WalDirectory;
 
 /// A member without threads: its state from disk, its loops, its services and its periodic tasks.
@@ -73,8 +73,8 @@ public final class Member {
     private final MemberServices services;
     private final ServiceContext context;
     private final CorruptionChecks corruption;
-    private final Quarantine quarantine;
-    private final Integrity integrity;
+    private final DataQuarantine quarantine;
+    private final IntegrityChecks integrity;
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
     private volatile boolean writing;
@@ -86,13 +86,14 @@ public final class Member {
             MemberEnvironment world, MemberLoops.Wakeups wakeups, Executor reads) {
         this.config = config;
         this.world = world;
-        var pool = new ReadPool(reads, world.memory().budget(Share.RESPONSES));
+        var pool = new ReadPool(reads, world.memory().budget(MemoryShare.RESPONSES));
         indexFile = new IndexFile(world.files(), config.member().dataDirectory(), engines);
         state = MemberState.open(
                 config, bootstrap, engines, indexFile, world, () -> loops().raft().view());
         var peers = new PeerHashes(world.network(), state.cluster()::membership, state.id(),
                 Long.toHexString(state.clusterId()), config.timing());
-        quarantine = new Quarantine(new Quarantine.Parts(state.store(), peers, this::leadsAlone,
+        quarantine = new DataQuarantine(
+                new DataQuarantine.Dependencies(state.store(), peers, this::leadsAlone,
                 world.clock(), wakeups.engine()), world.files(), config.member().dataDirectory());
         loops = new MemberLoops(state, config, world, wakeups, quarantine);
         connect(bootstrap);
@@ -104,7 +105,8 @@ public final class Member {
                 () -> needsHashes() || services.versions().othersNeedHashes());
         sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
                 context.reads(),
-                new TimelineFile(world.files(), config.member().dataDirectory(), state.clusterId()),
+                new RevisionTimelineFile(world.files(), config.member().dataDirectory(),
+                        state.clusterId()),
                 world.clock());
         tasks = newTasks(wakeups.engine());
         services.localCalls().add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
@@ -142,11 +144,12 @@ public final class Member {
         return loops.leadingTerm() != 0 && state.cluster().membership().voters().size() == 1;
     }
 
-    private Integrity newIntegrity() {
-        var files = new FileVerification.Parts(state.store()::view, config.member().dataDirectory(),
+    private IntegrityChecks newIntegrity() {
+        var files = new FileVerification.Dependencies(state.store()::view,
+                config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
                 (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
-        return new Integrity(config.corruption(), quarantine,
+        return new IntegrityChecks(config.corruption(), quarantine,
                 () -> loops.leadingTerm() != 0, files, loops.engine()::garbage, world.metrics());
     }
 
@@ -156,23 +159,25 @@ public final class Member {
         all.add(services.gate().availability());
         all.add(context.pool().stalls().loop());
         all.add(services.versions());
-        all.add(new VersionMetric(world.metrics(), () -> state.cluster().membership().version())
+        all.add(new ClusterVersionMetric(world.metrics(),
+                () -> state.cluster().membership().version())
                 .loop());
         all.addAll(corruption.loops(config.corruption(), () -> loops.raft().view().leads(),
                 services.guarded(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow(),
                 context.reads(), context.proposer()));
-        all.add(new IndexSaver(new IndexSaver.Parts(indexFile, state.store(),
+        all.add(new KeyIndexSaver(new KeyIndexSaver.Dependencies(indexFile, state.store(),
                 () -> loops.engine().sizes().totalBytes(), context.pool().threads(ReadLane.INDEX),
                 thread), world.limits().unsavedBytes()));
         all.addAll(integrity.loops());
-        all.add(new StepDown(() -> quarantine.contradicted() && loops.raft().view().leads(),
-                loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
-        var space = new SpaceMode(state.store(), services.quota(), services.growth(),
+        all.add(new ContradictedStepDown(() ->
+                quarantine.isContradicted() && loops.raft().view().leads(),
+                        loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
+        var space = new SpaceCompactionMode(state.store(), services.quota(), services.growth(),
                 services.versions().survey(), loops.engine());
         if (config.compaction().enabled()) {
             all.add(newCompaction(space, thread));
         }
-        all.add(space.alarm(config.compaction().mode() == CompactionConfig.Mode.SPACE,
+        all.add(space.alarmLoop(config.compaction().mode() == CompactionConfig.Mode.SPACE,
                 world.files(), config.member().dataDirectory()));
         if (config.timing().initialTickAdvance() && !loops.raft().campaignsAtStart()) {
             all.add(new TickAdvance(
@@ -181,7 +186,7 @@ public final class Member {
         return List.copyOf(all);
     }
 
-    private Loop newCompaction(SpaceMode space, Wakeup thread) {
+    private Loop newCompaction(SpaceCompactionMode space, Wakeup thread) {
         BooleanSupplier leads = () -> loops.leadingTerm() != 0;
         return new AutoCompactor(CompactionSchedule.of(config.compaction(),
                         retention -> space.schedule(retention, leads, sampler)),
@@ -238,16 +243,17 @@ public final class Member {
     public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
         var settings = BackupWriter.Settings.of(config, world.memory(),
                 world.limits().segmentBytes(), world.files(), world.clock().unixMs());
-        var source = new MemberSource(state.store(), loops.wal(), loops.apply(), context.reads(),
-                integrity, loops::leadingTerm, () -> origin(settings.config()),
-                id -> state.cluster().membership().find(id).isPresent());
+        var source =
+                new MemberBackupSource(state.store(), loops.wal(), loops.apply(), context.reads(),
+                        integrity, loops::leadingTerm, () -> origin(settings.config()),
+                        id -> state.cluster().membership().find(id).isPresent());
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
         var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
                 world.clock(), random, world.metrics(), blocking, thread));
         services.localCalls()
                 .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
         services.localCalls().add(LocalCall.change("order-snapshot", (_, _) -> {
-            writer.orderSnapshot();
+            writer.requestSnapshot();
             return writer.metrics().report();
         }));
         backupState = Optional.of(writer.metrics());
@@ -258,9 +264,9 @@ public final class Member {
     ///
     /// @param startNs a time before the member could be reached
     EventRecorder recordEvents(long startNs, CompletableFuture<Void> ready) {
-        var events = new EventRecorder(new Observed(state.id(), loops.raft().state(),
+        var events = new EventRecorder(new ObservedMember(state.id(), loops.raft().state(),
                 loops.raft().elections(), loops.wal(), loops.peers().links(), state.cluster(),
-                state.alarms(), state.store(), loops.install(), quarantine.findings(),
+                state.alarms(), state.store(), loops.install(), quarantine.comparisons(),
                 backupState),
                 config.member().memberDirectory(), world.clock());
         events.calls().forEach(services.localCalls()::add);
@@ -268,10 +274,10 @@ public final class Member {
         return events;
     }
 
-    private Origin origin(BackupConfig backup) {
-        return new Origin(state.clusterId(), state.id(), Version.own(),
-                backup.retentionMs(), new ApplyInputs(config.timing().minLeaseTtlSeconds(),
-                        config.limits().maxLearners(), ""), Notes.NONE,
+    private PieceOrigin origin(BackupConfig backup) {
+        return new PieceOrigin(state.clusterId(), state.id(), Version.own(),
+                backup.retentionMs(), new ApplySettings(config.timing().minLeaseTtlSeconds(),
+                        config.limits().maxLearners(), ""), WriterNotes.NONE,
                 new EngineSize(config.storage().engine(), loops.engine().sizes().inUseBytes()));
     }
 
@@ -282,7 +288,7 @@ public final class Member {
         var publication = new Publication(context, services.versions(), world.clock(),
                 config.member().name(),
                 config.cluster().advertiseClient().stream().map(Object::toString).toList());
-        publication.replayed().thenRun(services.growth()::replayed);
+        publication.replayed().thenRun(services.growth()::onReplayFinished);
         publication.begin(ready);
     }
 
@@ -302,14 +308,14 @@ public final class Member {
     }
 
     /// The verdict on this member's data.
-    public Quarantine quarantine() {
+    public DataQuarantine quarantine() {
         return quarantine;
     }
 
-    /// The page [HeldHashes#DIGESTS_PATH].
+    /// The page [ChecksumPages#DIGESTS_PATH].
     public String digests() {
-        return HeldHashes.digestsText(state.store().committer().hashes().digests(),
-                quarantine.contradicted(), quarantine.trusted());
+        return ChecksumPages.digestsText(state.store().committer().hashes().digests(),
+                quarantine.isContradicted(), quarantine.isTrusted());
     }
 
     /// The member's state, which the loops own.

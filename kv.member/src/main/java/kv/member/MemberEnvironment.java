@@ -3,7 +3,7 @@ package kv.member;
 import java.util.Map;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 import kv.member.cluster.peer.Network;
 import kv.member.loop.Clock;
 import kv.raft.model.RandomSource;
@@ -26,17 +26,17 @@ import kv.store.memory.MemberMemory;
 public record MemberEnvironment(
         FileAccess files, Clock clock, RandomSource random, MetricRegistry metrics,
         Network network, ConsensusInterceptor interceptor, InternalLimits limits,
-        MemberMemory memory, Map<String, Authenticator> authenticators, Trace.Starter traces) {
+        MemberMemory memory, Map<String, Authenticator> authenticators, CallTrace.Starter traces) {
 
     /// An environment with the default limits, and without interceptor, plugins and traces.
     public MemberEnvironment(FileAccess files, Clock clock, RandomSource random,
             MetricRegistry metrics, Network network, MemberMemory memory) {
         this(files, clock, random, metrics, network, ConsensusInterceptor.NONE,
-                InternalLimits.of(memory.plan()), memory, Map.of(), Trace.Starter.NONE);
+                InternalLimits.of(memory.plan()), memory, Map.of(), CallTrace.Starter.NONE);
     }
 
     /// Returns this environment with authentication plugins and traces.
-    public MemberEnvironment with(Map<String, Authenticator> plugins, Trace.Starter starter) {
+    public MemberEnvironment with(Map<String, Authenticator> plugins, CallTrace.Starter starter) {
         return new MemberEnvironment(files, clock, random, metrics, network, interceptor, limits,
                 memory, plugins, starter);
     }

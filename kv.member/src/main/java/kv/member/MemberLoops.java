@@ -41,7 +41,7 @@ import kv.raft.model.Message;
 import kv.raft.model.RaftConfig;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -99,11 +99,11 @@ public final class MemberLoops {
         RaftNode node = new RaftNode(raftConfig(recoveredLog.memberId(), timing, world), tail,
                 recoveredLog.applied().index());
         raft = new RaftLoop(node, tail, raftTiming(state, config, world),
-                world.interceptor().outputs(outputs), state.registry(), wakeups.raft());
+                world.interceptor().outputs(outputs), state.proposalRegistry(), wakeups.raft());
         wal = new WalLoop(recoveredLog.wal(), raft::tell, MemberMetrics.logWrites(world),
                 MemberMetrics.logSyncs(world), wakeups.wal());
         apply = new ApplyLoop(new ApplyLoop.Parts(state.store(), state.cluster(),
-                state.alarms(), state.tokens(), state.registry(),
+                state.alarms(), state.tokens(), state.proposalRegistry(),
                 new CommandMeter(world.metrics(), state.meters())),
                 raft::tell, wakeups.engine(), wakeups.apply());
         engine = new EngineLoop(state.store().committer(), new EngineMeter(world.metrics(),
@@ -121,7 +121,7 @@ public final class MemberLoops {
         SnapshotInstall install = new SnapshotInstall(new SnapshotInstall.Parts(world.files(),
                 config.member().memberDirectory().resolve("snap"), state.engines(),
                 state.store(), apply, engine, retired, raft::tell,
-                state.cluster().standingRules()::forEtcd), world.memory().plan());
+                state.cluster().standingRules()::forEtcdSnapshot), world.memory().plan());
         MemberMetrics.bind(world.metrics(), install);
         outputs.install = install;
         outputs.wal = wal;
@@ -144,9 +144,9 @@ public final class MemberLoops {
 
     private static LogTail tail(MemberState state, MemberEnvironment world) {
         LogTail tail = state.recoveredLog().tail(world.limits().tailBytes());
-        tail.withhold(state.cluster().standingRules()::index);
+        tail.withhold(state.cluster().standingRules()::setAtIndex);
         tail.limitBacklog(world.limits().backlogBytes());
-        world.memory().measure(Share.LOG, tail::heldBytes);
+        world.memory().addUsageMeter(MemoryShare.LOG, tail::heldBytes);
         return tail;
     }
 

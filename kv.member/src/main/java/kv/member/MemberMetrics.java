@@ -6,7 +6,7 @@ import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageException;
 import kv.member.consensus.apply.Alarms;
-import kv.member.loop.OutcomeTimes;
+import kv.member.loop.LatencyBySuccess;
 import kv.member.loop.Stopwatch;
 import kv.member.service.lease.expiry.LeaseLoop;
 import kv.member.storage.snapshot.SnapshotInstall;
@@ -38,7 +38,7 @@ final class MemberMetrics {
                 () -> state.store().view().appliedIndex());
         gauge(registry, "etcd_server_proposals_pending",
                 "The current number of pending proposals to commit.",
-                () -> state.registry().size());
+                () -> state.proposalRegistry().size());
         counter(registry, "etcd_server_leader_changes_seen_total",
                 "The number of leader changes seen.", () -> loops.raft().state().leaderChanges());
         counter(registry, "etcd_server_proposals_failed_total",
@@ -123,7 +123,8 @@ final class MemberMetrics {
     /// The histogram of granted lease times. Updated at each grant.
     static MetricRegistry.Histogram grantedSeconds(MetricRegistry registry) {
         return registry.histogram("etcd_debugging_lease_ttl_total",
-                "Bucketed histogram of lease TTLs.", Map.of(), OutcomeTimes.doubling(1, 24));
+                "Bucketed histogram of lease TTLs.", Map.of(),
+                LatencyBySuccess.doublingBuckets(1, 24));
     }
 
     private static void watch(MetricRegistry registry, WatchCounts counts) {
@@ -191,6 +192,6 @@ final class MemberMetrics {
     private static Stopwatch stopwatch(
             MemberEnvironment world, String name, String help, double first, int buckets) {
         return new Stopwatch(world.clock(), world.metrics().histogram(
-                name, help, Map.of(), OutcomeTimes.doubling(first, buckets)));
+                name, help, Map.of(), LatencyBySuccess.doublingBuckets(first, buckets)));
     }
 }

@@ -20,36 +20,36 @@ import kv.api.service.LockService;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
-import kv.member.call.Access;
-import kv.member.call.Availability;
+import kv.member.call.AvailabilityCheck;
+import kv.member.call.CallAuthorizer;
 import kv.member.call.CallOrigin;
-import kv.member.call.Callers;
-import kv.member.call.ClientVersions;
-import kv.member.call.Gate;
-import kv.member.call.RequestTimes;
-import kv.member.call.SlowLog;
-import kv.member.call.WatchTimes;
-import kv.member.call.audit.Audit;
+import kv.member.call.CallerIdentifier;
+import kv.member.call.ClientVersionCounter;
+import kv.member.call.RequestDurationMetrics;
+import kv.member.call.ServiceGate;
+import kv.member.call.SlowCallLog;
+import kv.member.call.WatchSendMetrics;
+import kv.member.call.audit.AuditRecorder;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.limit.LimitCalls;
 import kv.member.call.local.LocalCall;
-import kv.member.call.local.LocalCalls;
-import kv.member.call.traffic.Traffic;
+import kv.member.call.local.LocalCallHandler;
+import kv.member.call.traffic.TrafficMeter;
 import kv.member.cluster.LearnerLimit;
-import kv.member.cluster.peer.LeaderChanges;
+import kv.member.cluster.peer.ApplyRulesAgreement;
+import kv.member.cluster.peer.LeaderChangeWaits;
 import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.peer.RemoteCluster;
-import kv.member.cluster.peer.RuleAgreement;
 import kv.member.cluster.peer.VersionMonitor;
 import kv.member.cluster.reconfiguration.LearnerProgress;
+import kv.member.cluster.reconfiguration.PeerUrlSchemeCheck;
 import kv.member.cluster.reconfiguration.Promotion;
 import kv.member.cluster.reconfiguration.PromotionCounts;
 import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
-import kv.member.cluster.reconfiguration.SchemeRule;
-import kv.member.cluster.version.Deviation;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.EtcdVersions;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.LimitConfig;
 import kv.member.config.ServerConfig;
 import kv.member.consensus.apply.OldestMemberCheck;
@@ -74,22 +74,22 @@ import kv.member.service.auth.Logins;
 import kv.member.service.auth.Passwords;
 import kv.member.service.auth.ReplicatedAuth;
 import kv.member.service.auth.TokenCallers;
-import kv.member.service.auth.plugin.PluginCallers;
-import kv.member.service.auth.plugin.PluginChecks;
+import kv.member.service.auth.plugin.PluginCallerIdentifier;
+import kv.member.service.auth.plugin.PluginCredentialChecker;
 import kv.member.service.concurrency.MemberElection;
 import kv.member.service.concurrency.MemberLock;
 import kv.member.service.lease.LeaderRoutes;
 import kv.member.service.lease.LeaseRouting;
 import kv.member.service.lease.LeaseTimes;
 import kv.member.service.lease.ReplicatedLease;
-import kv.member.service.lease.expiry.LeaderProposals;
+import kv.member.service.lease.expiry.LeaderLeaseProposer;
 import kv.member.service.lease.expiry.LeaseLoop;
 import kv.member.service.maintenance.Defragmentation;
 import kv.member.service.maintenance.MemberMaintenance;
 import kv.member.service.maintenance.StateHashes;
 import kv.member.service.maintenance.StatusReport;
+import kv.member.storage.growth.DataCapacity;
 import kv.member.storage.growth.DataGrowth;
-import kv.member.storage.growth.DataRoom;
 import kv.member.storage.snapshot.SnapshotStreams;
 import kv.net.FileThreads;
 import kv.store.auth.AuthState;
@@ -109,14 +109,14 @@ public final class MemberServices {
     private final DataGrowth growth;
     private final Quota quota;
     private final ServiceContext context;
-    private final Gate gate;
+    private final ServiceGate gate;
     private final VersionMonitor versions;
     private final LeaseLoop leases;
     private final LeaseRouting leaseRouting;
     private final SnapshotStreams snapshots;
     private final Leadership leadership;
     private final Promotion promotion;
-    private final LocalCalls localCalls;
+    private final LocalCallHandler localCalls;
     private final Map<CallOrigin, Services> guarded = new EnumMap<>(CallOrigin.class);
 
     /// @param pool runs reads that may block
@@ -133,16 +133,17 @@ public final class MemberServices {
         survey = newSurvey(kept);
         growth = new DataGrowth(state.id(), config.member().name(), state.store(),
                 !state.engines().durable(), world.memory(), world.metrics());
-        survey.onResponses(all -> room().update(state.cluster().membership().members(), all));
+        survey.setResponseListener(all ->
+                room().update(state.cluster().membership().members(), all));
         context = newContext(pool);
         gate = newGate();
-        var agreement = new RuleAgreement(
+        var agreement = new ApplyRulesAgreement(
                 survey, state.cluster(), this::features, kept::keepsFiles, context.proposer());
         versions = new VersionMonitor(
                 survey, agreement, loops::leadingTerm, state.cluster(), context.proposer());
         leases = newLeases(leaseThread);
         var times = new LeaseTimes(context, leases);
-        LeaderChanges leaderChanges = newLeaderChanges();
+        LeaderChangeWaits leaderChanges = newLeaderChanges();
         leaseRouting = new LeaseRouting(context, times, loops.raft(),
                 new LeaderRoutes(world.network(), leaderChanges), world.clock(), timeoutNs);
         snapshots = new SnapshotStreams(loops.apply(), state.store(), pool::run,
@@ -179,12 +180,12 @@ public final class MemberServices {
     }
 
     private ServiceContext newContext(ReadPool pool) {
-        Callers callers = newCallers();
-        ProposalCheck check = growth.check(
+        CallerIdentifier callers = newCallers();
+        ProposalCheck check = growth.newProposalCheck(
                 new OldestMemberCheck(survey, state.cluster(), state.alarms(), state.store()::view),
-                state.registry(), () -> state.alarms().raised(AlarmType.NOSPACE));
+                state.proposalRegistry(), () -> state.alarms().raised(AlarmType.NOSPACE));
         var proposer = new Proposer(new RequestIds(state.id(), world.clock().unixMs()),
-                state.registry(), world.interceptor().proposals(loops.raft()::propose),
+                state.proposalRegistry(), world.interceptor().proposals(loops.raft()::propose),
                 world.clock(), callers, new Proposer.Limits(
                         loops::backlog, config.limits().maxRequestBytes(), timeoutNs, check));
         return new ServiceContext(proposer, callers,
@@ -192,53 +193,56 @@ public final class MemberServices {
                 state.store()::view, state.cluster(), state.headers());
     }
 
-    private Callers newCallers() {
+    private CallerIdentifier newCallers() {
         Clock clock = world.clock();
-        Callers own = new TokenCallers(state.tokens(), state.store()::view,
+        CallerIdentifier own = new TokenCallers(state.tokens(), state.store()::view,
                 config.auth().byCertificate());
         Supplier<AuthState> users = () -> state.store().view().users();
-        List<PluginChecks> plugins = world.authenticators().entrySet().stream()
-                .map(plugin -> new PluginChecks(plugin.getKey(), plugin.getValue(),
+        List<PluginCredentialChecker> plugins = world.authenticators().entrySet().stream()
+                .map(plugin -> new PluginCredentialChecker(plugin.getKey(), plugin.getValue(),
                         user -> users.get().account(user).isPresent(), clock,
                         config.timing().requestTimeoutMs())).toList();
         return plugins.isEmpty()
-                ? own : new PluginCallers(plugins, own, state.tokens(), users, clock);
+                ? own : new PluginCallerIdentifier(plugins, own, state.tokens(), users, clock);
     }
 
-    private Gate newGate() {
+    private ServiceGate newGate() {
         Clock clock = world.clock();
         long slowNs = config.process().slowRequestNs();
-        return new Gate(clock, new Access(context.callers(), context.view(), context.reads()),
-                new ClientVersions(world.metrics()),
+        return new ServiceGate(clock,
+                new CallAuthorizer(context.callers(), context.view(), context.reads()),
+                new ClientVersionCounter(world.metrics()),
                 newAvailability(),
                 new ClientLimits(clock, () -> context.view().get().users()),
-                new Audit(config.member().name(), config.process().audit().writes(),
+                new AuditRecorder(config.member().name(), config.process().audit().writes(),
                         config.process().audit().maxBytes(), clock, world.metrics()),
-                new RequestTimes(world.metrics()), new SlowLog(clock, slowNs),
-                new WatchTimes(world.metrics()),
-                new Traffic(clock, world.memory().plan().threads(), slowNs), world.traces());
+                new RequestDurationMetrics(world.metrics()), new SlowCallLog(clock, slowNs),
+                new WatchSendMetrics(world.metrics()),
+                new TrafficMeter(clock, world.memory().plan().threadCount(), slowNs),
+                world.traces());
     }
 
-    private Availability newAvailability() {
-        return new Availability(
+    private AvailabilityCheck newAvailability() {
+        return new AvailabilityCheck(
                 () -> !config.cluster().replica()
                         && state.cluster().membership().isLearner(state.id()),
                 () -> loops.reportedView().hasLeader(),
                 TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs()));
     }
 
-    private LocalCalls newLocalCalls(Logins logins, MemberWatch watch) {
-        var calls = new LocalCalls(state.id(),
-                new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::changed,
+    private LocalCallHandler newLocalCalls(Logins logins, MemberWatch watch) {
+        var calls = new LocalCallHandler(state.id(),
+                new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::recordChange,
                 FileThreads.parallel("kvd-local-call"));
-        gate.traffic().export(world.metrics());
-        gate.limits().export(world.metrics());
+        gate.traffic().registerMetrics(world.metrics());
+        gate.limits().registerMetrics(world.metrics());
         calls.add(LocalCall.members(state.cluster()::possibleMembers));
         var learners = new LearnerProgress(loops.raft()::tell,
                 id -> loops.peers().links().activeSinceNs(id) != PeerLinks.NEVER);
         calls.add(LocalCall.forUsers("learners", (_, _) -> learners.report()));
-        calls.add(LocalCall.forRoot("clients", (_, _) -> gate.traffic().clients(watch.count())));
-        calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slow()));
+        calls.add(LocalCall.forRoot("clients",
+                (_, _) -> gate.traffic().clientsReport(watch.count())));
+        calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slowRequestsReport()));
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(config.member().dataDirectory()), gate.limits())
                 .calls().forEach(calls::add);
@@ -249,10 +253,10 @@ public final class MemberServices {
         long configured = config.limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
                 new Quota.Usage(() -> loops.engine().sizes().inUseBytes(),
-                        () -> state.store().tombstones().storedBytes(), room()::overfull),
+                        () -> state.store().tombstones().storedBytes(), room()::isOverfull),
                 state.alarms(), context.proposer(), state.id());
         state.alarms().onGrowth(costBytes -> {
-            if (growth.settled()) {
+            if (growth.isReplayAndCompactionDone()) {
                 made.applied(costBytes);
             }
         });
@@ -267,8 +271,8 @@ public final class MemberServices {
                 remote::program, loops.peers().links()::activeSinceNs);
     }
 
-    private Set<Deviation.Feature> features() {
-        return Stream.of(Deviation.Feature.values()).filter(feature -> switch (feature) {
+    private Set<ApplyDeviation.Feature> features() {
+        return Stream.of(ApplyDeviation.Feature.values()).filter(feature -> switch (feature) {
             case USERS -> context.view().get().users().enabled();
             case NOSPACE -> state.alarms().raised(AlarmType.NOSPACE);
         }).collect(Collectors.toSet());
@@ -276,7 +280,7 @@ public final class MemberServices {
 
     private LeaseLoop newLeases(Wakeup thread) {
         LeaseLoop loop = new LeaseLoop(state.store().lessor(),
-                new LeaderProposals(context.proposer(), survey::kinds, gate.audit(),
+                new LeaderLeaseProposer(context.proposer(), survey::programMix, gate.audit(),
                         loops.raft().state(), loops.apply(), state.store()::view),
                 LeaseLoop.Timing.from(world.clock(),
                         TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs())),
@@ -294,14 +298,14 @@ public final class MemberServices {
                 id -> links.activeSinceNs(id) != PeerLinks.NEVER);
     }
 
-    private LeaderChanges newLeaderChanges() {
-        var changes = new LeaderChanges(loops.raft()::view, world.clock());
+    private LeaderChangeWaits newLeaderChanges() {
+        var changes = new LeaderChangeWaits(loops.raft()::view, world.clock());
         loops.raft().setNewLeaderListener(changes::onNewLeader);
         return changes;
     }
 
     private Promotion newPromotion(Reconfiguration reconfiguration, ReconfigurationRules rules,
-            LeaderChanges leaderChanges) {
+            LeaderChangeWaits leaderChanges) {
         RemoteCluster remote = new RemoteCluster(
                 world.network(), config.timing().requestTimeoutMs());
         return new Promotion(loops.raft(), state.cluster()::membership, reconfiguration,
@@ -327,7 +331,7 @@ public final class MemberServices {
         return new MemberCluster(context, reconfiguration, promotion, new MemberCluster.Rules(
                 config.cluster().strictReconfigCheck(), rules,
                 new LearnerLimit(config.limits().maxLearners()),
-                new SchemeRule(world.network()::dials, survey::kinds),
+                new PeerUrlSchemeCheck(world.network()::dials, survey::programMix),
                 world.clock()));
     }
 
@@ -335,7 +339,7 @@ public final class MemberServices {
         MvccStore store = state.store();
         return new MemberMaintenance(context,
                 new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
-                        state.alarms(), quota.quotaBytes(), room()::fault),
+                        state.alarms(), quota.quotaBytes(), room()::putRefusal),
                 leadership, snapshots,
                 new StateHashes(context, loops.apply(), store, MemberMetrics.hashes(world),
                         MemberMetrics.keyHashes(world)),
@@ -374,24 +378,24 @@ public final class MemberServices {
         return context;
     }
 
-    Gate gate() {
+    ServiceGate gate() {
         return gate;
     }
 
-    LocalCalls localCalls() {
+    LocalCallHandler localCalls() {
         return localCalls;
     }
 
     /// How far the stored data may grow.
-    public DataRoom room() {
-        return growth.room();
+    public DataCapacity room() {
+        return growth.capacity();
     }
 
     /// The quota that this member reports. While it is behind with a compaction, it tells only its
     /// limit, or the leader would compact again for history that is already removed.
-    Program.Room reportedQuota() {
-        return growth.replaying() || state.store().compacting()
-                ? new Program.Room(quota.quotaBytes(), 0) : quota.room();
+    ReportedProgram.Capacity reportedQuota() {
+        return growth.isReplaying() || state.store().compacting()
+                ? new ReportedProgram.Capacity(quota.quotaBytes(), 0) : quota.room();
     }
 
     Quota quota() {

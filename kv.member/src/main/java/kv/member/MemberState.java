@@ -21,7 +21,7 @@ import kv.member.service.auth.token.Tokens;
 import kv.member.storage.Engines;
 import kv.member.storage.IndexFile;
 import kv.member.upkeep.CompactionCosts;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.wal.WalDirectory;
@@ -36,11 +36,11 @@ import kv.store.wal.WalDirectory;
 /// @param alarms active alarms
 /// @param tokens the tokens of logged-in users
 /// @param headers creates the headers of responses
-/// @param registry the proposals in flight
+/// @param proposalRegistry the proposals in flight
 /// @param meters measures requests
 public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore store,
-        Cluster cluster, Alarms alarms, Tokens tokens, Headers headers, ProposalRegistry registry,
-        RequestMeters meters) {
+        Cluster cluster, Alarms alarms, Tokens tokens, Headers headers,
+        ProposalRegistry proposalRegistry, RequestMeters meters) {
 
     /// Opens the state from the write-ahead log and the storage engine. Neither is changed, unless
     /// the member is new or is forced to be a cluster of its own.
@@ -71,8 +71,9 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
 
     private static MemberState of(ServerConfig config, MemberEnvironment world,
             RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
-        ProposalBudget budget = new ProposalBudget(world.memory().bytes(Share.PROPOSALS));
-        world.memory().measure(Share.PROPOSALS, budget::usedBytes);
+        ProposalBudget budget =
+                new ProposalBudget(world.memory().plannedBytes(MemoryShare.PROPOSALS));
+        world.memory().addUsageMeter(MemoryShare.PROPOSALS, budget::usedBytes);
         return new MemberState(recoveredLog, engines, store,
                 new Cluster(store.view().tables(),
                         new LearnerLimit(config.limits().maxLearners())),

@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.member.call.CallOrigin;
-import kv.member.call.local.LocalCalls;
-import kv.member.cluster.version.Program;
+import kv.member.call.local.LocalCallHandler;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.Version;
 import kv.member.service.lease.expiry.LeaderLeases;
-import kv.member.upkeep.HeldHashes;
+import kv.member.upkeep.ChecksumPages;
 import kv.store.schema.MemberRow;
 
 /// A member whose files are open. Any thread; only [#start()] and [#close()] may block.
@@ -22,10 +22,10 @@ import kv.store.schema.MemberRow;
 public interface RunningMember extends AutoCloseable {
 
     /// The path of [#compactionHashes()] on the peer port.
-    String HASHES_PATH = HeldHashes.PATH;
+    String HASHES_PATH = ChecksumPages.HASHES_PATH;
 
     /// The path of [#digests()] on the peer port.
-    String DIGESTS_PATH = HeldHashes.DIGESTS_PATH;
+    String DIGESTS_PATH = ChecksumPages.DIGESTS_PATH;
 
     /// Starts the loops. They replay the log, take part in an election and publish this member.
     void start();
@@ -35,7 +35,7 @@ public interface RunningMember extends AutoCloseable {
     Services services(CallOrigin origin);
 
     /// kvd's own calls, for the client port. Others may be added.
-    LocalCalls localCalls();
+    LocalCallHandler localCalls();
 
     /// The member's id.
     long memberId();
@@ -52,12 +52,12 @@ public interface RunningMember extends AutoCloseable {
     String reportedVersion();
 
     /// The memory for data that the member reports to the others.
-    Program.Room room();
+    ReportedProgram.Capacity room();
 
     /// The quota that the member reports to the others.
-    Program.Room quota();
+    ReportedProgram.Capacity quota();
 
-    /// See [Program#releasedRevision()]. To be called before [#quota()].
+    /// See [ReportedProgram#releasedRevision()]. To be called before [#quota()].
     OptionalLong releasedRevision();
 
     /// The storage version, such as `3.7.0`; `3.5.0` until the cluster version is known.
@@ -97,7 +97,7 @@ public interface RunningMember extends AutoCloseable {
     /// The page [#DIGESTS_PATH], with the digests of the latest compactions.
     String digests();
 
-    /// See [Program#needsHashes()].
+    /// See [ReportedProgram#needsHashes()].
     boolean needsHashes();
 
     /// Reads at most one key, without checking permissions, to test whether reads succeed.

@@ -19,13 +19,13 @@ import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
 import kv.member.backup.BackupThreads;
 import kv.member.call.CallOrigin;
-import kv.member.call.audit.Audit;
-import kv.member.call.local.LocalCalls;
+import kv.member.call.audit.AuditRecorder;
+import kv.member.call.local.LocalCallHandler;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
 import kv.member.cluster.RemovedMember;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.consensus.apply.Alarms;
@@ -38,7 +38,7 @@ import kv.member.loop.LoopThread;
 import kv.member.service.ReadThreads;
 import kv.member.service.lease.expiry.LeaderLeases;
 import kv.member.storage.Engines;
-import kv.member.upkeep.HeldHashes;
+import kv.member.upkeep.ChecksumPages;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerVersion;
 
@@ -61,19 +61,19 @@ public final class ThreadedMember implements RunningMember {
     private final MemberLoops loops;
     private final MemberServices services;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final ReadThreads reads;
+    private final ReadThreads readThreads;
     private final LoopThread raftThread;
-    private final LoopThread wal;
-    private final LoopThread apply;
-    private final LoopThread engine;
-    private final LoopThread leases;
-    private final Optional<HostedLoop> besideLinks;
+    private final LoopThread walThread;
+    private final LoopThread applyThread;
+    private final LoopThread engineThread;
+    private final LoopThread leaseThread;
+    private final Optional<HostedLoop> raftOnLinkThread;
     /// The wake-ups of the three loops that move to other threads when a second voter is added.
-    private final LoopCall raftCall;
-    private final LoopCall walCall;
-    private final LoopCall applyCall;
+    private final LoopCall raftWakeup;
+    private final LoopCall walWakeup;
+    private final LoopCall applyWakeup;
     private final long openedNs;
-    private final AtomicBoolean separated = new AtomicBoolean();
+    private final AtomicBoolean threadsSeparated = new AtomicBoolean();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
     private volatile Optional<EventRecorder> events = Optional.empty();
@@ -81,23 +81,24 @@ public final class ThreadedMember implements RunningMember {
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
         openedNs = world.clock().nowNs();
-        reads = new ReadThreads(world.clock(), failure::complete);
-        raftThread = thread("kvd-raft", world);
-        wal = thread("kvd-wal", world);
-        apply = thread("kvd-apply", world);
-        engine = thread("kvd-engine", world);
-        leases = thread("kvd-lease", world);
-        besideLinks = world.network().thread()
+        readThreads = new ReadThreads(world.clock(), failure::complete);
+        raftThread = newLoopThread("kvd-raft", world);
+        walThread = newLoopThread("kvd-wal", world);
+        applyThread = newLoopThread("kvd-apply", world);
+        engineThread = newLoopThread("kvd-engine", world);
+        leaseThread = newLoopThread("kvd-lease", world);
+        raftOnLinkThread = world.network().thread()
                 .map(links -> new HostedLoop(links, world.clock(), failure::complete));
-        raftCall = new LoopCall(raftThread);
-        walCall = new LoopCall(raftThread);
-        applyCall = new LoopCall(raftThread);
+        raftWakeup = new LoopCall(raftThread);
+        walWakeup = new LoopCall(raftThread);
+        applyWakeup = new LoopCall(raftThread);
         member = new Member(config, bootstrap, engines, world,
-                new MemberLoops.Wakeups(raftCall, walCall, applyCall, engine, leases), reads);
+                new MemberLoops.Wakeups(raftWakeup, walWakeup, applyWakeup, engineThread,
+                        leaseThread), readThreads);
         state = member.state();
         loops = member.loops();
         services = member.services();
-        state.store().awaitEngineBy(engine::await);
+        state.store().awaitEngineBy(engineThread::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
         loops.peers().expulsion().thenRunAsync(
@@ -105,7 +106,7 @@ public final class ThreadedMember implements RunningMember {
                 CompletableFuture.delayedExecutor(REMOVAL_DELAY_MS, TimeUnit.MILLISECONDS));
     }
 
-    private LoopThread thread(String name, MemberEnvironment world) {
+    private LoopThread newLoopThread(String name, MemberEnvironment world) {
         return new LoopThread(name, world.clock(), failure::complete);
     }
 
@@ -130,7 +131,7 @@ public final class ThreadedMember implements RunningMember {
         if (bootstrap.joins()) {
             services.versions().agreement().join(bootstrap.others());
         } else if (converts) {
-            services.versions().agreement().takeOver();
+            services.versions().agreement().onTakeover();
         }
         services.versions().agreement().requireCompatible();
     }
@@ -162,8 +163,8 @@ public final class ThreadedMember implements RunningMember {
         events = Optional.of(member.recordEvents(openedNs, ready));
         List<Loop> behind = member.loopsOfEngineThread();
         behind.add(member.sampler());
-        engine.start(behind);
-        leases.start(List.of(services.leases()));
+        engineThread.start(behind);
+        leaseThread.start(List.of(services.leases()));
         separateThreads(membership()); // before the first turn, which may apply a large entry
         raftThread.start(member.loopsOfOneThread());
         backup.ifPresent(BackupThreads::start);
@@ -173,21 +174,21 @@ public final class ThreadedMember implements RunningMember {
     /// Moves the loops to separate threads once there is a second voter: the leader has to send
     /// heartbeats even while the disk is slow or a large change is applied.
     private void separateThreads(Membership now) {
-        if (now.voters().size() > 1 && separated.compareAndSet(false, true)) {
+        if (now.voters().size() > 1 && threadsSeparated.compareAndSet(false, true)) {
             raftThread.part(this::moveLoops);
         }
     }
 
     private List<? extends Loop> moveLoops(List<? extends Loop> together) {
-        walCall.redirect(wal);
-        applyCall.redirect(apply);
-        wal.resume(List.of(loops.wal()));
-        apply.resume(List.of(loops.apply()));
-        if (besideLinks.isEmpty()) {
+        walWakeup.redirect(walThread);
+        applyWakeup.redirect(applyThread);
+        walThread.resume(List.of(loops.wal()));
+        applyThread.resume(List.of(loops.apply()));
+        if (raftOnLinkThread.isEmpty()) {
             return together.subList(0, 1);
         }
-        raftCall.redirect(besideLinks.get());
-        besideLinks.get().resume(together.getFirst());
+        raftWakeup.redirect(raftOnLinkThread.get());
+        raftOnLinkThread.get().resume(together.getFirst());
         return List.of();
     }
 
@@ -201,17 +202,17 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
-    public LocalCalls localCalls() {
+    public LocalCallHandler localCalls() {
         return services.localCalls();
     }
 
     /// The member's audit log, which has no sinks until the caller adds them.
-    public Audit audit() {
+    public AuditRecorder audit() {
         return services.gate().audit();
     }
 
     /// Clears the traffic statistics of clients, so that the warm-up does not appear as a client.
-    public void forgetClients() {
+    public void clearClientTraffic() {
         services.gate().traffic().clear();
     }
 
@@ -231,12 +232,12 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
-    public Program.Room room() {
-        return services.growth().report();
+    public ReportedProgram.Capacity room() {
+        return services.growth().reportedCapacity();
     }
 
     @Override
-    public Program.Room quota() {
+    public ReportedProgram.Capacity quota() {
         return services.reportedQuota();
     }
 
@@ -247,7 +248,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public String reportedVersion() {
-        PeerVersion own = services.versions().survey().own();
+        PeerVersion own = services.versions().survey().localVersion();
         return Version.ETCD.startsWith(own + ".") ? Version.ETCD : ClusterVersions.text(own);
     }
 
@@ -297,7 +298,7 @@ public final class ThreadedMember implements RunningMember {
 
     @Override
     public String compactionHashes() {
-        return HeldHashes.text(state.store().committer().hashes().newestFirst());
+        return ChecksumPages.hashesText(state.store().committer().hashes().newestFirst());
     }
 
     @Override
@@ -352,28 +353,29 @@ public final class ThreadedMember implements RunningMember {
     /// kvd-engine stops after kvd-apply, so that it commits the last changes.
     @Override
     public void close() {
-        events.ifPresent(EventRecorder::stopping);
+        events.ifPresent(EventRecorder::onStopping);
         if (!failure.isDone()) {
-            backup.ifPresentOrElse(threads -> threads.flushAround(this::handOver), this::handOver);
+            backup.ifPresentOrElse(threads -> threads.flushAround(this::handOverLeadership),
+                    this::handOverLeadership);
         }
         backup.ifPresent(BackupThreads::close);
         raftThread.close();
-        besideLinks.ifPresent(HostedLoop::close);
-        wal.close();
-        apply.close();
-        leases.close();
+        raftOnLinkThread.ifPresent(HostedLoop::close);
+        walThread.close();
+        applyThread.close();
+        leaseThread.close();
         state.store().stopReads();
         loops.peers().close();
-        engine.close();
+        engineThread.close();
         state.recoveredLog().wal().close(); // its loop may have failed, or never run
-        reads.close();
+        readThreads.close();
         state.tokens().stopReloading();
         member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
-        events.ifPresent(recorder -> recorder.stopped(Optional.ofNullable(failure.getNow(null))));
+        events.ifPresent(recorder -> recorder.onStopped(Optional.ofNullable(failure.getNow(null))));
     }
 
-    private void handOver() {
+    private void handOverLeadership() {
         CompletableFuture.anyOf(services.leadership().handOver(), failure).join();
     }
 }

@@ -5,8 +5,8 @@
 /// - [ThreadedMember] runs the loops on threads. A simulation runs them on a single thread instead.
 /// - [RunningMember] is what the server and its HTTP handlers see of it.
 ///
-/// Read [kv.member.call.Gate] for the way of a call to its service, and [MemberLoops] for that of a
-/// write from there on.
+/// Read [kv.member.call.ServiceGate] for the way of a call to its service, and [MemberLoops] for
+/// that of a write from there on.
 ///
 /// | Package | Topic |
 /// |---|---|

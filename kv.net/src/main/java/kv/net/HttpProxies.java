@@ -17,13 +17,13 @@ public final class HttpProxies {
 
     private final Optional<Url> http;
     private final Optional<Url> https;
-    private final List<String> exceptions;
+    private final List<String> noProxyEntries;
 
     /// Reads the proxy variables from an environment. A value that is not a URL means no proxy.
     public HttpProxies(Map<String, String> environment) {
-        http = variable(environment, "HTTP_PROXY").flatMap(HttpProxies::proxy);
-        https = variable(environment, "HTTPS_PROXY").flatMap(HttpProxies::proxy);
-        exceptions = Stream.of(variable(environment, "NO_PROXY").orElse("").split(","))
+        http = variable(environment, "HTTP_PROXY").flatMap(HttpProxies::parseProxy);
+        https = variable(environment, "HTTPS_PROXY").flatMap(HttpProxies::parseProxy);
+        noProxyEntries = Stream.of(variable(environment, "NO_PROXY").orElse("").split(","))
                 .map(entry -> entry.strip().toLowerCase(Locale.ROOT))
                 .filter(entry -> !entry.isEmpty()).toList();
     }
@@ -34,7 +34,7 @@ public final class HttpProxies {
                 .filter(value -> !value.isEmpty()).findFirst();
     }
 
-    private static Optional<Url> proxy(String text) {
+    private static Optional<Url> parseProxy(String text) {
         try {
             return Optional.of(Url.parse(text.contains("://") ? text : "http://" + text));
         } catch (IllegalArgumentException _) {
@@ -44,12 +44,12 @@ public final class HttpProxies {
 
     /// The proxy for HTTP requests to a URL; empty for a direct connection.
     public Optional<Url> forHttp(Url target) {
-        return (target.secure() ? https : http).filter(_ -> !direct(target));
+        return (target.secure() ? https : http).filter(_ -> !bypassesProxy(target));
     }
 
     /// The proxy for gRPC, which needs a tunnel and so takes `HTTPS_PROXY` also without TLS.
     public Optional<Url> forGrpc(Url target) {
-        return https.filter(_ -> !direct(target));
+        return https.filter(_ -> !bypassesProxy(target));
     }
 
     /// Returns where to connect to a proxy.
@@ -63,9 +63,9 @@ public final class HttpProxies {
         return proxy.address();
     }
 
-    private boolean direct(Url target) {
+    private boolean bypassesProxy(Url target) {
         return !target.isTcp() || target.host().isEmpty() || target.isLoopback()
-                || exceptions.stream().anyMatch(entry -> matches(entry, target.address()));
+                || noProxyEntries.stream().anyMatch(entry -> matches(entry, target.address()));
     }
 
     /// Whether an entry of `NO_PROXY` matches the target. An entry is `*`, a network, or an address

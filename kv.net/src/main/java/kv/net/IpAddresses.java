@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 public final class IpAddresses {
 
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-    private static final String DOTTED = "(" + OCTET + "\\.){3}" + OCTET;
-    private static final Pattern IPV4 = Pattern.compile(DOTTED);
+    private static final String DOTTED_QUAD = "(" + OCTET + "\\.){3}" + OCTET;
+    private static final Pattern IPV4 = Pattern.compile(DOTTED_QUAD);
     private static final Pattern IPV6 =
-            Pattern.compile("([0-9a-fA-F]{0,4}:){2,8}([0-9a-fA-F]{0,4}|" + DOTTED + ")");
+            Pattern.compile("([0-9a-fA-F]{0,4}:){2,8}([0-9a-fA-F]{0,4}|" + DOTTED_QUAD + ")");
 
     private IpAddresses() {
     }
@@ -36,13 +36,13 @@ public final class IpAddresses {
         try {
             InetAddress address = InetAddress.ofLiteral(bare);
             return Optional.of(zone.isEmpty() || !(address instanceof Inet6Address) ? address
-                    : Inet6Address.getByAddress(null, address.getAddress(), index(zone)));
+                    : Inet6Address.getByAddress(null, address.getAddress(), interfaceIndex(zone)));
         } catch (IllegalArgumentException | UnknownHostException _) {
             return Optional.empty();
         }
     }
 
-    private static int index(String zone) {
+    private static int interfaceIndex(String zone) {
         if (zone.matches("[0-9]{1,9}")) {
             return Integer.parseInt(zone);
         }

@@ -17,11 +17,11 @@ public final class RefusalLog {
     static final int MAX_KINDS = 100;
 
     private final Consumer<String> warn;
-    private final Executor afterAMinute;
+    private final Executor reportScheduler;
     /// The number of repetitions of each kind that are not logged yet. A report is scheduled while
     /// the map is not empty. This object's lock guards the map and `overflowCount`.
-    private final Map<String, Long> repeats = new LinkedHashMap<>();
-    private long others;
+    private final Map<String, Long> repeatCounts = new LinkedHashMap<>();
+    private long overflowCount;
 
     /// @param log receives the repetition counts once a minute
     public RefusalLog(System.Logger log) {
@@ -29,9 +29,9 @@ public final class RefusalLog {
                 CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
     }
 
-    RefusalLog(Consumer<String> warn, Executor afterAMinute) {
+    RefusalLog(Consumer<String> warn, Executor reportScheduler) {
         this.warn = warn;
-        this.afterAMinute = afterAMinute;
+        this.reportScheduler = reportScheduler;
     }
 
     /// An address without its port, which differs with each connection.
@@ -43,32 +43,32 @@ public final class RefusalLog {
     ///
     /// @param kind who was refused and why; it begins the log line with the repetition count
     public synchronized boolean isNew(String kind) {
-        if (repeats.computeIfPresent(kind, (_, count) -> count + 1) != null) {
+        if (repeatCounts.computeIfPresent(kind, (_, count) -> count + 1) != null) {
             return false;
         }
-        if (repeats.size() == MAX_KINDS) {
-            others++;
+        if (repeatCounts.size() == MAX_KINDS) {
+            overflowCount++;
             return false;
         }
-        if (repeats.isEmpty()) {
-            afterAMinute.execute(this::report);
+        if (repeatCounts.isEmpty()) {
+            reportScheduler.execute(this::logRepeatCounts);
         }
-        repeats.put(kind, 0L);
+        repeatCounts.put(kind, 0L);
         return true;
     }
 
-    private synchronized void report() {
-        repeats.values().removeIf(count -> count == 0);
-        repeats.forEach((kind, count) ->
+    private synchronized void logRepeatCounts() {
+        repeatCounts.values().removeIf(count -> count == 0);
+        repeatCounts.forEach((kind, count) ->
                 warn.accept(kind + " (" + count + " more in the last minute)"));
-        repeats.replaceAll((_, _) -> 0L);
-        if (others > 0) {
+        repeatCounts.replaceAll((_, _) -> 0L);
+        if (overflowCount > 0) {
             warn.accept("refusals of other addresses or for other reasons were not logged ("
-                    + others + " in the last minute)");
-            others = 0;
+                    + overflowCount + " in the last minute)");
+            overflowCount = 0;
         }
-        if (!repeats.isEmpty()) {
-            afterAMinute.execute(this::report);
+        if (!repeatCounts.isEmpty()) {
+            reportScheduler.execute(this::logRepeatCounts);
         }
     }
 }

@@ -18,8 +18,8 @@ public record Url(String text, String scheme, Optional<String> user, String auth
 
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
-    private static final String TLS = "+tls";
-    private static final Pattern NOT_IN_URI = Pattern.compile("[ \"<>\\\\^`{|}]");
+    private static final String TLS_SUFFIX = "+tls";
+    private static final Pattern ILLEGAL_URI_CHARS = Pattern.compile("[ \"<>\\\\^`{|}]");
 
     /// @throws IllegalArgumentException if Go would refuse the text; the message is Go's
     public static Url parse(String text) {
@@ -35,29 +35,29 @@ public record Url(String text, String scheme, Optional<String> user, String auth
 
     /// The host, without the brackets around an IPv6 address; may be empty.
     public String host() {
-        String host = authority.substring(0, portMark());
+        String host = authority.substring(0, portColonIndex());
         return host.startsWith("[") && host.endsWith("]")
                 ? host.substring(1, host.length() - 1) : host;
     }
 
     /// Whether a colon follows the host. The number after it may be missing.
-    public boolean hasPortMark() {
-        return portMark() < authority.length();
+    public boolean hasPortColon() {
+        return portColonIndex() < authority.length();
     }
 
     /// The port, which may be too large for TCP; -1 if there is none.
     public int port() {
-        if (portMark() + 1 >= authority.length()) {
+        if (portColonIndex() + 1 >= authority.length()) {
             return -1;
         }
         try {
-            return Integer.parseInt(authority.substring(portMark() + 1));
+            return Integer.parseInt(authority.substring(portColonIndex() + 1));
         } catch (NumberFormatException _) {
             return Integer.MAX_VALUE;
         }
     }
 
-    private int portMark() {
+    private int portColonIndex() {
         int colon = authority.lastIndexOf(':');
         return colon >= 0 && UrlParser.isPort(authority.substring(colon))
                 ? colon : authority.length();
@@ -71,8 +71,8 @@ public record Url(String text, String scheme, Optional<String> user, String auth
     /// The scheme of the same transport without TLS.
     public String plainScheme() {
         return isTcp() ? "http" : isUnix() ? "unix"
-                : scheme.endsWith(TLS) ? scheme.substring(0, scheme.length() - TLS.length())
-                : scheme;
+                : scheme.endsWith(TLS_SUFFIX)
+                ? scheme.substring(0, scheme.length() - TLS_SUFFIX.length()) : scheme;
     }
 
     /// Whether the scheme is `http` or `https`.
@@ -86,7 +86,7 @@ public record Url(String text, String scheme, Optional<String> user, String auth
     }
 
     /// Whether etcd knows the scheme. Any other needs a transport plugin.
-    public boolean isOfEtcd() {
+    public boolean hasEtcdScheme() {
         return isTcp() || isUnix();
     }
 
@@ -106,8 +106,8 @@ public record Url(String text, String scheme, Optional<String> user, String auth
     /// @throws IllegalArgumentException if a [URI] cannot hold it
     public URI toUri() {
         // Leave a URL with such a character in its host alone: Go refuses the escape there.
-        String escaped = NOT_IN_URI.matcher(authority).find() ? text
-                : NOT_IN_URI.matcher(text).replaceAll(found ->
+        String escaped = ILLEGAL_URI_CHARS.matcher(authority).find() ? text
+                : ILLEGAL_URI_CHARS.matcher(text).replaceAll(found ->
                         String.format("%%%02X", (int) found.group().charAt(0)));
         try {
             return new URI(escaped);

@@ -18,7 +18,7 @@ final class UrlParser {
     private static final Pattern PARTS = Pattern.compile(
             "((?<scheme>[a-zA-Z][a-zA-Z0-9+.-]*):)?(?<body>[^?#]*)[^#]*(?<fragment>.*)",
             Pattern.DOTALL);
-    private static final Pattern CONTROL = Pattern.compile("[^#]*[\\x00-\\x1f\\x7f]");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[^#]*[\\x00-\\x1f\\x7f]");
     private static final Pattern USER = Pattern.compile("[-\\w.:~!$&'()*+,;=%@]*");
     private static final Pattern PORT = Pattern.compile("(:[0-9]*)?");
     private static final String HOST_PUNCTUATION = "-_.~!$&'()*+,;=:[]<>\"";
@@ -38,26 +38,26 @@ final class UrlParser {
 
     Url url() {
         Matcher parts = PARTS.matcher(text);
-        if (!parts.matches() || CONTROL.matcher(text).lookingAt()) {
-            throw refusal("net/url: invalid control character in URL");
+        if (!parts.matches() || CONTROL_CHARACTER.matcher(text).lookingAt()) {
+            throw parseError("net/url: invalid control character in URL");
         }
         if (text.startsWith(":")) {
-            throw refusal("missing protocol scheme");
+            throw parseError("missing protocol scheme");
         }
         String scheme = Optional.ofNullable(parts.group("scheme")).orElse("");
-        Url url = withBody(scheme.toLowerCase(Locale.ROOT), parts.group("body"));
+        Url url = parseBody(scheme.toLowerCase(Locale.ROOT), parts.group("body"));
         decode(parts.group("fragment"));
         return url;
     }
 
     /// @param body what is between the scheme and the query
-    private Url withBody(String scheme, String body) {
+    private Url parseBody(String scheme, String body) {
         String whole = scheme + text.substring(scheme.length());
         if (!scheme.isEmpty() && !body.startsWith("/")) {
             return new Url(whole, scheme, Optional.empty(), "", "");
         }
         if (body.split("/", 2)[0].contains(":")) {
-            throw refusal("first path segment in URL cannot contain colon");
+            throw parseError("first path segment in URL cannot contain colon");
         }
         if (!body.startsWith("//") || scheme.isEmpty() && body.startsWith("///")) {
             return new Url(whole, scheme, Optional.empty(), "", decode(body));
@@ -72,17 +72,17 @@ final class UrlParser {
 
     private String user(String user) {
         if (!USER.matcher(user).matches()) {
-            throw refusal("net/url: invalid userinfo");
+            throw parseError("net/url: invalid userinfo");
         }
         return Stream.of(user.split(":", 2)).map(this::decode).collect(Collectors.joining(":"));
     }
 
     private String authority(String scheme, String authority) {
         if (authority.lastIndexOf('[') > 0) {
-            throw refusal("invalid IP-literal");
+            throw parseError("invalid IP-literal");
         }
         if (authority.startsWith("[")) {
-            return bracketed(authority);
+            return parseBracketedHost(authority);
         }
         // Other schemes may have colons in the host.
         boolean web = scheme.equals("http") || scheme.equals("https");
@@ -91,37 +91,37 @@ final class UrlParser {
         return host(authority);
     }
 
-    private String bracketed(String authority) {
+    private String parseBracketedHost(String authority) {
         int end = authority.lastIndexOf(']');
         if (end < 0) {
-            throw refusal("missing ']' in host");
+            throw parseError("missing ']' in host");
         }
         String port = authority.substring(end + 1);
         requirePort(port);
         String inside = authority.substring(1, end);
         int zone = (inside + ZONE_MARK).indexOf(ZONE_MARK);
         String address = host(inside.substring(0, zone)) + decode(inside.substring(zone),
-                UrlParser::isOfHost, b -> b == '%' || b == ' ' || b < ASCII_END && isOfHost(b));
+                UrlParser::isHostByte, b -> b == '%' || b == ' ' || b < ASCII_END && isHostByte(b));
         if (IpAddresses.parse(address).isEmpty()) {
-            throw refusal("invalid host: " + quoted(address) + " is not an IPv6 address");
+            throw parseError("invalid host: " + quoted(address) + " is not an IPv6 address");
         }
         if (!address.contains(":")) {
-            throw refusal("invalid IP-literal");
+            throw parseError("invalid IP-literal");
         }
         return "[" + address + "]" + port;
     }
 
     private void requirePort(String port) {
         if (!isPort(port)) {
-            throw refusal("invalid port " + quoted(port) + " after host");
+            throw parseError("invalid port " + quoted(port) + " after host");
         }
     }
 
     private String host(String host) {
-        return decode(host, UrlParser::isOfHost, b -> b == '%' || b >= ASCII_END);
+        return decode(host, UrlParser::isHostByte, b -> b == '%' || b >= ASCII_END);
     }
 
-    private static boolean isOfHost(int b) {
+    private static boolean isHostByte(int b) {
         return b >= ASCII_END || Character.isLetterOrDigit(b) || HOST_PUNCTUATION.indexOf(b) >= 0;
     }
 
@@ -140,28 +140,29 @@ final class UrlParser {
             char next = bytes.charAt(at);
             if (next == '%') {
                 decoded.write(
-                        escape(bytes.substring(at, Math.min(at + 3, bytes.length())), escaped));
+                        decodeEscape(bytes.substring(at, Math.min(at + 3, bytes.length())),
+                                escaped));
                 at += 3;
             } else if (plain.test(next)) {
                 decoded.write(next);
                 at++;
             } else {
-                throw refusal("invalid character " + quoted("" + next) + " in host name");
+                throw parseError("invalid character " + quoted("" + next) + " in host name");
             }
         }
         return decoded.toString(StandardCharsets.UTF_8);
     }
 
-    private int escape(String escape, IntPredicate allowed) {
+    private int decodeEscape(String escape, IntPredicate allowed) {
         if (!escape.matches("%\\p{XDigit}{2}")
                 || !allowed.test(HexFormat.fromHexDigits(escape, 1, 3))) {
-            throw refusal("invalid URL escape " + quoted(new String(
+            throw parseError("invalid URL escape " + quoted(new String(
                     escape.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
         }
         return HexFormat.fromHexDigits(escape, 1, 3);
     }
 
-    private IllegalArgumentException refusal(String reason) {
+    private IllegalArgumentException parseError(String reason) {
         return new IllegalArgumentException("parse " + quoted(text) + ": " + reason);
     }
 

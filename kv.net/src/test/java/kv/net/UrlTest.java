@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class UrlTest {
 
-    private static final String PIECES = ":/@[]%?# _.0129af\\\"<|\n\u00fc";
+    private static final String MUTATION_CHARS = ":/@[]%?# _.0129af\\\"<|\n\u00fc";
 
     /// Each line has a text, and its parts or the error as `url.Parse` of Go 1.26.8 gave them.
     private static List<String[]> recorded() throws IOException {
@@ -27,10 +27,10 @@ class UrlTest {
         }
     }
 
-    private static String verdict(String text) {
+    private static String parseResult(String text) {
         try {
             Url url = Url.parse(text);
-            String port = url.hasPortMark() ? url.authority().replaceFirst(".*:", "") : "";
+            String port = url.hasPortColon() ? url.authority().replaceFirst(".*:", "") : "";
             return String.join("\t", url.scheme(), url.user().orElse("-"), url.authority(),
                     url.host(), port, url.path(), ".");
         } catch (IllegalArgumentException e) {
@@ -44,7 +44,7 @@ class UrlTest {
     void agreesWithGo() throws IOException {
         List<String[]> lines = recorded();
         assertTrue(lines.size() > 500);
-        lines.forEach(line -> assertEquals(line[1], verdict(line[0]), line[0]));
+        lines.forEach(line -> assertEquals(line[1], parseResult(line[0]), line[0]));
     }
 
     @Test
@@ -55,7 +55,7 @@ class UrlTest {
         for (int i = 0; i < 10_000; i++) {
             var text = new StringBuilder(lines.get(random.nextInt(lines.size()))[0]);
             text.insert(random.nextInt(text.length() + 1),
-                    PIECES.charAt(random.nextInt(PIECES.length())));
+                    MUTATION_CHARS.charAt(random.nextInt(MUTATION_CHARS.length())));
             URI carried;
             try {
                 carried = Url.parse(text.toString()).toUri();
@@ -63,7 +63,8 @@ class UrlTest {
                 assertTrue(e.getMessage().startsWith("parse \""), e.getMessage());
                 continue;
             }
-            assertEquals(verdict(text.toString()), verdict(carried.toString()), text.toString());
+            assertEquals(parseResult(text.toString()), parseResult(carried.toString()),
+                    text.toString());
             converted++;
         }
         assertTrue(converted > 1_000);

@@ -13,8 +13,8 @@ import kv.raft.model.RaftConfig.Limits;
 import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SoftState.RoleKind;
+import kv.raft.testing.BoundedLoops;
 import kv.raft.testing.MemoryLog;
-import kv.raft.testing.Rounds;
 
 /// A Raft node with id 1. The test plays the other members of its cluster. Pre-vote and
 /// check-quorum are off, and every write is durable at once.
@@ -109,7 +109,7 @@ final class Puppet {
     /// Processes the output of the member and returns all messages that it sends.
     List<Message> take() {
         List<Message> sent = new ArrayList<>();
-        Rounds.repeatWhile(node::hasReady, () -> {
+        BoundedLoops.repeatWhile(node::hasReady, () -> {
             Ready ready = node.ready();
             sent.addAll(ready.messages());
             disk.write(ready.persist());

@@ -27,7 +27,7 @@ import kv.raft.model.Message.VoteResponse;
 import kv.raft.model.ReadState;
 import kv.raft.model.SnapshotMeta;
 import kv.raft.model.SoftState.RoleKind;
-import kv.raft.testing.Rounds;
+import kv.raft.testing.BoundedLoops;
 import kv.raft.testing.Text;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -165,7 +165,7 @@ class RaftPaperTest {
             TreeSet<Integer> timeouts = new TreeSet<>();
             for (int draw = 0; draw < 10; draw++) {
                 Puppet other = new Puppet(draw, new long[] {1, 2, 3});
-                int ticks = Rounds.repeatWhile(
+                int ticks = BoundedLoops.repeatWhile(
                         () -> other.role() == RoleKind.FOLLOWER, () -> other.tick(1));
                 timeouts.add(ticks);
             }

@@ -22,8 +22,8 @@ import kv.raft.model.RaftConfig;
 import kv.raft.model.ReadState;
 import kv.raft.model.Ready;
 import kv.raft.model.SoftState.RoleKind;
+import kv.raft.testing.BoundedLoops;
 import kv.raft.testing.MemoryLog;
-import kv.raft.testing.Rounds;
 import kv.raft.testing.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,7 +181,7 @@ class SoleVoterTest {
     }
 
     private void drive() {
-        Rounds.repeatWhile(node::hasReady, () -> {
+        BoundedLoops.repeatWhile(node::hasReady, () -> {
             Ready ready = node.ready();
             sent.addAll(ready.messages());
             log.write(ready.persist());

@@ -12,7 +12,7 @@ import kv.member.RunningMember;
 import kv.member.config.RefusedStart;
 import kv.server.assembly.Host;
 import kv.server.assembly.LibraryCheck;
-import kv.server.assembly.Startup;
+import kv.server.assembly.ServerLifecycle;
 
 /// A server in this JVM: a member with its ports, or an HTTP proxy if the flags ask for one.
 ///
@@ -29,9 +29,9 @@ import kv.server.assembly.Startup;
 /// from the class path or the module path. Several servers can run in one JVM. Any thread.
 public final class Kvd implements AutoCloseable {
 
-    private final Startup startup;
+    private final ServerLifecycle startup;
 
-    private Kvd(Startup startup) {
+    private Kvd(ServerLifecycle startup) {
         this.startup = startup;
     }
 
@@ -46,7 +46,7 @@ public final class Kvd implements AutoCloseable {
     /// start are refused, with the error that has stopped the member, or with a
     /// [java.util.concurrent.CancellationException] if the server is closed first.
     public CompletableFuture<Void> ready() {
-        return translated(startup.ready());
+        return withStartException(startup.ready());
     }
 
     /// Completes when the server has released its ports and its data directory.
@@ -54,7 +54,7 @@ public final class Kvd implements AutoCloseable {
     /// The future fails with the reason if the server has stopped by itself, for example after a
     /// failed sync or because the member was removed from its cluster.
     public CompletableFuture<Void> stopped() {
-        return translated(startup.stopped());
+        return withStartException(startup.stopped());
     }
 
     /// The addresses on which the server listens for clients, with the assigned port in place of 0.
@@ -88,7 +88,7 @@ public final class Kvd implements AutoCloseable {
 
     /// Returns a copy of a future that fails with [StartException] if the start is refused. Callers
     /// cannot complete the server's original through the copy.
-    private static CompletableFuture<Void> translated(CompletableFuture<Void> own) {
+    private static CompletableFuture<Void> withStartException(CompletableFuture<Void> own) {
         var result = new CompletableFuture<Void>();
         own.whenComplete((_, failure) -> {
             switch (failure) {
@@ -161,7 +161,7 @@ public final class Kvd implements AutoCloseable {
         /// its log. Not for other callers: the type of the parameter is not exported to them.
         public Kvd start(Host host) {
             try {
-                return new Kvd(Startup.run(
+                return new Kvd(ServerLifecycle.run(
                         List.copyOf(arguments), environment, List.copyOf(transports), host));
             } catch (RefusedStart refusal) {
                 throw new StartException(refusal);

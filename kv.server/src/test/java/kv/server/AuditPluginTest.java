@@ -25,7 +25,8 @@ public class AuditPluginTest {
     @Test
     void aPluginHearsOfAutomaticCompactionsWithoutAFile(@TempDir Path folder)
             throws IOException, InterruptedException {
-        PluginJars.plain(folder.resolve("plugins/a.jar"), AuditProvider.class, AuditPlugin.class);
+        PluginJars.writePlainJar(folder.resolve("plugins/a.jar"), AuditProvider.class,
+                AuditPlugin.class);
         try (TestServer member = TestServer.start(folder.resolve("data"), "--audit-file=off",
                 "--plugin-dir=" + folder.resolve("plugins"), "--auto-compaction-retention=100ms",
                 "--heartbeat-interval=10", "--election-timeout=100")) {

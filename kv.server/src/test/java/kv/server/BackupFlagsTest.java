@@ -35,7 +35,7 @@ class BackupFlagsTest {
                 server.ask("/v3/kv/put", PUT);
             }
             assertEquals(3600,
-                    TestServer.sum(server.ask("/metrics", ""), "kvd_backup_max_lag_seconds"));
+                    TestServer.metricSum(server.ask("/metrics", ""), "kvd_backup_max_lag_seconds"));
         }
 
         try (Stream<Path> files = Files.walk(backup)) {

@@ -72,7 +72,7 @@ class FlagEffectsTest {
     }
 
     private static double metric(String series) throws IOException {
-        return TestServer.sum(TestServer.ask(URI.create(metricsUrl), "/metrics", ""), series);
+        return TestServer.metricSum(TestServer.ask(URI.create(metricsUrl), "/metrics", ""), series);
     }
 
     private static void assertHas(String part, String text) {

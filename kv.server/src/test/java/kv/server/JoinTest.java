@@ -54,13 +54,13 @@ class JoinTest {
         }
 
         @Override
-        public void configured(ServerConfig config, Runnable given) {
+        public void onConfigured(ServerConfig config, Runnable given) {
             stop = given;
             stops.add(given);
         }
 
         @Override
-        public void working() {
+        public void onStartProgress() {
             waits.complete(null);
         }
     }
@@ -169,7 +169,7 @@ class JoinTest {
         await(replica, "/readyz", "", "200 OK");
         await(replica, "/kvd/join", "", "'state':'replica'");
         await(first, "/kvd/learners", "", "':0}");
-        assertEquals(1, TestServer.sum(replica.ask("/metrics", ""),
+        assertEquals(1, TestServer.metricSum(replica.ask("/metrics", ""),
                 "kvd_server_learner_state replica"));
         await(replica, "/v3/lease/grant", "{'TTL':600}", "'ID'");
         String lease = await(replica, "/v3/lease/leases", "{}", "'ID'")
@@ -187,7 +187,8 @@ class JoinTest {
                 "Grpc-Metadata-hasleader: true").contains("no leader")) {
             LockSupport.parkNanos(PAUSE_NS);
         }
-        assertEquals(0, TestServer.sum(replica.ask("/metrics", ""), "etcd_server_has_leader"));
+        assertEquals(0,
+                TestServer.metricSum(replica.ask("/metrics", ""), "etcd_server_has_leader"));
         assertTrue(replica.ask("/v3/maintenance/status", "{}").contains("no leader"));
         assertTrue(replica.ask("/health", "").contains("RAFT NO LEADER"));
         network.heal("b");
@@ -204,7 +205,8 @@ class JoinTest {
     void aMemberThatWouldStopTheWritesIsNotAdded() throws IOException {
         TestServer first = start("a", "--memory-limit=512m", "--quota-backend-bytes=4000000000");
         String put = "{'key':'YQ==','value':'" + "A".repeat(1 << 20) + "'}";
-        while (TestServer.sum(first.ask("/metrics", ""), "kvd_data_needed_bytes") < 32 << 20) {
+        while (TestServer.metricSum(first.ask("/metrics", ""), "kvd_data_needed_bytes")
+                < 32 << 20) {
             await(first, "/v3/kv/put", put, "'revision'");
         }
 
@@ -280,6 +282,7 @@ class JoinTest {
         third.stop.run();
 
         third.server.join().kvd().stopped().join();
-        assertEquals(1, TestServer.sum(learner.ask("/metrics", ""), "etcd_server_is_learner"));
+        assertEquals(1,
+                TestServer.metricSum(learner.ask("/metrics", ""), "etcd_server_is_learner"));
     }
 }

@@ -168,7 +168,7 @@ class KvdTest {
     void stopsByItselfIfTheLastStepIsRefused() {
         try (Kvd server = member("a").start(new Host() {
             @Override
-            public void serving(URI client, Optional<URI> console,
+            public void onServing(URI client, Optional<URI> console,
                     Supplier<CompletableFuture<Void>> probe) {
                 throw new IllegalStateException("planted");
             }
@@ -191,7 +191,7 @@ class KvdTest {
     void aStopDuringTheStartIsNoFailure() {
         Kvd server = member("a").start(new Host() {
             @Override
-            public void configured(ServerConfig config, Runnable stop) {
+            public void onConfigured(ServerConfig config, Runnable stop) {
                 stop.run();
             }
         });

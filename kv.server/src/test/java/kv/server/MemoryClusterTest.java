@@ -145,7 +145,7 @@ class MemoryClusterTest {
         await(members.get(awaitLeader()), "/kvd/integrity", "", "'revision':2,'different':[]");
         String hash = first.ask("/v3/maintenance/hashkv", "{'revision':2}");
         assertTrue(hash.contains("'compact_revision':'" + hashedAfter + "'"), hash);
-        while (TestServer.sum(members.getFirst().ask("/metrics", ""),
+        while (TestServer.metricSum(members.getFirst().ask("/metrics", ""),
                 "kvd_files_verified_timestamp_seconds") == 0) {
             LockSupport.parkNanos(PAUSE_NS);
         }
@@ -167,8 +167,8 @@ class MemoryClusterTest {
         await(first, "/metrics", "", "\netcd_debugging_mvcc_db_compaction_keys_total 5");
         TestServer leader = members.get(awaitLeader());
         String hashes = "etcd_mvcc_hash_rev_duration_seconds_count";
-        double before = TestServer.sum(leader.ask("/metrics", ""), hashes);
-        while (TestServer.sum(leader.ask("/metrics", ""), hashes) < before + 8) {
+        double before = TestServer.metricSum(leader.ask("/metrics", ""), hashes);
+        while (TestServer.metricSum(leader.ask("/metrics", ""), hashes) < before + 8) {
             LockSupport.parkNanos(PAUSE_NS);
         }
         assertFalse(leader.ask("/v3/maintenance/alarm", "{}").contains("CORRUPT"));

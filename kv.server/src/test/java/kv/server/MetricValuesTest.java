@@ -135,7 +135,7 @@ class MetricValuesTest {
             grpc_server_started_total 'Watch'                    | 1
             """)
     void isExact(String series, double value) {
-        assertEquals(value, TestServer.sum(page, series));
+        assertEquals(value, TestServer.metricSum(page, series));
     }
 
     @ParameterizedTest
@@ -172,6 +172,6 @@ class MetricValuesTest {
         "promhttp_metric_handler_requests_in_flight",
         "promhttp_metric_handler_requests_total"})
     void hasGrown(String series) {
-        assertTrue(TestServer.sum(page, series) > 0);
+        assertTrue(TestServer.metricSum(page, series) > 0);
     }
 }

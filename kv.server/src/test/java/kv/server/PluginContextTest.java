@@ -49,7 +49,8 @@ class PluginContextTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         Path plugin = folder.resolve("plugins/probe");
-        PluginJars.plain(plugin.resolve("probe.jar"), HttpHandlerProvider.class, ProbePlugin.class);
+        PluginJars.writePlainJar(plugin.resolve("probe.jar"), HttpHandlerProvider.class,
+                ProbePlugin.class);
         PluginJars.addLibrary(plugin.resolve("kv.api.jar"), PluginContext.class);
         PluginJars.addLibrary(plugin.resolve("protobuf.jar"), ByteString.class);
         certificate = OwnCertificate.files("test", folder.resolve("tls"), List.of("127.0.0.1"), 1);
@@ -85,7 +86,7 @@ class PluginContextTest {
             assertEquals("1", answer(TestServer.ask(port, "/probe/created", "")));
         }
         String metrics = TestServer.ask(otherPorts.getLast(), "/metrics", "");
-        assertEquals(1, TestServer.sum(metrics, "probe_handlers_total"));
+        assertEquals(1, TestServer.metricSum(metrics, "probe_handlers_total"));
     }
 
     @Test
@@ -137,7 +138,7 @@ class PluginContextTest {
     void aWatchWithoutALoopGetsOne() throws InterruptedException {
         Services services = server.kvd().services();
         ByteString key = ByteString.copyFromUtf8("watched");
-        var seen = new Seen(new LinkedBlockingQueue<>());
+        var seen = new RecordingStream(new LinkedBlockingQueue<>());
         ClientCall call = ClientCall.unlimited();
         services.find(WatchService.class).orElseThrow().watch(call, seen).next(WatchRequest
                 .newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
@@ -149,7 +150,8 @@ class PluginContextTest {
         call.cancel();
     }
 
-    private record Seen(BlockingQueue<String> lines) implements ReplyStream<WatchResponse> {
+    private record RecordingStream(BlockingQueue<String> lines)
+            implements ReplyStream<WatchResponse> {
 
         @Override
         public boolean ready() {

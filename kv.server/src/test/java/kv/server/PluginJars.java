@@ -21,13 +21,13 @@ final class PluginJars {
     }
 
     /// Writes a jar with a provider and its nested classes, which `META-INF/services` declares.
-    static void plain(Path jar, Class<?> kind, Class<?> provider) throws IOException {
+    static void writePlainJar(Path jar, Class<?> kind, Class<?> provider) throws IOException {
         write(jar, provider, "META-INF/services/" + kind.getName(),
                 ("# a comment\n" + provider.getName()).getBytes(StandardCharsets.UTF_8));
     }
 
     /// Writes a jar whose `module-info` declares the provider.
-    static void modular(Path jar, Class<?> kind, Class<?> provider, String... requires)
+    static void writeModularJar(Path jar, Class<?> kind, Class<?> provider, String... requires)
             throws IOException {
         write(jar, provider, "module-info.class", ClassFile.of().buildModule(
                 ModuleAttribute.of(ModuleDesc.of("acme"), module -> {

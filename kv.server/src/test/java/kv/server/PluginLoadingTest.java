@@ -25,13 +25,13 @@ import kv.api.spi.plugin.PluginLog;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.server.flags.Flags;
 import kv.server.plugin.PluginCatalog;
-import kv.server.plugin.PluginUse;
+import kv.server.plugin.PluginSelection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +65,7 @@ class PluginLoadingTest {
 
     private String listing(String... flags) {
         ServerConfig config = config(flags);
-        return new PluginUse(PluginCatalog.inspect(config.storage().plugins()), config).text()
+        return new PluginSelection(PluginCatalog.inspect(config.storage().plugins()), config).text()
                 .replaceAll("  +", " | ");
     }
 
@@ -77,7 +77,7 @@ class PluginLoadingTest {
         Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in:\n" + text));
     }
 
-    private void libraries(String folder) throws Exception {
+    private void addLibraries(String folder) throws Exception {
         PluginJars.addLibrary(plugins.resolve(folder + "/lib/gson.jar"), Gson.class);
         PluginJars.addLibrary(plugins.resolve(folder + "/protobuf.jar"), ByteString.class);
         PluginJars.addLibrary(plugins.resolve(folder + "/kv.api.jar"), ENGINE);
@@ -85,12 +85,13 @@ class PluginLoadingTest {
 
     @Test
     void ownLibrariesComeFirstWithAndWithoutModuleInfo() throws Exception {
-        libraries("mine");
+        addLibraries("mine");
         Path jar = plugins.resolve("mine/mine.jar");
-        PluginJars.plain(jar, ENGINE, TestEngines.Heap.class);
+        PluginJars.writePlainJar(jar, ENGINE, TestEngines.Heap.class);
         assertEquals("gson true, protobuf true, services 1", report(config()));
         Files.delete(jar);
-        PluginJars.modular(jar, ENGINE, TestEngines.Heap.class, "kv.api", "com.google.gson");
+        PluginJars.writeModularJar(jar, ENGINE, TestEngines.Heap.class, "kv.api",
+                "com.google.gson");
         assertEquals("gson true, protobuf true, services 1", report(config()));
         assertHas(listing(), "mine/mine.jar | plugin\n", "mine/lib/gson.jar | library\n",
                 "mine/kv.api.jar | library; kvd's own copy comes first");
@@ -99,8 +100,8 @@ class PluginLoadingTest {
     @Test
     @Tag("slow")
     void theRuleIsTheSameIfKvdIsOnTheClassPath() throws Exception {
-        libraries("mine");
-        PluginJars.modular(plugins.resolve("mine/mine.jar"), ENGINE, TestEngines.Heap.class,
+        addLibraries("mine");
+        PluginJars.writeModularJar(plugins.resolve("mine/mine.jar"), ENGINE, TestEngines.Heap.class,
                 "kv.api", "com.google.gson");
         Set<String> path = new LinkedHashSet<>();
         path.add(PluginJars.location(PluginCatalog.class).toString());
@@ -131,11 +132,11 @@ class PluginLoadingTest {
 
     @Test
     void anInstalledPluginReplacesAnIncludedOneButNoOtherInstalledOne() throws IOException {
-        PluginJars.plain(plugins.resolve("a.jar"), ENGINE, TestEngines.Heap.class);
+        PluginJars.writePlainJar(plugins.resolve("a.jar"), ENGINE, TestEngines.Heap.class);
         assertEquals("gson false, protobuf false, services 1", report(config()));
         assertHas(listing(), "heap | storage engine | a.jar | used",
                 "heap | storage engine | included | left out: replaced by heap (a.jar)");
-        PluginJars.plain(plugins.resolve("b.jar"), ENGINE, TestEngines.Heap.class);
+        PluginJars.writePlainJar(plugins.resolve("b.jar"), ENGINE, TestEngines.Heap.class);
         assertEquals("heap (a.jar) and heap (b.jar) have the same kind and name", refusal());
         assertHas(listing("--disable-plugin=a.jar"), "heap | storage engine | b.jar | used",
                 "a.jar | not used: --disable-plugin=a.jar");
@@ -156,9 +157,11 @@ class PluginLoadingTest {
     @Test
     void everyFileIsAccountedFor() throws Exception {
         PluginJars.addLibrary(plugins.resolve("gson.jar"), Gson.class);
-        PluginJars.plain(plugins.resolve("later.jar"), PluginLog.class, TestEngines.Heap.class);
-        PluginJars.plain(plugins.resolve("wrong.jar"), ENGINE, TestEngines.class);
-        PluginJars.modular(plugins.resolve("needy.jar"), ENGINE, TestEngines.Heap.class, "a.b");
+        PluginJars.writePlainJar(plugins.resolve("later.jar"), PluginLog.class,
+                TestEngines.Heap.class);
+        PluginJars.writePlainJar(plugins.resolve("wrong.jar"), ENGINE, TestEngines.class);
+        PluginJars.writeModularJar(plugins.resolve("needy.jar"), ENGINE,
+                TestEngines.Heap.class, "a.b");
         Files.writeString(plugins.resolve("cut.jar"), "PK");
         Files.writeString(plugins.resolve("plugin.zip"), "");
         assertHas(listing(), "gson.jar | not used: no plugin is declared",
@@ -173,14 +176,14 @@ class PluginLoadingTest {
 
     @Test
     void aFailureNamesThePlugin() throws IOException {
-        PluginJars.plain(plugins.resolve("a.jar"), ENGINE, TestEngines.Faulty.class);
+        PluginJars.writePlainJar(plugins.resolve("a.jar"), ENGINE, TestEngines.Faulty.class);
         assertHas(assertThrows(StartException.class,
                 () -> TestServer.start(scratch, "--plugin-dir=" + plugins)).getMessage(),
                 "plugin heap (a.jar): java.util.NoSuchElementException");
     }
 
     /// A plugin that claims `/version`, which the server itself serves.
-    public static final class Rival implements HttpHandlerProvider, HttpHandler {
+    public static final class PathConflictPlugin implements HttpHandlerProvider, HttpHandler {
 
         @Override
         public String name() {
@@ -210,7 +213,8 @@ class PluginLoadingTest {
 
     @Test
     void aPathThatIsTakenNamesThePlugin() throws IOException {
-        PluginJars.plain(plugins.resolve("a.jar"), HttpHandlerProvider.class, Rival.class);
+        PluginJars.writePlainJar(plugins.resolve("a.jar"), HttpHandlerProvider.class,
+                PathConflictPlugin.class);
         assertHas(assertThrows(StartException.class,
                 () -> TestServer.start(scratch, "--plugin-dir=" + plugins)).getMessage(),
                 "/version: kvd and rival (a.jar)");
@@ -218,7 +222,7 @@ class PluginLoadingTest {
 
     @Test
     void settingsComeFromFlagsVariablesAndTheFile() throws IOException {
-        PluginJars.plain(plugins.resolve("v.jar"), ENGINE, TestEngines.Vault.class);
+        PluginJars.writePlainJar(plugins.resolve("v.jar"), ENGINE, TestEngines.Vault.class);
         String vault = "--storage-engine=vault";
         assertEquals("dc=a,dc=b 3", report(config(vault, "--plugin-option=vault.key=dc=a,dc=b")));
         assertEquals("b 4", report(config(vault, "--plugin-option=vault.key=a,vault.rounds=4",
@@ -238,7 +242,7 @@ class PluginLoadingTest {
 
     @Test
     void wrongSettingsAreRefused() throws IOException {
-        PluginJars.plain(plugins.resolve("v.jar"), ENGINE, TestEngines.Vault.class);
+        PluginJars.writePlainJar(plugins.resolve("v.jar"), ENGINE, TestEngines.Vault.class);
         assertHas(listing(), "left out: --plugin-option vault.key is not set",
                 "vault.key | (required) | the key", "vault.rounds | 3 | how many");
         assertHas(refusal("--storage-engine=vault"), "--plugin-option vault.key is not set");
@@ -254,7 +258,7 @@ class PluginLoadingTest {
     @Test
     void theLogShowsNoValueOfASetting() {
         assertEquals(List.of("--plugin-option", "v.pin=<hidden>", "--plugin-option=v.k=<hidden>"),
-                Secrets.inArguments(
+                SecretRedactor.redactArguments(
                         List.of("--plugin-option", "v.pin=1", "--plugin-option=v.k=2,v.l=3")));
     }
 }

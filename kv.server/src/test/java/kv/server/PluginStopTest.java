@@ -24,15 +24,15 @@ public class PluginStopTest {
     void aPluginThatIsInitializedAfterTheStopIsClosedToo(@TempDir Path folder) throws IOException {
         Path plugins = folder.resolve("plugins");
         Class<?> kind = HttpHandlerProvider.class;
-        PluginJars.plain(plugins.resolve("a.jar"), kind, StoppingPlugins.First.class);
-        PluginJars.plain(plugins.resolve("b.jar"), kind, StoppingPlugins.Second.class);
+        PluginJars.writePlainJar(plugins.resolve("a.jar"), kind, StoppingPlugins.First.class);
+        PluginJars.writePlainJar(plugins.resolve("b.jar"), kind, StoppingPlugins.Second.class);
         String anyPort = "http://127.0.0.1:0";
         Kvd.builder().flag("data-dir", folder.resolve("data")).flag("plugin-dir", plugins)
                 .flag("storage-engine", "heap").flag("listen-peer-urls", anyPort)
                 .flag("listen-client-urls", anyPort).flag("advertise-client-urls", anyPort)
                 .start(new Host() {
                     @Override
-                    public void configured(ServerConfig config, Runnable stop) {
+                    public void onConfigured(ServerConfig config, Runnable stop) {
                         STOP.set(stop);
                     }
                 });

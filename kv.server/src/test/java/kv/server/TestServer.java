@@ -73,7 +73,7 @@ record TestServer(Kvd kvd) implements AutoCloseable {
     /// @param page the response to `/metrics`
     /// @param series the name, and after spaces any parts of the labels
     /// @throws java.util.NoSuchElementException if there is none
-    static double sum(String page, String series) {
+    static double metricSum(String page, String series) {
         List<String> parts = List.of(series.split(" "));
         return page.lines().filter(line -> line.startsWith(parts.getFirst() + " ")
                         || line.startsWith(parts.getFirst() + "{"))

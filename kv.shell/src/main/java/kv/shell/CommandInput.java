@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.shell.line.Variables;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Draft;
@@ -61,8 +61,8 @@ final class CommandInput implements UserInput {
     public Optional<List<String>> write(Draft draft) {
         texts++;
         Optional<List<String>> lines = current.write(draft);
-        if (lines.stream().flatMap(List::stream).anyMatch(SavedText::isDamaged)) {
-            throw new CommandFailure(ExitCode.INVALID_INPUT, SavedText.DAMAGED);
+        if (lines.stream().flatMap(List::stream).anyMatch(TextFileReader::hasInvalidBytes)) {
+            throw new CommandFailure(ExitCode.INVALID_INPUT, TextFileReader.INVALID_UTF8_MESSAGE);
         }
         return lines;
     }
@@ -101,7 +101,7 @@ final class CommandInput implements UserInput {
         public Optional<String> line(String prompt) {
             try {
                 if (lines == null) {
-                    lines = SavedText.of(bytes);
+                    lines = TextFileReader.of(bytes);
                 }
                 return Optional.ofNullable(lines.readLine());
             } catch (IOException e) {

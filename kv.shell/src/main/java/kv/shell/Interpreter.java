@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.shell.flags.CommandGroups;
 import kv.shell.line.Command;
 import kv.shell.line.TypedBytes;
-import kv.shell.session.Confirmation;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
-import kv.shell.session.Termination;
+import kv.shell.session.SignalShutdown;
 import picocli.CommandLine;
 
 /// Runs command lines. `;` separates commands, and `&` runs the command before it in the
@@ -55,7 +55,7 @@ final class Interpreter {
 
     /// Whether a line or a signal has ended the shell.
     boolean left() {
-        return left || Termination.requested();
+        return left || SignalShutdown.isRequested();
     }
 
     /// Whether the commands that were written after the last one must not run: the user has pressed
@@ -116,7 +116,7 @@ final class Interpreter {
     private int run(Command command) {
         if (command.words().stream().anyMatch(TypedBytes::isDamaged)) {
             abandoned = true;
-            return refuse(SavedText.DAMAGED);
+            return refuse(TextFileReader.INVALID_UTF8_MESSAGE);
         }
         command.losses().forEach(loss -> output.err().println("Warning: " + loss.message()));
         if (command.background()) {
@@ -138,7 +138,7 @@ final class Interpreter {
                 .filter(commands.getCommandSpec().subcommands()::containsKey).findFirst()
                 .map(name -> input.answer("After | or >, the line belongs to the system's shell."
                         + " Run its " + name + ", and not that of kvsh? (yes/no) ")
-                        .filter(Confirmation::isYes).isPresent())
+                        .filter(ConfirmationPrompt::isYes).isPresent())
                 .orElse(true);
     }
 

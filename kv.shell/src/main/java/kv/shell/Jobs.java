@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalEscaper;
 import kv.shell.command.Kvsh;
 import kv.shell.session.Connection;
 import kv.shell.session.Interrupt;
-import kv.shell.session.Termination;
+import kv.shell.session.SignalShutdown;
 import kv.shell.session.UserInput;
 import picocli.CommandLine;
 
@@ -64,7 +64,7 @@ final class Jobs implements AutoCloseable {
     }
 
     private void run(int number, Job job, List<String> words) {
-        OutputStream lines = new TerminalText(new Lines(printer));
+        OutputStream lines = new TerminalEscaper(new Lines(printer));
         Output output = new Output(lines, lines, job.connection()::cancel);
         Kvsh.Streams streams = new Kvsh.Streams(
                 Kvsh.Source.TERMINAL, UserInput.NONE, output.out(), output.err());
@@ -133,9 +133,9 @@ final class Jobs implements AutoCloseable {
     public void close() {
         List<Job> all = List.copyOf(running.values());
         all.forEach(job -> job.connection().cancel());
-        if (Termination.waitsForProgram()) {
+        if (SignalShutdown.waitsForProgram()) {
             printer.accept("The shell ends after the program that runs under a lock.");
-            Termination.awaitPrograms();
+            SignalShutdown.awaitPrograms();
         }
         CompletableFuture.allOf(all.stream().map(Job::end).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, RELEASE_MS, TimeUnit.MILLISECONDS).join();

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
-import kv.api.text.SavedText;
-import kv.api.text.Terminal;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalDetector;
+import kv.api.text.TerminalEscaper;
+import kv.api.text.TextFileReader;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.command.interactive.SharedFlags;
@@ -24,7 +24,7 @@ import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
-import kv.shell.session.Termination;
+import kv.shell.session.SignalShutdown;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -48,10 +48,12 @@ public final class Main {
         // commands.
         LogManager.getLogManager().reset();
         Logger.getLogger("").setLevel(Level.OFF);
-        Termination.ownProcess(System::exit);
-        int code = ProgramArguments.exact(List.of(arguments), ProgramArguments.OF_PROCESS)
-                .map(exact -> run(Interpreter.arguments(exact))).orElseGet(Main::refuseBytes);
-        System.exit(Termination.exitCode(code));
+        SignalShutdown.claimProcess(System::exit);
+        int code =
+                ProgramArguments.withExactBytes(List.of(arguments), ProgramArguments.PROC_CMDLINE)
+                        .map(exact -> run(Interpreter.arguments(exact)))
+                        .orElseGet(Main::refuseBytes);
+        System.exit(SignalShutdown.exitCode(code));
     }
 
     private static int refuseBytes() {
@@ -67,8 +69,8 @@ public final class Main {
         OutputStream results = new StandardOutput(
                 new FileOutputStream(FileDescriptor.out), System.err, System::exit);
         Output output = new Output(
-                Terminal.onStandardOutput() ? new TerminalText(results) : results,
-                Terminal.onStandardError() ? new TerminalText(System.err) : System.err,
+                TerminalDetector.isStdoutTerminal() ? new TerminalEscaper(results) : results,
+                TerminalDetector.isStderrTerminal() ? new TerminalEscaper(System.err) : System.err,
                 () -> { });
         BufferedReader input =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.ISO_8859_1));
@@ -100,7 +102,7 @@ public final class Main {
                 return Shell.run(session);
             }
             return Script.run(session, commands.isPresent() ? commands.get()
-                    : SavedText.of(System.in), options.failFast(), output);
+                    : TextFileReader.of(System.in), options.failFast(), output);
         } catch (IOException e) {
             output.err().println("Error: cannot read the commands: " + CommandFailure.describe(e));
             return ExitCode.ERROR.number();

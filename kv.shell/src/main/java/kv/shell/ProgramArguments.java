@@ -13,7 +13,7 @@ import kv.shell.line.TypedBytes;
 final class ProgramArguments {
 
     /// Where Linux shows the command line of a process, with a zero byte after each word.
-    static final Path OF_PROCESS = Path.of("/proc/self/cmdline");
+    static final Path PROC_CMDLINE = Path.of("/proc/self/cmdline");
     private static final String REPLACEMENT = "\uFFFD";
 
     private ProgramArguments() {
@@ -23,7 +23,7 @@ final class ProgramArguments {
     ///
     /// @param decoded the arguments as Java has decoded them
     /// @param commandLine a file with the command line, which ends with these arguments
-    static Optional<List<String>> exact(List<String> decoded, Path commandLine) {
+    static Optional<List<String>> withExactBytes(List<String> decoded, Path commandLine) {
         if (decoded.stream().noneMatch(word -> word.contains(REPLACEMENT))) {
             return Optional.of(decoded);
         }

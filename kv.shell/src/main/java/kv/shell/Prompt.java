@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.MaintenanceService;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalEscaper;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ServerState;
 
@@ -51,7 +51,7 @@ final class Prompt implements AutoCloseable {
     /// @param width the terminal's number of columns
     String text(int width) {
         State now = state;
-        String place = TerminalText.of(session.place().prefix());
+        String place = TerminalEscaper.of(session.place().prefix());
         String user = session.connection().login().map(login -> login.user() + "@").orElse("");
         return Stream.of(joined(user + where(), now.details(), now.warning(), place),
                         joined(where(), now.warning(), place))

@@ -99,7 +99,7 @@ final class Script implements UserInput {
         for (Optional<String> next = line(); next.isPresent(); next = line()) {
             String line = next.get();
             command.append('\n').append(line);
-            brackets = brackets == 0 ? 0 : JsonWord.scan(line, 0, brackets).openAfter(line);
+            brackets = brackets == 0 ? 0 : JsonWord.scan(line, 0, brackets).openBracketCount(line);
             if (words.brackets() > 0 ? brackets == 0
                     : words.open() == '\\' || line.indexOf(words.open()) >= 0) {
                 return true;

@@ -4,7 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.Optional;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalEscaper;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
 import kv.shell.complete.ServerNames;
@@ -49,7 +49,7 @@ final class Shell implements AutoCloseable {
         Pager pager = new Pager(new FileOutputStream(FileDescriptor.out), terminal::getSize,
                 isDumb(terminal) ? Optional.empty() : Pager.program(System.getenv()),
                 session.connection()::cancel);
-        Output output = new Output(new TerminalText(pager), new TerminalText(pager.errors()),
+        Output output = new Output(new TerminalEscaper(pager), new TerminalEscaper(pager.errors()),
                 session.connection()::cancel, pager::end);
         prompt = new Prompt(session, Prompt.environment());
         keyboard = new Keyboard(terminal, prompt, output::flush,
@@ -76,7 +76,7 @@ final class Shell implements AutoCloseable {
 
     /// Returns a text that replaces the current line of a terminal.
     static String inPlace(String text) {
-        return "\r" + TerminalText.of(text) + "\u001b[K";
+        return "\r" + TerminalEscaper.of(text) + "\u001b[K";
     }
 
     /// Whether the terminal can only print text from top to bottom.

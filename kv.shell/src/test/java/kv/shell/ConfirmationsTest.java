@@ -27,7 +27,7 @@ class ConfirmationsTest {
             assertNotEquals(0,
                     shell.run("put a 1 " + redirection.formatted(directory.resolve("no/f"))));
         }
-        assertEquals(List.of(), shell.sent);
+        assertEquals(List.of(), shell.sentRequests);
         shell.assertPrinted("no/f");
         shell.assertPrinted("the command was not run");
     }
@@ -36,7 +36,7 @@ class ConfirmationsTest {
     void asksBeforeTheSystemRunsACommandThatKvshHasToo() {
         String line = "put a 1 > %s/f; mv %<s/f %<s/g".formatted(directory);
         assertEquals(5, shell.run(line));
-        assertEquals(List.of(), shell.sent);
+        assertEquals(List.of(), shell.sentRequests);
         shell.answer = "yes";
         assertEquals(0, shell.run(line));
         assertTrue(Files.exists(directory.resolve("g")));
@@ -47,7 +47,7 @@ class ConfirmationsTest {
     void asksBeforeHistoryOrLeasedKeysAreRemoved() {
         assertEquals(5, shell.run("compact 7; lease revoke 1f"));
         assertEquals(List.of(LeaseTimeToLiveRequest.class),
-                shell.sent.stream().map(Object::getClass).toList());
+                shell.sentRequests.stream().map(Object::getClass).toList());
         assertEquals("Revoke the lease and delete 1 key: \"b\\xff\"? (yes/no) ",
                 shell.questions.get(1));
         assertEquals(0, shell.run("compact 7 --yes"));

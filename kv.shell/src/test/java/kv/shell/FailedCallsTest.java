@@ -24,7 +24,7 @@ class FailedCallsTest {
         shell.failure = new KvException(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded");
         assertEquals(2, shell.run("status --user root:secret"));
         shell.assertPrinted("There is no leader");
-        assertEquals(1, shell.sent.size());
+        assertEquals(1, shell.sentRequests.size());
     }
 
     @Test
@@ -40,7 +40,7 @@ class FailedCallsTest {
         shell.failure = new KvException(StatusCode.UNAVAILABLE, "connection error: closed");
         assertEquals(1, shell.run("put a 1"));
         shell.assertPrinted("it may have been made");
-        assertEquals(1, shell.sent.stream().filter(PutRequest.class::isInstance).count());
+        assertEquals(1, shell.sentRequests.stream().filter(PutRequest.class::isInstance).count());
     }
 
     @Test
@@ -55,7 +55,7 @@ class FailedCallsTest {
     @Test
     void foldersCanBeReadFromASurvivor() {
         assertEquals(0, shell.run("ls /f --consistency s; export /f/ --consistency s"));
-        assertTrue(shell.sent.stream()
+        assertTrue(shell.sentRequests.stream()
                 .allMatch(request -> ((RangeRequest) request).getSerializable()));
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import kv.api.spi.client.ClientOptions;
 import kv.shell.line.Command;
-import kv.shell.line.Loss;
+import kv.shell.line.QuotingLoss;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +65,7 @@ class GuidanceTest {
 
     @Test
     void aScriptWarnsOfADroppedBackslashToo() {
-        assertEquals(Set.of(Loss.BACKSLASH),
+        assertEquals(Set.of(QuotingLoss.BACKSLASH),
                 Command.at("put a C:\\temp", 0, Map.of(), false).losses());
     }
 

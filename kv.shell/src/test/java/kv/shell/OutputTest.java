@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalEscaper;
 import kv.shell.line.TypedBytes;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.terminal.Size;
@@ -86,7 +86,7 @@ class OutputTest {
     @Test
     void controlCharactersAreVisibleOnATerminal() {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        new PrintStream(new TerminalText(screen), true, StandardCharsets.UTF_8)
+        new PrintStream(new TerminalEscaper(screen), true, StandardCharsets.UTF_8)
                 .print("\u001b[31m\tü\u00a0\r\u0000\u009b1m\u007f\n");
         assertEquals("\\x1b[31m\tü\u00a0\\x0d\\x00\\xc2\\x9b1m\\x7f\n",
                 screen.toString(StandardCharsets.UTF_8));
@@ -124,15 +124,17 @@ class OutputTest {
                 StandardCharsets.ISO_8859_1);
         List<String> decoded = List.of("put", "k\ufffd", "");
         assertEquals(Optional.of(List.of("put", "k\udcff", "")),
-                ProgramArguments.exact(decoded, line));
-        assertEquals(Optional.empty(), ProgramArguments.exact(List.of("other\ufffd"), line));
-        assertEquals(Optional.empty(), ProgramArguments.exact(decoded, directory.resolve("none")));
+                ProgramArguments.withExactBytes(decoded, line));
+        assertEquals(Optional.empty(),
+                ProgramArguments.withExactBytes(List.of("other\ufffd"), line));
+        assertEquals(Optional.empty(),
+                ProgramArguments.withExactBytes(decoded, directory.resolve("none")));
     }
 
     @Test
     void aTerminalGetsOnlyUtf8() throws IOException {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        try (var terminal = new TerminalText(screen)) {
+        try (var terminal = new TerminalEscaper(screen)) {
             for (byte b : TypedBytes.of("é😀\uFFFD\udc9b\udce2\udc82é\udcff\n").toByteArray()) {
                 terminal.write(b);
             }

@@ -38,10 +38,10 @@ import kv.shell.session.UserInput;
 /// The interactive shell, connected to a server that records requests and gives fixed responses.
 final class TestShell {
 
-    static final ByteString BINARY = ByteString.copyFrom(new byte[] {'b', -1});
+    static final ByteString BINARY_KEY = ByteString.copyFrom(new byte[] {'b', -1});
 
     /// The requests that the server has received.
-    final List<MessageLite> sent = new ArrayList<>();
+    final List<MessageLite> sentRequests = new ArrayList<>();
     /// What the shell has asked the user.
     final List<String> questions = new ArrayList<>();
     final Session session = new Session(new Connection(_ -> fake(ClientSession.class,
@@ -72,7 +72,7 @@ final class TestShell {
     @SuppressWarnings("unchecked") // the response matches the request
     private Object respond(Object[] arguments) {
         Reply<MessageLite> reply = (Reply<MessageLite>) arguments[2];
-        sent.add((MessageLite) arguments[1]);
+        sentRequests.add((MessageLite) arguments[1]);
         if (failure != null) {
             reply.fail(failure);
             return null;
@@ -80,7 +80,7 @@ final class TestShell {
         reply.complete(switch (arguments[1]) {
             case RangeRequest range -> range(range);
             case LeaseTimeToLiveRequest _ ->
-                    LeaseTimeToLiveResponse.newBuilder().addKeys(BINARY).build();
+                    LeaseTimeToLiveResponse.newBuilder().addKeys(BINARY_KEY).build();
             case CompactionRequest _ -> CompactionResponse.getDefaultInstance();
             default -> PutResponse.getDefaultInstance();
         });
@@ -93,7 +93,7 @@ final class TestShell {
         return !request.getKey().equals(folder) ? RangeResponse.getDefaultInstance()
                 : RangeResponse.newBuilder().setCount(2)
                         .addKvs(KeyValue.newBuilder().setKey(TypedBytes.of("/f/a\177\205")))
-                        .addKvs(KeyValue.newBuilder().setKey(folder.concat(BINARY))).build();
+                        .addKvs(KeyValue.newBuilder().setKey(folder.concat(BINARY_KEY))).build();
     }
 
     int run(String line) {

@@ -33,7 +33,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final int limit;
     private final DescriptorBudget budget;
     private final Executor inASecond;
-    private final ConnectionReport report;
+    private final ListenerReporter report;
     private final Map<Channel, Accepted> open = new ConcurrentHashMap<>();
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicLong checks = new AtomicLong();
@@ -54,18 +54,18 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         this.limit = config.limits().maxConnections();
         this.budget = budget;
         this.inASecond = inASecond;
-        this.report = new ConnectionReport(config, metrics, budget.files().limit());
+        this.report = new ListenerReporter(config, metrics, budget.files().limit());
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         Channel server = ctx.channel();
         Channel child = (Channel) message;
-        report.accepted();
-        budget.opened();
+        report.onAccept();
+        budget.onConnectionOpen();
         open.put(child, new Accepted(child, accepted++, checks.get()));
         if (hasMany() && checking.compareAndSet(false, true)) {
-            budget.measure();
+            budget.measureOtherDescriptors();
             inASecond.execute(() -> check(server));
         }
         adjust(server);
@@ -74,18 +74,18 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private void leave(Channel server, Channel child) {
-        report.closed();
-        budget.closed();
+        report.onClose();
+        budget.onConnectionClose();
         open.remove(child);
         adjust(server);
     }
 
     private boolean hasMany() {
-        return open.size() >= Math.min(limit, budget.files().forEachPort());
+        return open.size() >= Math.min(limit, budget.files().minConnectionsPerPort());
     }
 
     private boolean isFull() {
-        return open.size() >= limit || hasMany() && !budget.hasRoom();
+        return open.size() >= limit || hasMany() && !budget.hasHeadroom();
     }
 
     /// Pauses or resumes accepting. Another thread may do the opposite at the same time, so the
@@ -94,7 +94,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         while (server.isOpen()) {
             boolean full = isFull();
             if (full && server.config().isAutoRead()) {
-                report.paused(open.size(), open.size() >= limit);
+                report.onAcceptPaused(open.size(), open.size() >= limit);
             }
             server.config().setAutoRead(!full);
             if (full == isFull()) {
@@ -105,9 +105,9 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
     private void check(Channel server) {
         checks.incrementAndGet();
-        budget.measure();
+        budget.measureOtherDescriptors();
         if (isFull()) {
-            report.fullForASecond();
+            report.onFullForASecond();
             makeRoom();
         }
         adjust(server);
@@ -118,14 +118,15 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private void makeRoom() {
-        int excess = Math.min(budget.excess(), open.size() - budget.files().forEachPort());
+        int excess = Math.min(budget.excessConnectionCount(),
+                open.size() - budget.files().minConnectionsPerPort());
         Map<Boolean, List<Accepted>> bySilence =
                 open.values().stream().collect(Collectors.partitioningBy(this::staysSilent));
         List<Accepted> silent = bySilence.get(true);
         List<Accepted> newest = excess <= silent.size() ? List.of() : bySilence.get(false).stream()
                 .sorted(Comparator.comparingLong(Accepted::number).reversed())
                 .limit(excess - silent.size()).toList();
-        report.evicted(silent.size(), newest.size());
+        report.onEviction(silent.size(), newest.size());
         silent.forEach(ConnectionLimiter::close);
         newest.forEach(ConnectionLimiter::close);
     }

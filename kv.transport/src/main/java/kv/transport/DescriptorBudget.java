@@ -2,7 +2,7 @@ package kv.transport;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 
 /// Tracks how many file descriptors are free for the connections of all listeners. Any thread.
 ///
@@ -14,54 +14,54 @@ final class DescriptorBudget {
     /// to the process.
     static final DescriptorBudget PROCESS = ofProcess();
 
-    private final OpenFiles files;
-    private final IntSupplier used;
-    private final AtomicInteger connections = new AtomicInteger();
-    private volatile int others;
+    private final OpenFileLimit files;
+    private final IntSupplier openDescriptorCount;
+    private final AtomicInteger connectionCount = new AtomicInteger();
+    private volatile int otherDescriptorCount;
 
-    /// @param used counts all open descriptors
-    DescriptorBudget(OpenFiles files, IntSupplier used) {
+    /// @param openDescriptorCount counts all open descriptors
+    DescriptorBudget(OpenFileLimit files, IntSupplier openDescriptorCount) {
         this.files = files;
-        this.used = used;
+        this.openDescriptorCount = openDescriptorCount;
     }
 
     private static DescriptorBudget ofProcess() {
-        OpenFiles files = OpenFiles.ofProcess();
+        OpenFileLimit files = OpenFileLimit.ofProcess();
         return new DescriptorBudget(files,
-                files.limit() == Integer.MAX_VALUE ? () -> 0 : files::used);
+                files.limit() == Integer.MAX_VALUE ? () -> 0 : files::usedCount);
     }
 
-    OpenFiles files() {
+    OpenFileLimit files() {
         return files;
     }
 
-    void opened() {
-        connections.incrementAndGet();
+    void onConnectionOpen() {
+        connectionCount.incrementAndGet();
     }
 
-    void closed() {
-        connections.decrementAndGet();
+    void onConnectionClose() {
+        connectionCount.decrementAndGet();
     }
 
     /// Measures the descriptors that are not connections. If connections come or go meanwhile, the
     /// result is too high rather than too low.
-    void measure() {
-        int before = connections.get();
-        int all = used.getAsInt();
-        others = all - Math.min(before, connections.get());
+    void measureOtherDescriptors() {
+        int before = connectionCount.get();
+        int all = openDescriptorCount.getAsInt();
+        otherDescriptorCount = all - Math.min(before, connectionCount.get());
     }
 
-    boolean hasRoom() {
-        return free() > files.reserve();
+    boolean hasHeadroom() {
+        return freeCount() > files.reservedCount();
     }
 
     /// The number of connections to close, because the process has used up half of the reserve.
-    int excess() {
-        long free = free();
-        return free < files.reserve() / 2 ? (int) (files.reserve() - free) : 0;
+    int excessConnectionCount() {
+        long free = freeCount();
+        return free < files.reservedCount() / 2 ? (int) (files.reservedCount() - free) : 0;
     }
 
-    private long free() {
-        return (long) files.limit() - others - connections.get();
+    private long freeCount() {
+        return (long) files.limit() - otherDescriptorCount - connectionCount.get();
     }
 }

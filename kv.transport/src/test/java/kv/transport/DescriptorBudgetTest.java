@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
@@ -30,11 +30,12 @@ class DescriptorBudgetTest {
             URI.create("http://127.0.0.1:0"), new TcpTransport(), ConnectionLimits.standard());
     private final List<Channel> connections = new ArrayList<>();
     private final Queue<Runnable> checks = new ArrayDeque<>();
-    private int files = 50;
+    private int otherFileCount = 50;
     private final DescriptorBudget budget =
-            new DescriptorBudget(new OpenFiles(400), () -> files + open());
+            new DescriptorBudget(new OpenFileLimit(400),
+                    () -> otherFileCount + openConnectionCount());
 
-    private int open() {
+    private int openConnectionCount() {
         return (int) connections.stream().filter(Channel::isOpen).count();
     }
 
@@ -70,7 +71,7 @@ class DescriptorBudgetTest {
     void acceptsAgainWhenFilesAreClosed() {
         EmbeddedChannel listener = listener();
         fill(listener);
-        files -= 10;
+        otherFileCount -= 10;
         passSeconds(1);
         assertEquals(10, fill(listener));
     }
@@ -78,12 +79,12 @@ class DescriptorBudgetTest {
     @Test
     void closesTheNewestWhenTheStoreNeedsTheReserve() {
         fill(listener());
-        files += 50;
+        otherFileCount += 50;
         passSeconds(10);
-        assertEquals(250, open());
-        files += 10;
+        assertEquals(250, openConnectionCount());
+        otherFileCount += 10;
         passSeconds(1);
-        assertEquals(190, open());
+        assertEquals(190, openConnectionCount());
         assertTrue(connections.get(189).isOpen());
         assertFalse(connections.get(190).isOpen());
     }
@@ -102,12 +103,12 @@ class DescriptorBudgetTest {
             ((EmbeddedChannel) pooled).runPendingTasks();
         }
         passSeconds(ConnectionLimiter.SILENT_CHECKS);
-        assertEquals(250, open());
+        assertEquals(250, openConnectionCount());
         connections.get(1).pipeline().fireChannelRead(bytes(request));
         connections.get(2).pipeline().fireChannelRead(bytes("GET /"));
         passSeconds(1);
         assertFalse(connections.getFirst().isOpen());
-        assertEquals(249, open());
+        assertEquals(249, openConnectionCount());
     }
 
     private static ByteBuf bytes(String text) {
@@ -121,7 +122,7 @@ class DescriptorBudgetTest {
         connections.getFirst().pipeline()
                 .addLast(new DetectorFactory(config, MetricRegistry.none()).detector());
         passSeconds(ConnectionLimiter.SILENT_CHECKS);
-        assertEquals(250, open());
+        assertEquals(250, openConnectionCount());
         passSeconds(1);
         assertFalse(connections.getFirst().isOpen());
         assertEquals(1, fill(listener));

@@ -64,11 +64,11 @@ public final class BackupCommand implements Callable<Integer> {
         Path own = Files.createTempDirectory(directory, "kvd-bench").toAbsolutePath();
         BackupTrial trial = new BackupTrial(kvd, own.resolve("trial"), out);
         if (rounds > 0) {
-            trial.puts(rounds, requests, single);
+            trial.measurePutOverhead(rounds, requests, single);
         }
         for (int count : entries) {
             if (count > 0) {
-                trial.restore(count);
+                trial.measureRestore(count);
             }
         }
         Contest.wipe(own);

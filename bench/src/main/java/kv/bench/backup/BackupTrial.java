@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.service.KvService;
-import kv.bench.contest.Certificates;
+import kv.bench.contest.BenchCertificates;
 import kv.bench.contest.Contest;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
@@ -29,48 +29,49 @@ import kv.bench.process.ProcessCosts;
 record BackupTrial(String kvd, Path directory, PrintWriter out) {
 
     static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
-    static final int CLIENTS = 100;
-    static final int CONNECTIONS = 10;
+    static final int CLIENT_COUNT = 100;
+    static final int CONNECTION_COUNT = 10;
 
-    private static final int PUTS_PER_TURN = 20_000;
+    private static final int PUTS_PER_BATCH = 20_000;
     private static final int PUTS_PER_COMPACTION = 100_000;
-    private static final long POLL_MS = 20;
-    private static final long QUESTION_MS = 2_000;
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long RSS_POLL_MS = 20;
+    private static final long METRIC_POLL_MS = 2_000;
+    private static final long BACKUP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
 
     /// Compares the CPU time of a put with and without a backup. Each round sends `requests` puts
     /// as a warm-up, and then measures the same number.
     ///
     /// @param single whether there is one member without TLS instead of three with TLS
-    void puts(int rounds, int requests, boolean single) throws IOException, InterruptedException {
+    void measurePutOverhead(int rounds, int requests, boolean single)
+            throws IOException, InterruptedException {
         DoubleSummaryStatistics added = new DoubleSummaryStatistics();
         for (int round = 0; round < rounds; round++) {
-            added.accept(addedPercent(requests, single));
+            added.accept(overheadPercent(requests, single));
             Contest.wipe(directory);
         }
         print("the backup adds %.1f %% (%.1f to %.1f) to the CPU time of a put (target: 5 %%)",
                 added.getAverage(), added.getMin(), added.getMax());
     }
 
-    private double addedPercent(int requests, boolean single)
+    private double overheadPercent(int requests, boolean single)
             throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("backup"));
-        Optional<Certificates> tls = single ? Optional.empty()
-                : Optional.of(Certificates.create(directory.resolve("tls")));
-        try (PutCost without = PutCost.start(kvd, directory.resolve("without"), tls);
-                PutCost with = PutCost.start(
-                        kvd, directory.resolve("with"), tls, "--backup-url", url())) {
+        Optional<BenchCertificates> tls = single ? Optional.empty()
+                : Optional.of(BenchCertificates.create(directory.resolve("tls")));
+        try (PutCpuMeter without = PutCpuMeter.start(kvd, directory.resolve("without"), tls);
+                PutCpuMeter with = PutCpuMeter.start(
+                        kvd, directory.resolve("with"), tls, "--backup-url", backupUrl())) {
             double percent = 0;
             long revision = 1;
             for (String phase : List.of("warm-up", "measured")) {
-                for (int done = 0; done < requests; done += PUTS_PER_TURN) {
-                    without.put(PUTS_PER_TURN);
-                    with.put(PUTS_PER_TURN);
-                    revision += PUTS_PER_TURN;
+                for (int done = 0; done < requests; done += PUTS_PER_BATCH) {
+                    without.put(PUTS_PER_BATCH);
+                    with.put(PUTS_PER_BATCH);
+                    revision += PUTS_PER_BATCH;
                 }
                 awaitBackup(with.members(), revision);
-                double plain = without.takeMicros();
-                double backedUp = with.takeMicros();
+                double plain = without.takeCpuMicrosPerPut();
+                double backedUp = with.takeCpuMicrosPerPut();
                 print("%-8s put without a backup %.2f us of CPU, with one %.2f us",
                         phase, plain, backedUp);
                 percent = (backedUp / plain - 1) * 100;
@@ -80,13 +81,13 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
     }
 
     /// Writes a backup that has `entries` puts after its snapshot, and measures its restore.
-    void restore(int entries) throws IOException, InterruptedException {
+    void measureRestore(int entries) throws IOException, InterruptedException {
         double memberMegabytes;
-        try (ServerProcess server = start();
-                Clients clients = Clients.connect(server.endpoint(), CONNECTIONS)) {
+        try (ServerProcess server = startMember();
+                Clients clients = Clients.connect(server.endpoint(), CONNECTION_COUNT)) {
             for (int done = 0; done < entries;) {
                 int count = Math.min(PUTS_PER_COMPACTION, entries - done);
-                LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, count);
+                LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENT_COUNT, count);
                 done += count;
                 clients.caller(0).start(KvService.class, KvService::compact,
                         CompactionRequest.newBuilder().setRevision(done).build()).await();
@@ -109,12 +110,12 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
     /// @return the peak resident memory of the restore process, in MB
     private double runRestore() throws IOException, InterruptedException {
         Path log = directory.resolve("restore.log");
-        Process restore = new ProcessBuilder(kvd, "backup", "restore", url(),
+        Process restore = new ProcessBuilder(kvd, "backup", "restore", backupUrl(),
                 "--data-dir", directory.resolve("restored").toString())
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         double megabytes = 0;
         try {
-            while (!restore.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
+            while (!restore.waitFor(RSS_POLL_MS, TimeUnit.MILLISECONDS)) {
                 megabytes = new ProcessCosts(restore.pid()).peakMegabytes();
             }
         } catch (UncheckedIOException | NoSuchElementException ended) {
@@ -129,10 +130,10 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         return megabytes;
     }
 
-    private ServerProcess start() throws IOException, InterruptedException {
+    private ServerProcess startMember() throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("backup"));
         ServerProcess server = new ServerProcess(kvd, directory);
-        server.addFlags("--backup-url", url());
+        server.addFlags("--backup-url", backupUrl());
         try {
             server.start();
             awaitBackup(List.of(server), 1);
@@ -143,16 +144,16 @@ record BackupTrial(String kvd, Path directory, PrintWriter out) {
         }
     }
 
-    private String url() {
+    private String backupUrl() {
         return "file://" + directory.resolve("backup");
     }
 
     private static void awaitBackup(List<ServerProcess> members, long revision)
             throws InterruptedException {
         long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < PATIENCE_NS) {
+        while (System.nanoTime() - startNs < BACKUP_TIMEOUT_NS) {
             // Poll rarely, because each request for metrics costs the member CPU time.
-            members.getFirst().pause(QUESTION_MS);
+            members.getFirst().pause(METRIC_POLL_MS);
             for (ServerProcess member : members) {
                 if (member.metric("kvd_backup_revision").orElse(0) >= revision) {
                     return;

@@ -62,7 +62,7 @@ public final class Contest {
     @Option(names = "--chart", description = "Draws the main ratios into an SVG file.")
     private Path chart;
 
-    private Results known;
+    private ContestResults known;
     private Path own;
 
     private record Server(String binary, Readings readings) {
@@ -139,9 +139,9 @@ public final class Contest {
     /// @return the exit code of the program
     public int compare(PrintWriter out, PrintWriter err, List<Trial> trials)
             throws IOException, InterruptedException {
-        Results all = known();
-        Results now = new Results();
-        Results progress = new Results(new Readings(), now.kvd());
+        ContestResults all = known();
+        ContestResults now = new ContestResults();
+        ContestResults progress = new ContestResults(new Readings(), now.kvd());
         Path files = directory();
         int failures = 0;
         for (Trial trial : trials) {
@@ -189,9 +189,10 @@ public final class Contest {
         return known().peer().median(measure);
     }
 
-    private Results known() throws IOException {
+    private ContestResults known() throws IOException {
         if (known == null) {
-            known = file != null && Files.exists(file) ? Results.read(file) : new Results();
+            known = file != null && Files.exists(file)
+                    ? ContestResults.read(file) : new ContestResults();
         }
         return known;
     }
@@ -211,7 +212,7 @@ public final class Contest {
         }
     }
 
-    private List<Server> order(Results now, Readings ofPrevious) {
+    private List<Server> order(ContestResults now, Readings ofPrevious) {
         List<Server> once = new ArrayList<>();
         if (!alone) {
             once.add(new Server(peer, now.peer()));

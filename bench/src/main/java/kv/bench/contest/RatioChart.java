@@ -9,14 +9,14 @@ import java.util.Locale;
 /// background, because a page may be dark while the browser's theme is light. Used by one thread.
 final class RatioChart {
 
-    private static final int WIDTH = 780;
-    private static final int TOP = 84;
-    private static final int ROW = 22;
-    private static final int LEFT = 350;
-    private static final int RIGHT = 690;
+    private static final int WIDTH_PIXELS = 780;
+    private static final int PLOT_TOP_Y = 84;
+    private static final int ROW_HEIGHT_PIXELS = 22;
+    private static final int PLOT_LEFT_X = 350;
+    private static final int PLOT_RIGHT_X = 690;
     /// The scale reaches from 1/16 to 16; longer bars are cut off.
-    private static final int DOUBLINGS = 4;
-    private static final String HEAD = """
+    private static final int MAX_LOG2_RATIO = 4;
+    private static final String SVG_HEADER = """
             <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" \
             viewBox="0 0 %1$d %2$d" font-family="sans-serif" font-size="12" role="img">
             <title>Ratios of kvd to etcd</title>
@@ -49,54 +49,57 @@ final class RatioChart {
     private RatioChart() {
     }
 
-    static String of(Results results) {
-        List<Ratio> rows = Arrays.stream(Measure.values())
+    static String of(ContestResults results) {
+        List<MeasureRatio> rows = Arrays.stream(Measure.values())
                 .filter(measure -> measure.targetRatio().isPresent())
                 .flatMap(measure -> results.ratio(measure).stream()).toList();
-        int bottom = TOP + rows.size() * ROW;
+        int bottom = PLOT_TOP_Y + rows.size() * ROW_HEIGHT_PIXELS;
         RatioChart chart = new RatioChart();
-        chart.add(HEAD.strip(), WIDTH, bottom + ROW / 2);
-        chart.scale(bottom);
+        chart.add(SVG_HEADER.strip(), WIDTH_PIXELS, bottom + ROW_HEIGHT_PIXELS / 2);
+        chart.drawScale(bottom);
         for (int i = 0; i < rows.size(); i++) {
-            chart.row(rows.get(i), TOP + i * ROW + ROW / 2);
+            chart.drawRow(rows.get(i), PLOT_TOP_Y + i * ROW_HEIGHT_PIXELS + ROW_HEIGHT_PIXELS / 2);
         }
         chart.add("</svg>");
         return chart.svg.toString();
     }
 
-    private void scale(int bottom) {
-        for (int power = -DOUBLINGS; power <= DOUBLINGS; power++) {
-            double x = position(Math.pow(2, power));
+    private void drawScale(int bottom) {
+        for (int power = -MAX_LOG2_RATIO; power <= MAX_LOG2_RATIO; power++) {
+            double x = horizontalPosition(Math.pow(2, power));
             add("<line class=\"%s\" x1=\"%.1f\" x2=\"%.1f\" y1=\"%d\" y2=\"%d\"/>",
-                    power == 0 ? "even" : "grid", x, x, TOP - 6, bottom);
+                    power == 0 ? "even" : "grid", x, x, PLOT_TOP_Y - 6, bottom);
             add("<text x=\"%.1f\" y=\"70\" text-anchor=\"middle\">%s%d</text>",
                     x, power < 0 ? "1/" : "", 1 << Math.abs(power));
         }
     }
 
-    private void row(Ratio ratio, int y) {
+    private void drawRow(MeasureRatio ratio, int y) {
         Measure measure = ratio.measure();
-        double end = position(measure, ratio.value());
+        double end = horizontalPosition(measure, ratio.value());
         add("<text x=\"16\" y=\"%d\">%s</text>", y + 4, measure.title());
         add("<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"14\"/>",
-                end <= position(1) ? "kvd" : "etcd", Math.min(end, position(1)), y - 7,
-                Math.max(2, Math.abs(end - position(1))));
-        if (ratio.pairs().getCount() > 1) {
+                end <= horizontalPosition(1) ? "kvd" : "etcd",
+                Math.min(end, horizontalPosition(1)), y - 7,
+                Math.max(2, Math.abs(end - horizontalPosition(1))));
+        if (ratio.pairRatios().getCount() > 1) {
             add("<line x1=\"%.1f\" x2=\"%.1f\" y1=\"%d\" y2=\"%d\"/>",
-                    position(measure, ratio.pairs().getMin()),
-                    position(measure, ratio.pairs().getMax()), y, y);
+                    horizontalPosition(measure, ratio.pairRatios().getMin()),
+                    horizontalPosition(measure, ratio.pairRatios().getMax()), y, y);
         }
         add("<text x=\"756\" y=\"%d\" text-anchor=\"end\" font-weight=\"bold\">%s</text>",
-                y + 4, Ratio.text(ratio.value()));
+                y + 4, MeasureRatio.formatRatio(ratio.value()));
     }
 
-    private static double position(Measure measure, double ratio) {
-        return position(measure.isRate() ? 1 / ratio : ratio);
+    private static double horizontalPosition(Measure measure, double ratio) {
+        return horizontalPosition(measure.isRate() ? 1 / ratio : ratio);
     }
 
-    private static double position(double ratio) {
-        double doublings = Math.clamp(Math.log(ratio) / Math.log(2), -DOUBLINGS, DOUBLINGS);
-        return LEFT + (RIGHT - LEFT) * (doublings + DOUBLINGS) / (2 * DOUBLINGS);
+    private static double horizontalPosition(double ratio) {
+        double doublings =
+                Math.clamp(Math.log(ratio) / Math.log(2), -MAX_LOG2_RATIO, MAX_LOG2_RATIO);
+        return PLOT_LEFT_X + (PLOT_RIGHT_X - PLOT_LEFT_X) * (doublings + MAX_LOG2_RATIO)
+                / (2 * MAX_LOG2_RATIO);
     }
 
     private void add(String format, Object... values) {

@@ -18,16 +18,16 @@ final class RatioTable {
     private RatioTable() {
     }
 
-    static String of(Results results) {
+    static String of(ContestResults results) {
         return of(results, "peer", true);
     }
 
     /// The table for an earlier build of kvd in the place of the peer. The targets do not apply.
-    static String besidePrevious(Results results) {
+    static String besidePrevious(ContestResults results) {
         return of(results, "previous", false);
     }
 
-    private static String of(Results results, String other, boolean withTargets) {
+    private static String of(ContestResults results, String other, boolean withTargets) {
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(Ansi.OFF),
                 new Column(TITLE_WIDTH, 0, Overflow.TRUNCATE),
@@ -43,15 +43,15 @@ final class RatioTable {
             OptionalDouble theirs = results.peer().median(measure);
             OptionalDouble ours = results.kvd().median(measure);
             if (theirs.isPresent() || ours.isPresent()) {
-                Optional<Ratio> ratio = results.ratio(measure);
+                Optional<MeasureRatio> ratio = results.ratio(measure);
                 table.addRowValues(
                         measure.title(),
                         number(theirs, measure.unit()),
                         number(ours, measure.unit()),
-                        ratio.map(known -> Ratio.text(known.value())).orElse("-"),
-                        ratio.map(Ratio::spread).orElse("-"),
+                        ratio.map(known -> MeasureRatio.formatRatio(known.value())).orElse("-"),
+                        ratio.map(MeasureRatio::rangeText).orElse("-"),
                         withTargets ? measure.target() : "",
-                        withTargets ? ratio.map(Ratio::verdict).orElse("") : "");
+                        withTargets ? ratio.map(MeasureRatio::targetStatus).orElse("") : "");
             }
         }
         return table.toString();

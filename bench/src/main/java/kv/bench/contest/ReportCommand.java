@@ -29,9 +29,9 @@ public final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Results all = new Results();
+        ContestResults all = new ContestResults();
         for (Path file : files) {
-            all.update(Results.read(file));
+            all.update(ContestResults.read(file));
         }
         all.show(spec.commandLine().getOut(), chart);
         return 0;

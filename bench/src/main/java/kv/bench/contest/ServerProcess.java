@@ -34,11 +34,11 @@ public final class ServerProcess implements AutoCloseable {
     private final String binary;
     private final Path directory;
     private final String name;
-    private final int clientPort = Ports.free();
+    private final int clientPort = LoopbackPorts.findFree();
     private final List<String> flags = new ArrayList<>();
     private String endpoint = "http://127.0.0.1:" + clientPort;
     private String status = endpoint;
-    private String peer = "http://127.0.0.1:" + Ports.free();
+    private String peer = "http://127.0.0.1:" + LoopbackPorts.findFree();
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
     private Process process;
@@ -63,14 +63,14 @@ public final class ServerProcess implements AutoCloseable {
     /// @param key PEM file of its key
     public void secure(Path certificate, Path key) {
         endpoint = "https://127.0.0.1:" + clientPort;
-        status = "http://127.0.0.1:" + Ports.free();
+        status = "http://127.0.0.1:" + LoopbackPorts.findFree();
         flags.addAll(List.of("--cert-file", certificate.toString(), "--key-file", key.toString(),
                 "--listen-metrics-urls", status));
     }
 
     /// Makes clients and other members connect with TLS and show a certificate. Must be called
     /// before the start.
-    public void secure(Certificates files) {
+    public void secure(BenchCertificates files) {
         secure(Path.of(files.file("server.crt")), Path.of(files.file("server.key")));
         peer = peer.replace("http:", "https:");
         addFlags("--client-cert-auth", "--trusted-ca-file", files.file("ca.crt"),

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true)
 public final class FloodCommand implements Callable<Integer> {
 
-    private static final int SHORT_S = 4;
+    private static final int SHORT_RUN_SECONDS = 4;
 
     @Mixin
     private Contest contest;
@@ -61,8 +61,9 @@ public final class FloodCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         CommandLine command = spec.commandLine();
-        var settings = new FloodTrial.Settings(new Flood.Size(ranges, rangeKeys, puts, putBytes),
-                rate, Duration.ofSeconds(brief ? SHORT_S : durationS), cluster);
+        var settings =
+                new FloodTrial.Settings(new FloodClient.Size(ranges, rangeKeys, puts, putBytes),
+                        rate, Duration.ofSeconds(brief ? SHORT_RUN_SECONDS : durationS), cluster);
         return contest.run(command.getOut(), command.getErr(),
                 turn -> new FloodTrial(settings, turn).run());
     }

@@ -20,10 +20,10 @@ import kv.bench.load.Operation;
 final class FloodTrial {
 
     private static final KeySpace KEYS = new KeySpace(1_000, 64, 256);
-    private static final int WARMUP_FOR_EACH_SECOND = 20_000;
+    private static final int WARMUP_REQUESTS_PER_RUN_SECOND = 20_000;
     private static final int WARMUP_CLIENTS = 100;
     private static final int MAX_IN_FLIGHT = 10_000;
-    private static final Duration SETTLE = Duration.ofSeconds(2);
+    private static final Duration STABILIZATION_TIME = Duration.ofSeconds(2);
 
     private final Settings settings;
     private final Contest.Turn turn;
@@ -31,10 +31,11 @@ final class FloodTrial {
     /// The parameters of the trial, which are the same for kvd and the compared server.
     ///
     /// @param flood the number and size of the flood's requests
-    /// @param rate requests per second of the ordinary client
-    /// @param counted duration of each measurement
-    /// @param cluster whether there are three members instead of one
-    record Settings(Flood.Size flood, int rate, Duration counted, boolean cluster) {
+    /// @param requestsPerSecond requests per second of the ordinary client
+    /// @param measuredTime duration of each measurement
+    /// @param hasThreeMembers whether there are three members instead of one
+    record Settings(FloodClient.Size flood, int requestsPerSecond, Duration measuredTime,
+            boolean hasThreeMembers) {
     }
 
     FloodTrial(Settings settings, Contest.Turn turn) {
@@ -44,7 +45,7 @@ final class FloodTrial {
 
     void run() throws IOException, InterruptedException {
         Files.createDirectory(turn.directory());
-        if (settings.cluster()) {
+        if (settings.hasThreeMembers()) {
             try (ServerCluster cluster = ServerCluster.start(turn.binary(), turn.directory())) {
                 measure(cluster.leader());
             }
@@ -59,26 +60,26 @@ final class FloodTrial {
 
     private void measure(ServerProcess server) throws IOException, InterruptedException {
         try (Clients client = Clients.connect(server.endpoint(), 1)) {
-            int warmup = WARMUP_FOR_EACH_SECOND * (int) settings.counted().toSeconds();
+            int warmup = WARMUP_REQUESTS_PER_RUN_SECOND * (int) settings.measuredTime().toSeconds();
             LoadRun.fill(client, settings.flood().keys(), WARMUP_CLIENTS);
             LoadRun.repeat(client, Operation.PUT, KEYS, WARMUP_CLIENTS, warmup);
             LoadRun.repeat(client, Operation.GET, KEYS, WARMUP_CLIENTS, warmup);
             warmUpBesideAFlood(server, client);
-            try (KeptLeases leases = new KeptLeases(client)) {
-                double quietPut = p99(client, Operation.PUT, Measure.QUIET_PUT_P99);
-                double quietGet = p99(client, Operation.GET, Measure.QUIET_GET_P99);
-                try (Flood flood = Flood.start(server.endpoint(), settings.flood())) {
-                    server.pause(SETTLE.toMillis());
+            try (KeepAliveLeases leases = new KeepAliveLeases(client)) {
+                double quietPut = measureP99Ms(client, Operation.PUT, Measure.QUIET_PUT_P99);
+                double quietGet = measureP99Ms(client, Operation.GET, Measure.QUIET_GET_P99);
+                try (FloodClient flood = FloodClient.start(server.endpoint(), settings.flood())) {
+                    server.pause(STABILIZATION_TIME.toMillis());
                     turn.read(Measure.FLOOD_PUT_RATIO,
-                            p99(client, Operation.PUT, Measure.FLOOD_PUT_P99) / quietPut);
+                            measureP99Ms(client, Operation.PUT, Measure.FLOOD_PUT_P99) / quietPut);
                     turn.read(Measure.FLOOD_GET_RATIO,
-                            p99(client, Operation.GET, Measure.FLOOD_GET_P99) / quietGet);
-                    Flood.Result result = flood.result();
+                            measureP99Ms(client, Operation.GET, Measure.FLOOD_GET_P99) / quietGet);
+                    FloodClient.Result result = flood.result();
                     turn.read(Measure.FLOOD_READ, result.readMegabytesPerS());
                     turn.read(Measure.FLOOD_WRITTEN, result.writtenMegabytesPerS());
-                    turn.read(Measure.FLOOD_REFUSED, result.refused());
+                    turn.read(Measure.FLOOD_REFUSED, result.failedCount());
                 }
-                turn.read(Measure.FLOOD_LEASES_LOST, leases.lost());
+                turn.read(Measure.FLOOD_LEASES_LOST, leases.expiredCount());
             }
         }
     }
@@ -87,18 +88,20 @@ final class FloodTrial {
     /// quiet and the flooded measurement.
     private void warmUpBesideAFlood(ServerProcess server, Clients client)
             throws IOException, InterruptedException {
-        try (Flood _ = Flood.start(server.endpoint(), settings.flood())) {
+        try (FloodClient _ = FloodClient.start(server.endpoint(), settings.flood())) {
             LoadRun.of(client, new LoadPlan(Operation.MIXED, KEYS, WARMUP_CLIENTS, 0,
-                    settings.counted(), settings.counted()), () -> { });
+                    settings.measuredTime(), settings.measuredTime()), () -> { });
         }
-        server.pause(SETTLE.toMillis());
+        server.pause(STABILIZATION_TIME.toMillis());
     }
 
-    private double p99(Clients client, Operation operation, Measure measure) {
+    private double measureP99Ms(Clients client, Operation operation, Measure measure) {
         LoadResult result = LoadRun.of(client, new LoadPlan(operation, KEYS, MAX_IN_FLIGHT,
-                settings.rate(), SETTLE, settings.counted()), () -> { });
+                settings.requestsPerSecond(), STABILIZATION_TIME, settings.measuredTime()),
+                () -> { });
         // If no request was answered, all have waited longer than the measurement lasted.
-        double p99 = result.answered() == 0 ? settings.counted().toMillis() : result.millisAt(99);
+        double p99 = result.answered() == 0
+                ? settings.measuredTime().toMillis() : result.millisAt(99);
         turn.read(measure, p99);
         turn.progress().accept(String.format(Locale.ROOT,
                 "    p50 %.2f, p90 %.2f, longest %.2f ms; %d failed", result.millisAt(50),

@@ -17,104 +17,108 @@ import kv.bench.load.LoadResult;
 public final class KubeLoad implements AutoCloseable {
 
     private static final int WRITES_PER_SECOND = 160;
-    private static final List<Kind> MIX = List.of(Kind.LEASES, Kind.CONFIGMAPS, Kind.LEASES,
-            Kind.LEASES, Kind.EVENTS, Kind.CONFIGMAPS, Kind.LEASES, Kind.LEASES);
+    private static final List<KubeObjectKind> WRITE_PATTERN =
+            List.of(KubeObjectKind.LEASES, KubeObjectKind.CONFIGMAPS, KubeObjectKind.LEASES,
+                    KubeObjectKind.LEASES, KubeObjectKind.EVENTS, KubeObjectKind.CONFIGMAPS,
+                    KubeObjectKind.LEASES, KubeObjectKind.LEASES);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int LIST_EVERY_S = 10;
+    private static final int LIST_INTERVAL_SECONDS = 10;
     /// Maximum number of unanswered writes. The latency of a write that waits for this limit still
     /// counts from its scheduled time.
-    private static final int MOST_IN_FLIGHT = 2000;
+    private static final int MAX_IN_FLIGHT = 2000;
 
-    private final ObjectStore store;
-    private final Map<Kind, Resource> resources = new EnumMap<>(Kind.class);
-    private final Tally tally = new Tally();
-    private final Semaphore free = new Semaphore(MOST_IN_FLIGHT);
-    private final CompletableFuture<Void> driver;
+    private final KubeObjectStore store;
+    private final Map<KubeObjectKind, KubeObjectWriter> writersByKind =
+            new EnumMap<>(KubeObjectKind.class);
+    private final LatencyRecorder recorder = new LatencyRecorder();
+    private final Semaphore inFlightPermits = new Semaphore(MAX_IN_FLIGHT);
+    private final CompletableFuture<Void> writeLoop;
     /// Runs the periodic work. It continues after the last write, so that a watch that has just
     /// ended is reopened.
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private long second;
+    private long elapsedSeconds;
     private volatile boolean ended;
 
     /// The results of the writes in one measurement window.
     ///
     /// @param writes latencies of the writes, and the failures of all calls
-    /// @param longestGap the longest time without an acknowledged write, in seconds
-    public record Window(LoadResult writes, double longestGap) {
+    /// @param longestGapSeconds the longest time without an acknowledged write, in seconds
+    public record Window(LoadResult writes, double longestGapSeconds) {
     }
 
     /// Starts the load. Closing the load also closes `store`.
-    public KubeLoad(ObjectStore store) {
+    public KubeLoad(KubeObjectStore store) {
         this.store = store;
         try {
-            for (Kind kind : Kind.values()) {
-                resources.put(kind, new Resource(store, kind));
+            for (KubeObjectKind kind : KubeObjectKind.values()) {
+                writersByKind.put(kind, new KubeObjectWriter(store, kind));
             }
         } catch (RuntimeException failure) {
             store.close();
             throw failure;
         }
-        this.driver = CompletableFuture.runAsync(
-                this::drive, Thread.ofPlatform().name("load").daemon()::start);
+        this.writeLoop = CompletableFuture.runAsync(
+                this::runWriteLoop, Thread.ofPlatform().name("load").daemon()::start);
         timer.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void drive() {
+    private void runWriteLoop() {
         long startNs = System.nanoTime();
         for (long sent = 0; !ended; sent++) {
             long scheduled = startNs + sent * (SECOND_NS / WRITES_PER_SECOND);
             while (System.nanoTime() < scheduled) {
                 LockSupport.parkNanos(scheduled - System.nanoTime());
             }
-            free.acquireUninterruptibly();
-            write(MIX.get((int) (sent % MIX.size())), scheduled);
+            inFlightPermits.acquireUninterruptibly();
+            write(WRITE_PATTERN.get((int) (sent % WRITE_PATTERN.size())), scheduled);
         }
     }
 
-    private void write(Kind kind, long dueNs) {
-        resources.get(kind).writeNext().whenComplete((revision, failure) -> {
+    private void write(KubeObjectKind kind, long dueNs) {
+        writersByKind.get(kind).writeNext().whenComplete((revision, failure) -> {
             if (failure == null) {
-                tally.written(dueNs);
+                recorder.onSuccess(dueNs);
             } else {
-                tally.failed(failure);
+                recorder.onFailure(failure);
             }
-            free.release();
+            inFlightPermits.release();
         });
     }
 
     private void tick() {
-        second++;
-        countFailure(CompletableFuture.completedFuture(second).thenCompose(store::tick));
-        if (second % (LIST_EVERY_S / 2) == 0) {
-            countFailure(store.list(second % LIST_EVERY_S == 0 ? Kind.CONFIGMAPS : Kind.LEASES));
+        elapsedSeconds++;
+        countFailure(CompletableFuture.completedFuture(elapsedSeconds).thenCompose(store::tick));
+        if (elapsedSeconds % (LIST_INTERVAL_SECONDS / 2) == 0) {
+            countFailure(store.list(elapsedSeconds % LIST_INTERVAL_SECONDS == 0
+                    ? KubeObjectKind.CONFIGMAPS : KubeObjectKind.LEASES));
         }
     }
 
     private void countFailure(CompletableFuture<?> call) {
         call.whenComplete((result, failure) -> {
             if (failure != null) {
-                tally.failed(failure);
+                recorder.onFailure(failure);
             }
         });
     }
 
     /// Returns the results since the previous call, or since the start, and begins a new window.
-    public Window window() {
-        return tally.next();
+    public Window takeWindow() {
+        return recorder.takeWindow();
     }
 
     /// Ends the load, and fails if an acknowledged write is lost.
     public void verify() throws InterruptedException {
         ended = true;
-        driver.join();
-        free.acquire(MOST_IN_FLIGHT);
-        tally.next();
+        writeLoop.join();
+        inFlightPermits.acquire(MAX_IN_FLIGHT);
+        recorder.takeWindow();
         try {
-            for (Resource resource : resources.values()) {
+            for (KubeObjectWriter resource : writersByKind.values()) {
                 resource.verify();
             }
         } catch (IllegalStateException lost) {
-            RuntimeException failed = tally.next().writes().failure();
+            RuntimeException failed = recorder.takeWindow().writes().failure();
             throw failed == null ? lost : new IllegalStateException(
                     lost.getMessage() + "; meanwhile: " + failed.getMessage(), lost);
         }

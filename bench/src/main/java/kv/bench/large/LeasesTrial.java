@@ -14,7 +14,7 @@ import kv.bench.contest.Measure;
 import kv.bench.contest.ServerCluster;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
-import kv.bench.load.Responses;
+import kv.bench.load.ResponseForwarder;
 
 /// Measures a cluster with many leases that have one key each. Used by one thread.
 record LeasesTrial(Sizes sizes, Contest.Turn turn) {
@@ -42,7 +42,7 @@ record LeasesTrial(Sizes sizes, Contest.Turn turn) {
     private static void renewFirstLease(Clients clients) {
         AtomicLong ttl = new AtomicLong();
         for (int attempt = 1; ; attempt++) {
-            var responses = new Responses<LeaseKeepAliveResponse>(
+            var responses = new ResponseForwarder<LeaseKeepAliveResponse>(
                     response -> ttl.set(response.getTTL()));
             var requests = clients.leases(0).leaseKeepAlive(ClientCall.unlimited(), responses);
             requests.next(LeaseKeepAliveRequest.newBuilder().setID(1).build());

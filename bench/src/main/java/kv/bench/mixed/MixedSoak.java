@@ -18,7 +18,7 @@ import kv.api.service.MaintenanceService;
 import kv.bench.contest.ServerCluster;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
-import kv.bench.pods.Quarters;
+import kv.bench.pods.QuarterPeaks;
 import kv.client.call.Caller;
 
 /// One long run of mixed writes against three members, with kills and restarts. Used by one thread.
@@ -31,33 +31,33 @@ final class MixedSoak {
     /// Minimum length of a run in which resource growth is judged. The baseline is the run's second
     /// quarter, and the log takes 15 minutes to reach its full size, because each member keeps 512
     /// MB for the backup.
-    static final int JUDGED_MINUTES = 40;
+    static final int MIN_MINUTES_TO_JUDGE_GROWTH = 40;
 
-    private static final int PERIODS = 12;
+    private static final int PERIOD_COUNT = 12;
     private static final long SAMPLE_MS = 2_000;
     private static final Duration DOWN_TIME = Duration.ofSeconds(30);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
     private final String kvd;
     private final Path directory;
-    private final Duration length;
+    private final Duration runDuration;
     private final PrintWriter out;
     private final GrowthTable growth = new GrowthTable();
     private ServerCluster cluster;
     private Clients clients;
-    private CompletableFuture<Void> writing;
+    private CompletableFuture<Void> writerTask;
     private long startNs;
 
-    MixedSoak(String kvd, Path directory, Duration length, PrintWriter out) {
+    MixedSoak(String kvd, Path directory, Duration runDuration, PrintWriter out) {
         this.kvd = kvd;
         this.directory = directory;
-        this.length = length;
+        this.runDuration = runDuration;
         this.out = out;
     }
 
     /// @return a message for each failed check; empty if the soak has passed
     List<String> run(int quotaMegabytes, long seed) throws IOException, InterruptedException {
-        Files.createDirectories(backup());
+        Files.createDirectories(backupDirectory());
         try (ServerCluster started = ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS,
                         member -> configure(member, quotaMegabytes)).healthy();
                 Clients connected = Clients.connect(started.endpoints(), ServerCluster.MEMBERS)) {
@@ -67,20 +67,21 @@ final class MixedSoak {
             SerialWriter writer = new SerialWriter(writes, this::caller);
             List<String> failures = new ArrayList<>();
             try {
-                load(writer);
-                FinalChecks checks = new FinalChecks(cluster.members(), writes.expected(), out);
+                runLoad(writer);
+                SoakVerifier checks =
+                        new SoakVerifier(cluster.members(), writes.expectedHashes(), out);
                 checks.compareRestored(kvd, backupUrl(), checks.compareMembers(),
                         directory.resolve("restored"));
             } catch (IllegalStateException | CompletionException | KvException failure) {
                 failures.add(failure.getMessage());
             }
-            failures.addAll(judge(writer));
+            failures.addAll(collectFailures(writer));
             return failures;
         }
     }
 
     private void configure(ServerProcess member, int quotaMegabytes) {
-        long intervalS = Math.max(20, length.toSeconds() / 30);
+        long intervalS = Math.max(20, runDuration.toSeconds() / 30);
         member.addFlags("--quota-backend-bytes", Long.toString((long) quotaMegabytes << 20),
                 "--auto-compaction-mode", "space", "--memory-limit", "512m",
                 // Few catch-up entries, so that a killed member often needs a snapshot.
@@ -89,16 +90,16 @@ final class MixedSoak {
                 "--backup-retention", 2 * intervalS + "s");
     }
 
-    private void load(SerialWriter writer) throws IOException, InterruptedException {
+    private void runLoad(SerialWriter writer) throws IOException, InterruptedException {
         startNs = System.nanoTime();
-        writing = CompletableFuture.runAsync(writer, Thread.ofPlatform().daemon()::start);
-        Duration period = length.dividedBy(PERIODS);
+        writerTask = CompletableFuture.runAsync(writer, Thread.ofPlatform().daemon()::start);
+        Duration period = runDuration.dividedBy(PERIOD_COUNT);
         try {
-            for (int number = 0; number < PERIODS; number++) {
+            for (int number = 0; number < PERIOD_COUNT; number++) {
                 Duration middle = period.multipliedBy(number).plus(period.dividedBy(2));
                 sampleUntil(middle, null);
                 // A short run kills only in every fourth period, or it would consist of restarts.
-                if (period.compareTo(DOWN_TIME) > 0 || number % Quarters.COUNT == 1) {
+                if (period.compareTo(DOWN_TIME) > 0 || number % QuarterPeaks.COUNT == 1) {
                     killAndRestart(number);
                 }
                 sampleUntil(period.multipliedBy(number + 1), null);
@@ -110,7 +111,7 @@ final class MixedSoak {
             out.println(writer);
             out.flush();
         }
-        writing.join();
+        writerTask.join();
     }
 
     private void killAndRestart(int period) throws IOException, InterruptedException {
@@ -120,7 +121,7 @@ final class MixedSoak {
         }
         ServerProcess victim = cluster.members().get(number);
         victim.kill();
-        long downNs = Math.min(DOWN_TIME.toNanos(), length.toNanos() / PERIODS);
+        long downNs = Math.min(DOWN_TIME.toNanos(), runDuration.toNanos() / PERIOD_COUNT);
         sampleUntil(elapsed().plusNanos(downNs), victim);
         cluster.revive(victim);
     }
@@ -143,8 +144,8 @@ final class MixedSoak {
     /// @param down the killed member, which is not sampled; null if all members run
     private void sampleUntil(Duration end, ServerProcess down) throws InterruptedException {
         while (elapsed().compareTo(end) < 0) {
-            int quarter = (int) Math.min(Quarters.COUNT - 1,
-                    elapsed().multipliedBy(Quarters.COUNT).dividedBy(length));
+            int quarter = (int) Math.min(QuarterPeaks.COUNT - 1,
+                    elapsed().multipliedBy(QuarterPeaks.COUNT).dividedBy(runDuration));
             for (int i = 0; i < ServerCluster.MEMBERS; i++) {
                 ServerProcess member = cluster.members().get(i);
                 if (member != down) {
@@ -153,8 +154,8 @@ final class MixedSoak {
                             quarter, "m" + i, directory.resolve("m" + i + "/data"), member.costs());
                 }
             }
-            growth.sampleBackup(quarter, backup());
-            writing.getNow(null);
+            growth.sampleBackup(quarter, backupDirectory());
+            writerTask.getNow(null);
         }
     }
 
@@ -170,18 +171,19 @@ final class MixedSoak {
         out.flush();
     }
 
-    private List<String> judge(SerialWriter writer) {
+    private List<String> collectFailures(SerialWriter writer) {
         List<String> failures = new ArrayList<>();
-        if (writer.lost() > 0) {
+        if (writer.lostWriteCount() > 0) {
             failures.add("acknowledged writes were lost");
         }
-        if (writer.refusedForSpace() > 0) {
+        if (writer.noSpaceCount() > 0) {
             failures.add("writes were refused for space");
         }
-        if (length.toMinutes() >= JUDGED_MINUTES) {
-            growth.growing().forEach(name -> failures.add("this keeps growing: " + name));
+        if (runDuration.toMinutes() >= MIN_MINUTES_TO_JUDGE_GROWTH) {
+            growth.growingQuantities().forEach(name -> failures.add("this keeps growing: " + name));
         } else {
-            out.println("growth is not judged in a run of under " + JUDGED_MINUTES + " minutes");
+            out.println("growth is not judged in a run of under " + MIN_MINUTES_TO_JUDGE_GROWTH
+                    + " minutes");
         }
         return failures;
     }
@@ -194,11 +196,11 @@ final class MixedSoak {
         return Duration.ofNanos(System.nanoTime() - startNs);
     }
 
-    private Path backup() {
+    private Path backupDirectory() {
         return directory.resolve("backup");
     }
 
     private String backupUrl() {
-        return "file://" + backup();
+        return "file://" + backupDirectory();
     }
 }

@@ -38,8 +38,8 @@ public final class MixedSoakCommand implements Callable<Integer> {
 
     @Option(
             names = "--minutes",
-            description = "Minutes of load. Growth is judged from " + MixedSoak.JUDGED_MINUTES
-                    + " on.",
+            description = "Minutes of load. Growth is judged from "
+                    + MixedSoak.MIN_MINUTES_TO_JUDGE_GROWTH + " on.",
             defaultValue = "60")
     private double minutes;
 

@@ -28,21 +28,21 @@ import kv.client.call.Caller;
 /// its counts.
 final class SerialWriter implements Runnable {
 
-    private static final String COUNTER = "/counter";
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final String COUNTER_KEY = "/counter";
+    private static final long WRITE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /// Longest delay that the writer makes up for by writing faster. The average rate must stay
     /// constant, because the backup's size depends on it.
-    private static final long MAX_ARREARS_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final long MAX_CATCH_UP_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(3);
     private static final int LEASE_SECONDS = 20;
     private static final int ROUNDS_PER_LEASE = 20;
 
     private final MixedWrites writes;
     private final IntFunction<Caller> members;
-    private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicLong refusedForSpace = new AtomicLong();
-    private final AtomicLong repeated = new AtomicLong();
-    private final AtomicLong lost = new AtomicLong();
+    private final AtomicLong acknowledgedCount = new AtomicLong();
+    private final AtomicLong noSpaceCount = new AtomicLong();
+    private final AtomicLong retryCount = new AtomicLong();
+    private final AtomicLong lostWriteCount = new AtomicLong();
     private long counterVersion;
     private int memberNumber;
     private long dueNs = System.nanoTime();
@@ -60,7 +60,7 @@ final class SerialWriter implements Runnable {
         long leaseId = 0;
         for (int round = 0; !stopped; round++) {
             if (round % ROUNDS_PER_LEASE == 0) {
-                leaseId = untilAccepted(member -> member.ask(LeaseService.class,
+                leaseId = retryUntilAccepted(member -> member.ask(LeaseService.class,
                         LeaseService::leaseGrant,
                         LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build())).getID();
                 memberNumber++;
@@ -69,7 +69,7 @@ final class SerialWriter implements Runnable {
             write(writes.randomValues());
             write(writes.longKeys());
             write(writes.failedTransaction());
-            write(writes.folder());
+            write(writes.fillOrDeleteFolder());
             writeUnlessExpired(writes.leasedKeys(leaseId));
         }
     }
@@ -79,18 +79,19 @@ final class SerialWriter implements Runnable {
         stopped = true;
     }
 
-    long refusedForSpace() {
-        return refusedForSpace.get();
+    long noSpaceCount() {
+        return noSpaceCount.get();
     }
 
-    long lost() {
-        return lost.get();
+    long lostWriteCount() {
+        return lostWriteCount.get();
     }
 
     @Override
     public String toString() {
-        return acknowledged + " writes acknowledged, " + lost + " lost, " + refusedForSpace
-                + " attempts refused for space, " + repeated + " repeated after other errors";
+        return acknowledgedCount + " writes acknowledged, " + lostWriteCount + " lost, "
+                + noSpaceCount
+                + " attempts refused for space, " + retryCount + " repeated after other errors";
     }
 
     private void writeUnlessExpired(List<RequestOp> operations) {
@@ -102,30 +103,31 @@ final class SerialWriter implements Runnable {
     }
 
     private void write(List<RequestOp> operations) {
-        dueNs = Math.max(dueNs + PAUSE_NS, System.nanoTime() - MAX_ARREARS_NS);
+        dueNs = Math.max(dueNs + WRITE_INTERVAL_NS, System.nanoTime() - MAX_CATCH_UP_NS);
         LockSupport.parkNanos(dueNs - System.nanoTime());
         long found = send(operations);
         while (found != counterVersion + 1) {
-            lost.addAndGet(Math.abs(counterVersion - found));
+            lostWriteCount.addAndGet(Math.abs(counterVersion - found));
             counterVersion = found;
             found = send(operations);
         }
         counterVersion = found;
-        acknowledged.incrementAndGet();
+        acknowledgedCount.incrementAndGet();
     }
 
     /// @return the version of the counter key after the transaction
     private long send(List<RequestOp> operations) {
-        ByteString counter = ByteString.copyFromUtf8(COUNTER);
+        ByteString counter = ByteString.copyFromUtf8(COUNTER_KEY);
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder().setKey(counter)
                         .setTarget(Compare.CompareTarget.VERSION).setVersion(counterVersion))
-                .addAllSuccess(operations).addSuccess(MixedWrites.put(COUNTER, ByteString.EMPTY, 0))
+                .addAllSuccess(operations)
+                .addSuccess(MixedWrites.put(COUNTER_KEY, ByteString.EMPTY, 0))
                 .addFailure(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(counter)))
                 .build();
         TxnResponse response =
-                untilAccepted(member -> member.ask(KvService.class, KvService::txn, request));
+                retryUntilAccepted(member -> member.ask(KvService.class, KvService::txn, request));
         return response.getSucceeded() ? counterVersion + 1
                 : response.getResponses(0).getResponseRange().getKvsList().stream()
                         .mapToLong(row -> row.getVersion()).sum();
@@ -134,7 +136,7 @@ final class SerialWriter implements Runnable {
     /// Retries a call at one member after another, until it succeeds.
     ///
     /// @throws KvException if the call refers to a lease that does not exist
-    private <A> A untilAccepted(Function<Caller, A> call) {
+    private <A> A retryUntilAccepted(Function<Caller, A> call) {
         long startNs = System.nanoTime();
         while (true) {
             try {
@@ -144,13 +146,14 @@ final class SerialWriter implements Runnable {
                 if (code == ErrorCode.LEASE_NOT_FOUND) {
                     throw failure;
                 }
-                (code == ErrorCode.NO_SPACE ? refusedForSpace : repeated).incrementAndGet();
-                if (System.nanoTime() - startNs > PATIENCE.toNanos()) {
+                (code == ErrorCode.NO_SPACE ? noSpaceCount : retryCount).incrementAndGet();
+                if (System.nanoTime() - startNs > RETRY_TIMEOUT.toNanos()) {
                     throw new IllegalStateException("no member accepts a write for "
-                            + PATIENCE.toMinutes() + " minutes: " + failure.getMessage(), failure);
+                            + RETRY_TIMEOUT.toMinutes() + " minutes: " + failure.getMessage(),
+                            failure);
                 }
                 memberNumber++;
-                LockSupport.parkNanos(PAUSE_NS);
+                LockSupport.parkNanos(WRITE_INTERVAL_NS);
             }
         }
     }

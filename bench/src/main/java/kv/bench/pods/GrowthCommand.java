@@ -26,20 +26,20 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true)
 public final class GrowthCommand implements Callable<Integer> {
 
-    private static final int COMPACTIONS = 3;
+    private static final int MEASURED_COMPACTIONS = 3;
     /// Number of compaction periods in the warm-up. Only later compactions find the steady-state
     /// amount of garbage.
     private static final int WARM_UP_PERIODS = 2;
     private static final List<Quantity> QUANTITIES = List.of(
-            new Quantity(Meter.Spent::cpuMillis,
+            new Quantity(CostMeter.CostPerWrite::cpuMillis,
                     Measure.SMALL_CPU, Measure.GROWN_CPU, Measure.GROWTH_CPU),
-            new Quantity(Meter.Spent::readKb,
+            new Quantity(CostMeter.CostPerWrite::readKb,
                     Measure.SMALL_READ, Measure.GROWN_READ, Measure.GROWTH_READ),
-            new Quantity(Meter.Spent::diskReadKb,
+            new Quantity(CostMeter.CostPerWrite::diskReadKb,
                     Measure.SMALL_DISK_READ, Measure.GROWN_DISK_READ, Measure.GROWTH_DISK_READ),
-            new Quantity(Meter.Spent::writtenKb,
+            new Quantity(CostMeter.CostPerWrite::writtenKb,
                     Measure.SMALL_WRITTEN, Measure.GROWN_WRITTEN, Measure.GROWTH_WRITTEN),
-            new Quantity(Meter.Spent::p99,
+            new Quantity(CostMeter.CostPerWrite::p99Ms,
                     Measure.SMALL_P99, Measure.GROWN_P99, Measure.GROWTH_P99));
 
     @Option(names = "--small", description = "GB of pods in the small store.", defaultValue = "1.5")
@@ -55,7 +55,7 @@ public final class GrowthCommand implements Callable<Integer> {
     private boolean once;
 
     @Mixin
-    private Period period;
+    private CompactionPeriodOption period;
 
     @Mixin
     private Contest contest;
@@ -64,7 +64,8 @@ public final class GrowthCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     private record Quantity(
-            ToDoubleFunction<Meter.Spent> value, Measure small, Measure large, Measure growth) {
+            ToDoubleFunction<CostMeter.CostPerWrite> value, Measure small, Measure large,
+            Measure growth) {
     }
 
     @Override
@@ -74,23 +75,26 @@ public final class GrowthCommand implements Callable<Integer> {
     }
 
     private void run(Contest.Turn turn) throws IOException, InterruptedException {
-        try (var stage = new Stage(turn.directory(), rate, WARM_UP_PERIODS * period.seconds())) {
-            Meter.Spent small = measure(turn, stage, smallGb, Quantity::small);
+        try (var stage =
+                new TestbedSwitcher(turn.directory(), rate, WARM_UP_PERIODS * period.seconds())) {
+            CostMeter.CostPerWrite small = measure(turn, stage, smallGb, Quantity::small);
             compare(turn, small, measure(turn, stage, largeGb, Quantity::large));
             if (!once) {
-                Meter.Spent large = measure(turn, stage, largeGb, Quantity::large);
+                CostMeter.CostPerWrite large = measure(turn, stage, largeGb, Quantity::large);
                 compare(turn, measure(turn, stage, smallGb, Quantity::small), large);
             }
         }
         Contest.wipe(turn.directory());
     }
 
-    private Meter.Spent measure(Contest.Turn turn, Stage stage, double gigabytes,
-            Function<Quantity, Measure> row) throws IOException, InterruptedException {
-        int pods = Math.toIntExact(Math.round(gigabytes * 1e9 / Inventory.POD_BYTES));
+    private CostMeter.CostPerWrite measure(Contest.Turn turn, TestbedSwitcher stage,
+            double gigabytes, Function<Quantity, Measure> row) throws IOException,
+            InterruptedException {
+        int pods = Math.toIntExact(Math.round(gigabytes * 1e9 / ObjectInventory.POD_BYTES));
         turn.progress().accept("  " + gigabytes + " GB in " + pods + " pods");
-        Rig rig = stage.enter(turn, new Rig.Size(1, pods, PodSizes.EQUAL, period.seconds()));
-        Meter.Spent spent = rig.measure(rate, COMPACTIONS * period.seconds());
+        PodTestbed rig = stage.switchTo(turn,
+                new PodTestbed.Size(1, pods, PodSizes.EQUAL, period.seconds()));
+        CostMeter.CostPerWrite spent = rig.measure(rate, MEASURED_COMPACTIONS * period.seconds());
         for (Quantity quantity : QUANTITIES) {
             turn.readings().add(row.apply(quantity), quantity.value().applyAsDouble(spent));
         }
@@ -99,7 +103,8 @@ public final class GrowthCommand implements Callable<Integer> {
         return spent;
     }
 
-    private static void compare(Contest.Turn turn, Meter.Spent small, Meter.Spent large) {
+    private static void compare(Contest.Turn turn, CostMeter.CostPerWrite small,
+            CostMeter.CostPerWrite large) {
         for (Quantity quantity : QUANTITIES) {
             double base = quantity.value().applyAsDouble(small);
             if (base > 0) {

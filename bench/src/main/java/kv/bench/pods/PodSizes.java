@@ -14,19 +14,19 @@ enum PodSizes {
     static final String HELP = "Sizes of the pods: equal (15 KB), or mixed (100 bytes to 1 MB).";
 
     /// The percentages of small and of medium pods. The remaining 1 % are large.
-    private static final int SMALL = 60;
-    private static final int MEDIUM = 39;
+    private static final int SMALL_PERCENT = 60;
+    private static final int MEDIUM_PERCENT = 39;
 
     int bytes(int pod) {
         if (this == EQUAL) {
-            return Inventory.POD_BYTES;
+            return ObjectInventory.POD_BYTES;
         }
         SplittableRandom random = new SplittableRandom(pod);
-        int place = pod % (SMALL + MEDIUM + 1);
-        if (place < SMALL) {
+        int place = pod % (SMALL_PERCENT + MEDIUM_PERCENT + 1);
+        if (place < SMALL_PERCENT) {
             return random.nextInt(100, 4_000);
         }
-        return place < SMALL + MEDIUM
+        return place < SMALL_PERCENT + MEDIUM_PERCENT
                 ? random.nextInt(4_000, 38_500) : random.nextInt(100_000, 1_000_000);
     }
 }

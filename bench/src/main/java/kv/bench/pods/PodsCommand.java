@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 public final class PodsCommand implements Callable<Integer> {
 
     /// The fraction of its highest write rate that the compared server can just sustain.
-    private static final double HELD = 0.8;
+    private static final double SUSTAINABLE_RATE_FRACTION = 0.8;
 
     @Option(names = "--only", split = ",", paramLabel = "GROUP",
             description = "Groups of rows, separated by commas.",
@@ -60,7 +60,7 @@ public final class PodsCommand implements Callable<Integer> {
     private int fixedS;
 
     @Mixin
-    private Period period;
+    private CompactionPeriodOption period;
 
     @Mixin
     private Contest contest;
@@ -68,13 +68,13 @@ public final class PodsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private final List<Rig> slowed = new ArrayList<>();
+    private final List<PodTestbed> trimmedClusters = new ArrayList<>();
 
     private enum Group { HIGHEST, LIST, FIXED, RESTART, REPLACE }
 
     private interface Measurement {
 
-        void run(Contest.Turn turn, Rig rig) throws IOException, InterruptedException;
+        void run(Contest.Turn turn, PodTestbed rig) throws IOException, InterruptedException;
     }
 
     @Override
@@ -83,11 +83,13 @@ public final class PodsCommand implements Callable<Integer> {
         if (!learnsRate && !EnumSet.of(Group.HIGHEST, Group.LIST).containsAll(groups)) {
             rate = fixedRate();
         }
-        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
+        PodTestbed.Size size =
+                new PodTestbed.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
         CommandLine command = spec.commandLine();
         Path directory = contest.directory();
         int code;
-        try (Stage stage = new Stage(directory, PodLoad.HIGHEST, warmUpS)) {
+        try (TestbedSwitcher stage =
+                new TestbedSwitcher(directory, PodLoad.UNLIMITED_RATE, warmUpS)) {
             code = contest.compare(command.getOut(), command.getErr(), trials(stage, size));
         }
         if (code == 0) {
@@ -96,21 +98,24 @@ public final class PodsCommand implements Callable<Integer> {
         return code;
     }
 
-    private List<Contest.Trial> trials(Stage stage, Rig.Size size) {
+    private List<Contest.Trial> trials(TestbedSwitcher stage, PodTestbed.Size size) {
         List<Contest.Trial> trials = new ArrayList<>();
         if (groups.contains(Group.HIGHEST) || groups.contains(Group.LIST)) {
-            trials.add(trial(stage, size, Measure.PODS_HIGHEST_ELECTIONS, this::highestAndList));
+            trials.add(trial(stage, size, Measure.PODS_HIGHEST_ELECTIONS,
+                    this::measureHighestRateAndList));
         }
         if (groups.contains(Group.FIXED)) {
-            trials.add(trial(stage, size, Measure.PODS_FIXED_ELECTIONS, this::fixed));
+            trials.add(trial(stage, size, Measure.PODS_FIXED_ELECTIONS, this::measureFixedRate));
         }
         if (groups.contains(Group.RESTART)) {
             trials.add(trial(stage, size, Measure.PODS_RESTART_ELECTIONS,
-                    (turn, rig) -> turn.read(Measure.PODS_RESTART, recovery(rig).seconds(false))));
+                    (turn, rig) ->
+                            turn.read(Measure.PODS_RESTART, recovery(rig).measureSeconds(false))));
         }
         if (groups.contains(Group.REPLACE)) {
             trials.add(trial(stage, size, Measure.PODS_REPLACE_ELECTIONS,
-                    (turn, rig) -> turn.read(Measure.PODS_REPLACE, recovery(rig).seconds(true))));
+                    (turn, rig) ->
+                            turn.read(Measure.PODS_REPLACE, recovery(rig).measureSeconds(true))));
         }
         return trials;
     }
@@ -118,19 +123,20 @@ public final class PodsCommand implements Callable<Integer> {
     /// Wraps a measurement in a trial that also counts the elections during it. Elections caused by
     /// suspending the cluster between two runs are not counted.
     private static Contest.Trial trial(
-            Stage stage, Rig.Size size, Measure elections, Measurement measurement) {
+            TestbedSwitcher stage, PodTestbed.Size size, Measure elections,
+            Measurement measurement) {
         return turn -> {
-            Rig rig = stage.enter(turn, size);
-            long term = rig.term();
+            PodTestbed rig = stage.switchTo(turn, size);
+            long term = rig.highestTerm();
             measurement.run(turn, rig);
-            turn.read(elections, rig.term() - term);
+            turn.read(elections, rig.highestTerm() - term);
         };
     }
 
-    private void highestAndList(Contest.Turn turn, Rig rig)
+    private void measureHighestRateAndList(Contest.Turn turn, PodTestbed rig)
             throws IOException, InterruptedException {
         if (groups.contains(Group.HIGHEST)) {
-            Meter.Spent spent = rig.measure(PodLoad.HIGHEST, highestS);
+            CostMeter.CostPerWrite spent = rig.measure(PodLoad.UNLIMITED_RATE, highestS);
             turn.read(Measure.PODS_HIGHEST_RATE, spent.writes().throughput());
             turn.read(Measure.PODS_HIGHEST_CPU, spent.cpuMillis());
             turn.read(Measure.PODS_HIGHEST_WRITTEN, spent.writtenKb());
@@ -138,24 +144,25 @@ public final class PodsCommand implements Callable<Integer> {
             turn.read(Measure.PODS_HIGHEST_DISK, rig.cluster().largestDiskMegabytes());
         }
         if (groups.contains(Group.LIST)) {
-            Meter meter = rig.meter();
+            CostMeter meter = rig.startMeter();
             rig.load().listPods();
-            turn.read(Measure.PODS_LIST_TIME, meter.seconds());
+            turn.read(Measure.PODS_LIST_TIME, meter.elapsedSeconds());
             turn.read(Measure.PODS_LIST_CPU, meter.cpuSeconds());
             turn.progress().accept(
-                    String.format(Locale.ROOT, "  generator %.2f s", meter.ownSeconds()));
+                    String.format(Locale.ROOT, "  generator %.2f s", meter.generatorCpuSeconds()));
         }
     }
 
-    private void fixed(Contest.Turn turn, Rig rig) throws IOException, InterruptedException {
-        if (!slowed.contains(rig)) {
-            slowed.add(rig);
+    private void measureFixedRate(Contest.Turn turn, PodTestbed rig)
+            throws IOException, InterruptedException {
+        if (!trimmedClusters.contains(rig)) {
+            trimmedClusters.add(rig);
             rig.load().trimHistory(fixedRate());
         }
-        Meter.Spent spent = rig.measure(fixedRate(), fixedS);
+        CostMeter.CostPerWrite spent = rig.measure(fixedRate(), fixedS);
         turn.read(Measure.PODS_FIXED_RATE, spent.writes().throughput());
         turn.read(Measure.PODS_FIXED_CPU, spent.cpuMillis());
-        turn.read(Measure.PODS_FIXED_P99, spent.p99());
+        turn.read(Measure.PODS_FIXED_P99, spent.p99Ms());
         turn.read(Measure.PODS_FIXED_WRITTEN, spent.writtenKb());
         turn.read(Measure.PODS_RSS, rig.cluster().largestMegabytes());
         turn.read(Measure.PODS_DISK, rig.cluster().largestDiskMegabytes());
@@ -163,12 +170,13 @@ public final class PodsCommand implements Callable<Integer> {
 
     /// Recovery is measured at half the fixed rate. At the full rate, the compared server would
     /// have no CPU time left to catch up.
-    private Recovery recovery(Rig rig) throws IOException {
-        return new Recovery(rig, Math.ceilDiv(fixedRate(), 2));
+    private FollowerRecovery recovery(PodTestbed rig) throws IOException {
+        return new FollowerRecovery(rig, Math.ceilDiv(fixedRate(), 2));
     }
 
     private int fixedRate() throws IOException {
-        return rate != 0 ? rate : (int) Math.ceil(HELD * contest.ofPeer(Measure.PODS_HIGHEST_RATE)
+        return rate != 0 ? rate : (int) Math.ceil(
+                SUSTAINABLE_RATE_FRACTION * contest.ofPeer(Measure.PODS_HIGHEST_RATE)
                 .orElseThrow(() -> new IllegalArgumentException("the peer's highest rate is not"
                         + " known: set --rate, or --results to a file that has it")));
     }

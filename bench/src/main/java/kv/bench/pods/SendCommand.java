@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import kv.bench.kube.RunningCluster;
+import kv.bench.kube.ExternalClusterOptions;
 import kv.bench.load.LoadResult;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 public final class SendCommand implements Callable<Integer> {
 
     @Mixin
-    private RunningCluster cluster;
+    private ExternalClusterOptions cluster;
 
     @Option(names = "--pods", description = "Number of pods.", defaultValue = "150000")
     private int pods;
@@ -45,7 +45,7 @@ public final class SendCommand implements Callable<Integer> {
     private int lists;
 
     @Mixin
-    private Period period;
+    private CompactionPeriodOption period;
 
     @Spec
     private CommandSpec spec;
@@ -56,18 +56,18 @@ public final class SendCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--every must be at least 1");
         }
         PrintWriter out = spec.commandLine().getOut();
-        try (var connections = new Connections(cluster.endpoints(), cluster.tls())) {
+        try (var connections = new ApiServerConnections(cluster.endpoints(), cluster.tls())) {
             PodLoad load = new PodLoad(connections, pods, sizes, period.seconds());
-            Meter filling = new Meter(cluster.costs());
+            CostMeter filling = new CostMeter(cluster.costs());
             load.fill(out::println);
-            out.println(line("filled", filling));
+            out.println(costLine("filled", filling));
             if (durationS > 0) {
-                write(load, out);
+                runWrites(load, out);
             }
             for (int i = 0; i < lists; i++) {
-                Meter listing = new Meter(cluster.costs());
+                CostMeter listing = new CostMeter(cluster.costs());
                 load.listPods();
-                out.println(line("listed", listing));
+                out.println(costLine("listed", listing));
             }
             load.verify(0);
         }
@@ -75,25 +75,25 @@ public final class SendCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void write(PodLoad load, PrintWriter out) throws InterruptedException {
+    private void runWrites(PodLoad load, PrintWriter out) throws InterruptedException {
         load.start(rate);
-        Meter whole = new Meter(cluster.costs());
-        LoadResult all = load.window();
+        CostMeter whole = new CostMeter(cluster.costs());
+        LoadResult all = load.takeWindow();
         for (int left = durationS; left > 0; left -= everyS) {
-            Meter meter = new Meter(cluster.costs());
+            CostMeter meter = new CostMeter(cluster.costs());
             load.run(Math.min(left, everyS));
-            LoadResult writes = load.window();
-            out.println(meter.per(writes));
+            LoadResult writes = load.takeWindow();
+            out.println(meter.costPerWrite(writes));
             all = all.plus(writes);
         }
-        load.finish();
-        out.println("in all: " + whole.per(all));
+        load.stopAndVerify();
+        out.println("in all: " + whole.costPerWrite(all));
     }
 
-    private String line(String done, Meter meter) {
+    private String costLine(String done, CostMeter meter) {
         String cpu = cluster.costs().isEmpty() ? ""
                 : String.format(Locale.ROOT, ", CPU %.2f s", meter.cpuSeconds());
         return String.format(Locale.ROOT, "%s in %.2f s%s; generator %.2f s",
-                done, meter.seconds(), cpu, meter.ownSeconds());
+                done, meter.elapsedSeconds(), cpu, meter.generatorCpuSeconds());
     }
 }

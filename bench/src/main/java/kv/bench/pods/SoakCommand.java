@@ -28,10 +28,10 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true)
 public final class SoakCommand implements Callable<Integer> {
 
-    private static final int SAMPLE_S = 5;
+    private static final int SAMPLE_INTERVAL_SECONDS = 5;
     private static final int SAMPLES_PER_LINE = 12;
-    private static final String IN_USE = "etcd_mvcc_db_total_size_in_use_in_bytes";
-    private static final String ENGINE = "etcd_mvcc_db_total_size_in_bytes";
+    private static final String IN_USE_METRIC = "etcd_mvcc_db_total_size_in_use_in_bytes";
+    private static final String TOTAL_SIZE_METRIC = "etcd_mvcc_db_total_size_in_bytes";
 
     @Mixin
     private Contest contest;
@@ -52,26 +52,26 @@ public final class SoakCommand implements Callable<Integer> {
     private int rate;
 
     @Mixin
-    private Period period;
+    private CompactionPeriodOption period;
 
     @Spec
     private CommandSpec spec;
 
     /// One member's peaks of memory, disk space and open files in each quarter of the run.
-    private record Usage(ServerProcess member, Quarters memory, Quarters disk, Quarters files,
-            Quarters inUse, Quarters engine) {
+    private record Usage(ServerProcess member, QuarterPeaks memory, QuarterPeaks disk,
+            QuarterPeaks openFiles, QuarterPeaks inUse, QuarterPeaks engine) {
 
         Usage(ServerProcess member) {
-            this(member, new Quarters(), new Quarters(), new Quarters(), new Quarters(),
-                    new Quarters());
+            this(member, new QuarterPeaks(), new QuarterPeaks(), new QuarterPeaks(),
+                    new QuarterPeaks(), new QuarterPeaks());
         }
 
         void sample(int quarter) throws IOException, InterruptedException {
             memory.add(quarter, member.costs().rssMegabytes());
             disk.add(quarter, member.diskMegabytes());
-            files.add(quarter, member.costs().openFiles());
-            inUse.add(quarter, megabytes(IN_USE));
-            engine.add(quarter, megabytes(ENGINE));
+            openFiles.add(quarter, member.costs().openFiles());
+            inUse.add(quarter, megabytes(IN_USE_METRIC));
+            engine.add(quarter, megabytes(TOTAL_SIZE_METRIC));
         }
 
         double megabytes(String metric) throws InterruptedException {
@@ -80,9 +80,9 @@ public final class SoakCommand implements Callable<Integer> {
 
         /// Formats the member's disk use. The storage engine's size is shown separately, because
         /// the total also includes the write-ahead log.
-        String space() throws IOException, InterruptedException {
-            double used = megabytes(IN_USE);
-            double all = megabytes(ENGINE);
+        String diskSummary() throws IOException, InterruptedException {
+            double used = megabytes(IN_USE_METRIC);
+            double all = megabytes(TOTAL_SIZE_METRIC);
             return String.format(Locale.ROOT, "in use %,.0f MB, engine %,.0f MB (%.2f times),"
                     + " disk %,.0f MB", used, all, all / used, member.diskMegabytes());
         }
@@ -95,51 +95,53 @@ public final class SoakCommand implements Callable<Integer> {
     }
 
     private void run(Contest.Turn turn) throws IOException, InterruptedException {
-        Rig.Size size = new Rig.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
-        try (Rig rig = Rig.start(turn, turn.directory(), size)) {
+        PodTestbed.Size size =
+                new PodTestbed.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
+        try (PodTestbed rig = PodTestbed.start(turn, turn.directory(), size)) {
             rig.fill();
             List<Usage> members = rig.cluster().members().stream().map(Usage::new).toList();
-            rig.begin(rate);
-            for (int number = 0; number < Quarters.COUNT; number++) {
-                quarter(rig, members, number);
+            rig.startLoad(rate);
+            for (int number = 0; number < QuarterPeaks.COUNT; number++) {
+                runQuarter(rig, members, number);
             }
             turn.progress().accept("  the highest value of each quarter:");
             show(turn, members, "RSS, MB", Usage::memory, Measure.SOAK_RSS);
             show(turn, members, "disk, MB", Usage::disk, Measure.SOAK_DISK);
             show(turn, members, "engine, MB", Usage::engine);
             show(turn, members, "in use, MB", Usage::inUse);
-            show(turn, members, "open files", Usage::files, Measure.SOAK_FILES);
-            rig.load().finish();
+            show(turn, members, "open files", Usage::openFiles, Measure.SOAK_FILES);
+            rig.load().stopAndVerify();
             rig.verify();
         }
         Contest.wipe(turn.directory());
     }
 
-    private void quarter(Rig rig, List<Usage> members, int number)
+    private void runQuarter(PodTestbed rig, List<Usage> members, int number)
             throws IOException, InterruptedException {
         double allMinutes = hours + minutes > 0 ? 60 * hours + minutes : 60;
-        int samples = (int) Math.ceil(allMinutes * 60 / Quarters.COUNT / SAMPLE_S);
-        Meter whole = rig.meter();
-        LoadResult all = rig.load().window();
+        int samples =
+                (int) Math.ceil(allMinutes * 60 / QuarterPeaks.COUNT / SAMPLE_INTERVAL_SECONDS);
+        CostMeter whole = rig.startMeter();
+        LoadResult all = rig.load().takeWindow();
         for (int left = samples; left > 0; left -= SAMPLES_PER_LINE) {
-            Meter meter = rig.meter();
+            CostMeter meter = rig.startMeter();
             for (int i = 0; i < Math.min(left, SAMPLES_PER_LINE); i++) {
-                rig.load().run(SAMPLE_S);
+                rig.load().run(SAMPLE_INTERVAL_SECONDS);
                 for (Usage usage : members) {
                     usage.sample(number);
                 }
             }
-            LoadResult writes = rig.load().window();
+            LoadResult writes = rig.load().takeWindow();
             all = all.plus(writes);
             rig.progress().accept(String.format(Locale.ROOT, "    RSS %,.0f MB; m0: %s; %s",
-                    rig.cluster().largestMegabytes(), members.getFirst().space(),
-                    meter.per(writes)));
+                    rig.cluster().largestMegabytes(), members.getFirst().diskSummary(),
+                    meter.costPerWrite(writes)));
         }
-        rig.progress().accept("  quarter " + (number + 1) + ": " + whole.per(all));
+        rig.progress().accept("  quarter " + (number + 1) + ": " + whole.costPerWrite(all));
     }
 
     private static void show(Contest.Turn turn, List<Usage> members, String title,
-            Function<Usage, Quarters> quantity) {
+            Function<Usage, QuarterPeaks> quantity) {
         for (int i = 0; i < members.size(); i++) {
             turn.progress().accept(String.format(
                     Locale.ROOT, "  m%d %-12s %s", i, title, quantity.apply(members.get(i))));
@@ -147,9 +149,10 @@ public final class SoakCommand implements Callable<Integer> {
     }
 
     private static void show(Contest.Turn turn, List<Usage> members, String title,
-            Function<Usage, Quarters> quantity, Measure measure) {
+            Function<Usage, QuarterPeaks> quantity, Measure measure) {
         show(turn, members, title, quantity);
         turn.read(measure,
-                members.stream().map(quantity).mapToDouble(Quarters::last).max().orElseThrow());
+                members.stream().map(quantity).mapToDouble(QuarterPeaks::lastPeak).max()
+                        .orElseThrow());
     }
 }

@@ -14,35 +14,35 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
-import kv.bench.kube.Tally;
+import kv.bench.kube.LatencyRecorder;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
-import kv.bench.load.Responses;
+import kv.bench.load.ResponseForwarder;
 
 /// The load during a leader's failure. Each of the two other members gets 67 puts a second, and
 /// optionally 4 lease renewals. No request waits for an earlier one. Used by one thread.
 final class FailoverLoad {
 
-    private static final long EVERY_NS = TimeUnit.MICROSECONDS.toNanos(7_500);
+    private static final long PUT_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(7_500);
     /// Number of puts for each lease renewal. It is odd, so that renewals alternate between the
     /// members as puts do. Renewals are rare, because etcd opens many TLS connections to forward
     /// them, which would delay its election.
     private static final int PUTS_PER_RENEWAL = 15;
     /// Age from which an unanswered request counts as still delayed by the leader's failure.
-    private static final long DELAYED_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final long TTL_S = 3_600;
+    private static final long DELAY_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration MAX_RUN_TIME = Duration.ofMinutes(1);
+    private static final long TTL_SECONDS = 3_600;
     private static final KeySpace KEYS = new KeySpace(2, 64, 256);
 
     private final Clients clients;
     private final SplittableRandom random = new SplittableRandom();
-    private final Tally writes = new Tally();
-    private final Tally renewals = new Tally();
+    private final LatencyRecorder writes = new LatencyRecorder();
+    private final LatencyRecorder renewals = new LatencyRecorder();
     /// The requests that may still be unanswered, the oldest first.
-    private final ArrayDeque<Request> open = new ArrayDeque<>();
+    private final ArrayDeque<Request> pendingRequests = new ArrayDeque<>();
     /// The id of the renewed lease; 0 if the load has no renewals.
     private long leaseId;
-    private long sent;
+    private long sentPutCount;
 
     private record Request(long sentNs, CompletableFuture<?> end) {
     }
@@ -53,14 +53,14 @@ final class FailoverLoad {
 
     void addRenewals() {
         leaseId = clients.caller(0).ask(LeaseService.class, LeaseService::leaseGrant,
-                LeaseGrantRequest.newBuilder().setTTL(TTL_S).build()).getID();
+                LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build()).getID();
     }
 
-    Tally writes() {
+    LatencyRecorder writes() {
         return writes;
     }
 
-    Tally renewals() {
+    LatencyRecorder renewals() {
         return renewals;
     }
 
@@ -70,32 +70,33 @@ final class FailoverLoad {
     void run(Duration atLeast) {
         long startNs = System.nanoTime();
         for (long dueNs = startNs; dueNs - startNs < atLeast.toNanos() || hasDelayedRequest();
-                dueNs += EVERY_NS) {
-            if (dueNs - startNs > LIMIT.toNanos()) {
+                dueNs += PUT_INTERVAL_NS) {
+            if (dueNs - startNs > MAX_RUN_TIME.toNanos()) {
                 throw new IllegalStateException("requests are still delayed after a minute");
             }
-            int member = (int) (++sent % 2);
+            int member = (int) (++sentPutCount % 2);
             track(writes, System.nanoTime(), put(member));
-            if (leaseId != 0 && sent % PUTS_PER_RENEWAL == 0) {
+            if (leaseId != 0 && sentPutCount % PUTS_PER_RENEWAL == 0) {
                 track(renewals, System.nanoTime(), renew(member));
             }
-            LockSupport.parkNanos(dueNs + EVERY_NS - System.nanoTime());
+            LockSupport.parkNanos(dueNs + PUT_INTERVAL_NS - System.nanoTime());
         }
     }
 
     private boolean hasDelayedRequest() {
-        while (!open.isEmpty() && open.element().end().isDone()) {
-            open.remove();
+        while (!pendingRequests.isEmpty() && pendingRequests.element().end().isDone()) {
+            pendingRequests.remove();
         }
-        return !open.isEmpty() && System.nanoTime() - open.element().sentNs() > DELAYED_NS;
+        return !pendingRequests.isEmpty()
+                && System.nanoTime() - pendingRequests.element().sentNs() > DELAY_THRESHOLD_NS;
     }
 
-    private void track(Tally tally, long sentNs, CompletableFuture<?> response) {
-        open.add(new Request(sentNs, response.whenComplete((_, failure) -> {
+    private void track(LatencyRecorder tally, long sentNs, CompletableFuture<?> response) {
+        pendingRequests.add(new Request(sentNs, response.whenComplete((_, failure) -> {
             if (failure == null) {
-                tally.written(sentNs);
+                tally.onSuccess(sentNs);
             } else {
-                tally.failed(failure, sentNs);
+                tally.onFailure(failure, sentNs);
             }
         })));
     }
@@ -112,7 +113,7 @@ final class FailoverLoad {
     private CompletableFuture<?> renew(int member) {
         ClientCall call = ClientCall.unlimited();
         var response = new CompletableFuture<LeaseKeepAliveResponse>();
-        var responses = new Responses<LeaseKeepAliveResponse>(response::complete);
+        var responses = new ResponseForwarder<LeaseKeepAliveResponse>(response::complete);
         responses.end().whenComplete((_, failure) -> response.completeExceptionally(
                 new IllegalStateException("no renewal: " + failure)));
         clients.leases(member).leaseKeepAlive(call, responses)

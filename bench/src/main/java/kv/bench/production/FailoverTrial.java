@@ -17,67 +17,70 @@ import picocli.CommandLine.Option;
 /// Used by one thread.
 final class FailoverTrial {
 
-    private static final Duration BEFORE = Duration.ofSeconds(1);
-    private static final Duration AFTER = Duration.ofMillis(500);
+    private static final Duration LOAD_BEFORE_FAILURE = Duration.ofSeconds(1);
+    private static final Duration MIN_LOAD_AFTER_FAILURE = Duration.ofMillis(500);
 
     @Option(names = "--kills", description = "Failures of the leader, in the groups failover and"
             + " silent.", defaultValue = "20")
     private int kills;
 
-    void killedLeader(Site site) throws IOException, InterruptedException {
+    void measureKilledLeader(TrialEnvironment site) throws IOException, InterruptedException {
         List<KubeLoad.Window> writes = new ArrayList<>();
-        try (ServerCluster cluster = site.launch().healthy()) {
+        try (ServerCluster cluster = site.launchCluster().healthy()) {
             for (int i = 0; i < kills; i++) {
                 ServerProcess leader = cluster.leader();
                 try (Clients clients = site.connect(cluster.endpointsWithout(leader), 2)) {
                     var load = new FailoverLoad(clients);
-                    runThrough(load, leader::kill);
-                    writes.add(load.writes().next());
+                    runAcrossFailure(load, leader::kill);
+                    writes.add(load.writes().takeWindow());
                 }
                 cluster.revive(leader);
             }
         }
-        read(site, writes, List.of(Measure.FAILOVER_GAP, Measure.FAILOVER_LONGEST,
+        recordMeasures(site, writes, List.of(Measure.FAILOVER_GAP, Measure.FAILOVER_LONGEST,
                 Measure.FAILOVER_SLOWEST, Measure.FAILOVER_FAILED));
     }
 
     /// Measures the failover after the leader is suspended with SIGSTOP. Its connections stay open,
     /// as do those of a machine that has lost power.
-    void silentLeader(Site site) throws IOException, InterruptedException {
+    void measureSilentLeader(TrialEnvironment site) throws IOException, InterruptedException {
         List<KubeLoad.Window> writes = new ArrayList<>();
         List<KubeLoad.Window> renewals = new ArrayList<>();
-        try (ServerCluster cluster = site.launch().healthy()) {
+        try (ServerCluster cluster = site.launchCluster().healthy()) {
             for (int i = 0; i < kills; i++) {
                 ServerProcess leader = cluster.leader();
                 try (Clients clients = site.connect(cluster.endpointsWithout(leader), 2)) {
                     var load = new FailoverLoad(clients);
                     load.addRenewals();
-                    runThrough(load, () -> leader.signal("STOP"));
-                    writes.add(load.writes().next());
-                    renewals.add(load.renewals().next());
+                    runAcrossFailure(load, () -> leader.signal("STOP"));
+                    writes.add(load.writes().takeWindow());
+                    renewals.add(load.renewals().takeWindow());
                 }
                 cluster.resume();
             }
         }
-        read(site, writes, List.of(Measure.SILENT_GAP, Measure.SILENT_LONGEST,
+        recordMeasures(site, writes, List.of(Measure.SILENT_GAP, Measure.SILENT_LONGEST,
                 Measure.SILENT_SLOWEST, Measure.SILENT_FAILED));
-        site.read(Measure.SILENT_SLOWEST_RENEWAL, medianOfSlowestMs(renewals));
-        site.read(Measure.SILENT_FAILED_RENEWALS, meanFailures(renewals));
+        site.recordMeasure(Measure.SILENT_SLOWEST_RENEWAL, medianOfSlowestMs(renewals));
+        site.recordMeasure(Measure.SILENT_FAILED_RENEWALS, meanFailures(renewals));
     }
 
     /// Records four measures from one window per leader failure: the median and the maximum of the
     /// longest time without a write, the median latency of the slowest write, and the mean number
     /// of failed writes.
-    static void read(Site site, List<KubeLoad.Window> windows, List<Measure> rows) {
-        List<Double> gapsMs = windows.stream().map(window -> window.longestGap() * 1e3).toList();
-        site.read(rows.get(0), Site.median(gapsMs));
-        site.read(rows.get(1), gapsMs.stream().reduce(0.0, Math::max));
-        site.read(rows.get(2), medianOfSlowestMs(windows));
-        site.read(rows.get(3), meanFailures(windows));
+    static void recordMeasures(TrialEnvironment site, List<KubeLoad.Window> windows,
+            List<Measure> rows) {
+        List<Double> gapsMs =
+                windows.stream().map(window -> window.longestGapSeconds() * 1e3).toList();
+        site.recordMeasure(rows.get(0), TrialEnvironment.median(gapsMs));
+        site.recordMeasure(rows.get(1), gapsMs.stream().reduce(0.0, Math::max));
+        site.recordMeasure(rows.get(2), medianOfSlowestMs(windows));
+        site.recordMeasure(rows.get(3), meanFailures(windows));
     }
 
     private static double medianOfSlowestMs(List<KubeLoad.Window> windows) {
-        return Site.median(windows.stream().map(window -> window.writes().millisAt(100)).toList());
+        return TrialEnvironment.median(
+                windows.stream().map(window -> window.writes().millisAt(100)).toList());
     }
 
     private static double meanFailures(List<KubeLoad.Window> windows) {
@@ -87,18 +90,18 @@ final class FailoverTrial {
 
     /// Runs the load while `failure` makes the leader fail. Afterwards, the load's current
     /// measurement windows cover the failure and all requests that it has delayed.
-    private static void runThrough(FailoverLoad load, Site.Step failure)
+    private static void runAcrossFailure(FailoverLoad load, TrialEnvironment.Step failure)
             throws IOException, InterruptedException {
-        load.run(BEFORE);
-        load.writes().next();
-        load.renewals().next();
+        load.run(LOAD_BEFORE_FAILURE);
+        load.writes().takeWindow();
+        load.renewals().takeWindow();
         // Cause the failure on another thread, so that the requests continue meanwhile.
         var failed = new FutureTask<Void>(() -> {
             failure.run();
             return null;
         });
         Thread.ofPlatform().start(failed);
-        load.run(AFTER);
+        load.run(MIN_LOAD_AFTER_FAILURE);
         try {
             failed.get();
         } catch (ExecutionException e) {

@@ -28,13 +28,13 @@ public final class ProductionCommand implements Callable<Integer> {
 
     @Option(names = "--only", split = ",", paramLabel = "GROUP",
             description = "${COMPLETION-CANDIDATES}, separated by commas.")
-    private Set<Group> only;
+    private Set<MeasureGroup> only;
 
     @Mixin
     private Contest contest;
 
     @Mixin
-    private ApiTrial api;
+    private ApiServerTrial api;
 
     @Mixin
     private StartTrial start;
@@ -46,7 +46,7 @@ public final class ProductionCommand implements Callable<Integer> {
     private FailoverTrial failover;
 
     @Mixin
-    private MemberTrial member;
+    private SingleMemberTrial member;
 
     @Mixin
     private ShellTrial shell;
@@ -54,38 +54,38 @@ public final class ProductionCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private final Set<Group> groups = EnumSet.allOf(Group.class);
+    private final Set<MeasureGroup> groups = EnumSet.allOf(MeasureGroup.class);
     private final List<Contest.Trial> trials = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (only != null) {
             groups.retainAll(only);
-            if (only.contains(Group.APISERVER) && !api.possible()) {
+            if (only.contains(MeasureGroup.APISERVER) && !api.hasBinary()) {
                 throw new IllegalArgumentException("the group apiserver needs --kube-apiserver");
             }
         }
         // The trials whose times depend on a warm client come after those that measure CPU time.
         add(RequestsTrial.GROUPS, site -> requests.run(site, groups));
-        add(List.of(Group.START), start::firstWrite);
-        add(List.of(Group.FRESH), new FreshClusterTrial()::run);
-        add(List.of(Group.FAILOVER), failover::killedLeader);
-        add(List.of(Group.SILENT), failover::silentLeader);
-        add(MemberTrial.GROUPS, site -> member.run(site, groups));
-        add(List.of(Group.LIST), member::list);
-        add(List.of(Group.WATCHERS), member::watchers);
-        add(List.of(Group.SHELL), shell::run);
-        if (api.possible()) {
-            add(List.of(Group.APISERVER), api::run);
+        add(List.of(MeasureGroup.START), start::measureFirstWrite);
+        add(List.of(MeasureGroup.FRESH), new FreshClusterTrial()::run);
+        add(List.of(MeasureGroup.FAILOVER), failover::measureKilledLeader);
+        add(List.of(MeasureGroup.SILENT), failover::measureSilentLeader);
+        add(SingleMemberTrial.GROUPS, site -> member.run(site, groups));
+        add(List.of(MeasureGroup.LIST), member::measureLargeList);
+        add(List.of(MeasureGroup.WATCHERS), member::measureIdleWatchers);
+        add(List.of(MeasureGroup.SHELL), shell::run);
+        if (api.hasBinary()) {
+            add(List.of(MeasureGroup.APISERVER), api::run);
         }
-        add(List.of(Group.RESTART), start::restart);
+        add(List.of(MeasureGroup.RESTART), start::measureCrashRestart);
         CommandLine command = spec.commandLine();
         return contest.run(command.getOut(), command.getErr(), trials);
     }
 
-    private void add(List<Group> measured, Site.Trial trial) {
+    private void add(List<MeasureGroup> measured, TrialEnvironment.Trial trial) {
         if (!Collections.disjoint(groups, measured)) {
-            trials.add(Site.of(trial));
+            trials.add(TrialEnvironment.asContestTrial(trial));
         }
     }
 }

@@ -20,14 +20,15 @@ import picocli.CommandLine.Option;
 /// Measures one cluster while it is idle, and then with small requests to all its members.
 final class RequestsTrial {
 
-    static final List<Group> GROUPS = List.of(Group.IDLE, Group.PUTS, Group.LIGHT, Group.RENEWALS,
-            Group.WARM, Group.GETS, Group.OTHERS);
+    static final List<MeasureGroup> GROUPS =
+            List.of(MeasureGroup.IDLE, MeasureGroup.PUTS, MeasureGroup.LIGHT, MeasureGroup.RENEWALS,
+                    MeasureGroup.WARM, MeasureGroup.GETS, MeasureGroup.OTHERS);
 
-    private static final int CLIENTS = 100;
-    private static final int CONNECTIONS = 12;
-    private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
+    private static final int CLIENT_COUNT = 100;
+    private static final int CONNECTION_COUNT = 12;
+    private static final KeySpace PUT_KEYS = new KeySpace(100_000, 64, 256);
     /// The keys for reads. There are fewer than for puts, because all must be written first.
-    private static final KeySpace READ = new KeySpace(10_000, 64, 256);
+    private static final KeySpace READ_KEYS = new KeySpace(10_000, 64, 256);
 
     @Option(names = "--idle", description = "Measured seconds of the idle cluster, after as many"
             + " others.", defaultValue = "10")
@@ -49,105 +50,113 @@ final class RequestsTrial {
             + " others.", defaultValue = "20")
     private int warmupS;
 
-    void run(Site site, Set<Group> groups) throws IOException, InterruptedException {
-        try (ServerCluster cluster = site.launch().healthy()) {
-            Map<Group, Site.Step> steps = Map.of(
-                    Group.IDLE, () -> idle(site, cluster),
-                    Group.PUTS, () -> early(site, cluster),
-                    Group.LIGHT, () -> light(site, cluster),
-                    Group.RENEWALS, () -> renewals(site, cluster),
-                    Group.WARM, () -> warm(site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
-                    Group.GETS, () -> gets(site, cluster),
-                    Group.OTHERS, () -> others(site, cluster));
-            site.attempt(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
+    void run(TrialEnvironment site, Set<MeasureGroup> groups)
+            throws IOException, InterruptedException {
+        try (ServerCluster cluster = site.launchCluster().healthy()) {
+            Map<MeasureGroup, TrialEnvironment.Step> steps = Map.of(
+                    MeasureGroup.IDLE, () -> measureIdle(site, cluster),
+                    MeasureGroup.PUTS, () -> measureEarlyPuts(site, cluster),
+                    MeasureGroup.LIGHT, () -> measureLightLoad(site, cluster),
+                    MeasureGroup.RENEWALS, () -> measureRenewals(site, cluster),
+                    MeasureGroup.WARM,
+                    () -> measureAfterWarmUp(site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
+                    MeasureGroup.GETS, () -> measureGets(site, cluster),
+                    MeasureGroup.OTHERS, () -> measureOtherRequests(site, cluster));
+            site.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
         }
     }
 
-    private void idle(Site site, ServerCluster cluster) throws InterruptedException {
+    private void measureIdle(TrialEnvironment site, ServerCluster cluster)
+            throws InterruptedException {
         cluster.pause(Duration.ofSeconds(idleS));
-        Map<String, Long> before = threadNanos(cluster);
+        Map<String, Long> before = cpuNsByThread(cluster);
         long from = System.nanoTime();
         cluster.pause(Duration.ofSeconds(idleS));
-        long spentNs = threadNanos(cluster).entrySet().stream()
+        long spentNs = cpuNsByThread(cluster).entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
                 .sum();
-        site.read(Measure.IDLE_CPU, spentNs * 1e3 / (System.nanoTime() - from));
-        site.read(Measure.EMPTY_RSS, cluster.largestMegabytes());
+        site.recordMeasure(Measure.IDLE_CPU, spentNs * 1e3 / (System.nanoTime() - from));
+        site.recordMeasure(Measure.EMPTY_RSS, cluster.largestMegabytes());
     }
 
-    private static Map<String, Long> threadNanos(ServerCluster cluster) {
+    private static Map<String, Long> cpuNsByThread(ServerCluster cluster) {
         Map<String, Long> all = new HashMap<>();
         cluster.members().forEach(member -> all.putAll(member.costs().threadNanos()));
         return all;
     }
 
-    private void early(Site site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
-            LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, puts);
+    private void measureEarlyPuts(TrialEnvironment site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+            LoadRun.scatter(clients, Operation.PUT, PUT_KEYS, CLIENT_COUNT, puts);
             double cpu = cluster.cpuSeconds();
-            LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENTS, puts);
-            site.read(Measure.EARLY_PUT_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / puts);
+            LoadRun.scatter(clients, Operation.PUT, PUT_KEYS, CLIENT_COUNT, puts);
+            site.recordMeasure(Measure.EARLY_PUT_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / puts);
         }
     }
 
-    private void light(Site site, ServerCluster cluster) {
+    private void measureLightLoad(TrialEnvironment site, ServerCluster cluster) {
         Duration warmup = Duration.ofSeconds(durationS).dividedBy(4);
-        Site.Spent fixed = load(site, cluster, Operation.PUT, rate, warmup);
-        site.read(Measure.LIGHT_PUT_CPU, fixed.cpuMillis() * 1e3);
-        site.read(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
+        TrialEnvironment.LoadCost fixed = runLoad(site, cluster, Operation.PUT, rate, warmup);
+        site.recordMeasure(Measure.LIGHT_PUT_CPU, fixed.cpuMsPerRequest() * 1e3);
+        site.recordMeasure(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
         // A put takes longer at a follower than at the leader, so average over all members.
-        LoadPlan lone = new LoadPlan(Operation.PUT, KEYS, 1, 0, warmup.dividedBy(4), warmup);
+        LoadPlan lone = new LoadPlan(Operation.PUT, PUT_KEYS, 1, 0, warmup.dividedBy(4), warmup);
         double sumNs = 0;
         for (String endpoint : cluster.endpoints()) {
             try (Clients client = site.connect(List.of(endpoint), 1)) {
-                sumNs += site.accept(LoadRun.of(client, lone, () -> { })).latencies().getMean();
+                sumNs += site.requireFewFailures(LoadRun.of(client, lone, () -> { })).latencies()
+                        .getMean();
             }
         }
-        site.read(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
+        site.recordMeasure(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
     }
 
-    private void gets(Site site, ServerCluster cluster) {
+    private void measureGets(TrialEnvironment site, ServerCluster cluster) {
         fill(site, cluster);
-        warm(site, cluster, Operation.GET, Measure.WARM_GET_CPU);
+        measureAfterWarmUp(site, cluster, Operation.GET, Measure.WARM_GET_CPU);
     }
 
-    private void others(Site site, ServerCluster cluster) {
+    private void measureOtherRequests(TrialEnvironment site, ServerCluster cluster) {
         fill(site, cluster);
-        warm(site, cluster, Operation.SERIALIZABLE, Measure.SERIALIZABLE_CPU);
-        warm(site, cluster, Operation.RANGE, Measure.RANGE_CPU);
-        warm(site, cluster, Operation.TXN, Measure.TXN_CPU);
+        measureAfterWarmUp(site, cluster, Operation.SERIALIZABLE, Measure.SERIALIZABLE_CPU);
+        measureAfterWarmUp(site, cluster, Operation.RANGE, Measure.RANGE_CPU);
+        measureAfterWarmUp(site, cluster, Operation.TXN, Measure.TXN_CPU);
     }
 
-    private static void fill(Site site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
-            new BulkLoad(clients, site.turn().progress()).keys(READ);
+    private static void fill(TrialEnvironment site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+            new BulkLoad(clients, site.turn().progress()).keys(READ_KEYS);
         }
     }
 
-    private void warm(Site site, ServerCluster cluster, Operation operation, Measure measure) {
-        Site.Spent spent = load(site, cluster, operation, 0, Duration.ofSeconds(warmupS));
-        site.read(measure, spent.cpuMillis() * 1e3);
+    private void measureAfterWarmUp(TrialEnvironment site, ServerCluster cluster,
+            Operation operation, Measure measure) {
+        TrialEnvironment.LoadCost spent =
+                runLoad(site, cluster, operation, 0, Duration.ofSeconds(warmupS));
+        site.recordMeasure(measure, spent.cpuMsPerRequest() * 1e3);
     }
 
-    private Site.Spent load(
-            Site site, ServerCluster cluster, Operation operation, int perSecond, Duration warmup) {
-        KeySpace space = operation == Operation.PUT ? KEYS : READ;
+    private TrialEnvironment.LoadCost runLoad(
+            TrialEnvironment site, ServerCluster cluster, Operation operation, int perSecond,
+            Duration warmup) {
+        KeySpace space = operation == Operation.PUT ? PUT_KEYS : READ_KEYS;
         LoadPlan plan = new LoadPlan(
-                operation, space, CLIENTS, perSecond, warmup, Duration.ofSeconds(durationS));
+                operation, space, CLIENT_COUNT, perSecond, warmup, Duration.ofSeconds(durationS));
         double[] before = new double[1];
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
             LoadResult result = LoadRun.of(clients, plan, () -> before[0] = cluster.cpuSeconds());
-            return new Site.Spent(site.accept(result), cluster.cpuSeconds() - before[0]);
+            return new TrialEnvironment.LoadCost(site.requireFewFailures(result),
+                    cluster.cpuSeconds() - before[0]);
         }
     }
 
-    private void renewals(Site site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTIONS)) {
-            Renewals renewals = new Renewals(clients, CLIENTS);
+    private void measureRenewals(TrialEnvironment site, ServerCluster cluster) {
+        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+            LeaseRenewalLoad renewals = new LeaseRenewalLoad(clients, CLIENT_COUNT);
             renewals.run(Duration.ofSeconds(durationS).dividedBy(2));
             double cpu = cluster.cpuSeconds();
             long count = renewals.run(Duration.ofSeconds(durationS));
-            site.read(Measure.RENEWAL_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
+            site.recordMeasure(Measure.RENEWAL_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
         }
     }
 }

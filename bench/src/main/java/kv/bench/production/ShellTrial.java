@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kv.bench.contest.Certificates;
+import kv.bench.contest.BenchCertificates;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerProcess;
 import picocli.CommandLine.Option;
@@ -20,24 +20,25 @@ final class ShellTrial {
             defaultValue = "5")
     private int commands;
 
-    void run(Site site) throws IOException, InterruptedException {
+    void run(TrialEnvironment site) throws IOException, InterruptedException {
         Path server = Path.of(site.turn().binary());
         String shell =
                 server.resolveSibling(server.endsWith("kvd") ? "kvsh" : "etcdctl").toString();
         try (ServerProcess plain = new ServerProcess(server.toString(), site.newDirectory())) {
             plain.start();
-            site.read(Measure.SHELL_GET, millis(List.of(shell, "--endpoints", plain.endpoint())));
+            site.recordMeasure(Measure.SHELL_GET,
+                    medianGetMs(List.of(shell, "--endpoints", plain.endpoint())));
         }
-        try (ServerProcess secured = site.member()) {
+        try (ServerProcess secured = site.newMember()) {
             secured.start();
-            Certificates files = site.certificates();
-            site.read(Measure.SHELL_TLS_GET, millis(List.of(shell,
+            BenchCertificates files = site.certificates();
+            site.recordMeasure(Measure.SHELL_TLS_GET, medianGetMs(List.of(shell,
                     "--endpoints", secured.endpoint(), "--cacert", files.file("ca.crt"),
                     "--cert", files.file("client.crt"), "--key", files.file("client.key"))));
         }
     }
 
-    private double millis(List<String> shell) throws IOException, InterruptedException {
+    private double medianGetMs(List<String> shell) throws IOException, InterruptedException {
         execute(shell, "OK", "put", "key", VALUE);
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < commands; i++) {
@@ -45,7 +46,7 @@ final class ShellTrial {
             execute(shell, VALUE, "get", "key");
             millis.add((System.nanoTime() - from) / 1e6);
         }
-        return Site.median(millis);
+        return TrialEnvironment.median(millis);
     }
 
     private static void execute(List<String> shell, String expected, String... arguments)

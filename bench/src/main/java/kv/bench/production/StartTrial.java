@@ -20,11 +20,11 @@ import picocli.CommandLine.Option;
 final class StartTrial {
 
     private static final int KEY_BYTES = 64;
-    private static final int CONNECTIONS = 10;
-    private static final int CLIENTS = 500;
+    private static final int CONNECTION_COUNT = 10;
+    private static final int CLIENT_COUNT = 500;
     private static final int PUTS_BEFORE_KILL = 25_000;
     private static final int RENEWING_CLIENTS = 50;
-    private static final int RENEWALS = 30_000;
+    private static final int RENEWAL_COUNT = 30_000;
 
     @Option(names = "--starts", description = "New clusters. Their median counts, because the time"
             + " of an election is random.", defaultValue = "3")
@@ -37,12 +37,12 @@ final class StartTrial {
             defaultValue = "256")
     private int valueBytes;
 
-    void firstWrite(Site site) throws IOException, InterruptedException {
+    void measureFirstWrite(TrialEnvironment site) throws IOException, InterruptedException {
         List<Double> seconds = new ArrayList<>();
         List<Double> cpuSeconds = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             long from = System.nanoTime();
-            try (ServerCluster cluster = site.launch()) {
+            try (ServerCluster cluster = site.launchCluster()) {
                 ServerProcess member = cluster.members().getFirst();
                 member.awaitHealth();
                 try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
@@ -51,36 +51,38 @@ final class StartTrial {
                     cpuSeconds.add(cluster.cpuSeconds() / cluster.members().size());
                 }
                 if (i == starts - 1) {
-                    firstRenewals(site, cluster.healthy());
+                    measureFirstRenewals(site, cluster.healthy());
                 }
             }
         }
-        site.read(Measure.FIRST_WRITE, Site.median(seconds));
-        site.read(Measure.FIRST_WRITE_CPU, Site.median(cpuSeconds));
+        site.recordMeasure(Measure.FIRST_WRITE, TrialEnvironment.median(seconds));
+        site.recordMeasure(Measure.FIRST_WRITE_CPU, TrialEnvironment.median(cpuSeconds));
     }
 
-    private static void firstRenewals(Site site, ServerCluster cluster) {
+    private static void measureFirstRenewals(TrialEnvironment site, ServerCluster cluster) {
         double cpu = cluster.cpuSeconds();
         try (Clients clients = site.connect(cluster.endpoints(), cluster.members().size())) {
-            Renewals renewals = new Renewals(clients, RENEWING_CLIENTS);
+            LeaseRenewalLoad renewals = new LeaseRenewalLoad(clients, RENEWING_CLIENTS);
             long count = 0;
-            while (count < RENEWALS) {
+            while (count < RENEWAL_COUNT) {
                 count += renewals.run(Duration.ofMillis(500));
             }
-            site.read(Measure.FIRST_RENEWALS_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
+            site.recordMeasure(Measure.FIRST_RENEWALS_CPU,
+                    (cluster.cpuSeconds() - cpu) * 1e6 / count);
         }
     }
 
     /// Measures the restart of a killed member. The member has never shut down cleanly, so it can
     /// use only what it has saved while running.
-    void restart(Site site) throws IOException, InterruptedException {
+    void measureCrashRestart(TrialEnvironment site) throws IOException, InterruptedException {
         KeySpace space = new KeySpace(keys, KEY_BYTES, valueBytes);
-        try (ServerProcess member = site.member()) {
+        try (ServerProcess member = site.newMember()) {
             member.start();
-            try (Clients clients = site.connect(List.of(member.endpoint()), CONNECTIONS)) {
+            try (Clients clients = site.connect(List.of(member.endpoint()), CONNECTION_COUNT)) {
                 new BulkLoad(clients, site.turn().progress()).keys(space);
                 LoadRun.scatter(
-                        clients, Operation.PUT, space, CLIENTS, Math.min(keys, PUTS_BEFORE_KILL));
+                        clients, Operation.PUT, space, CLIENT_COUNT,
+                        Math.min(keys, PUTS_BEFORE_KILL));
                 member.kill();
             }
             double seconds = member.start();
@@ -93,7 +95,7 @@ final class StartTrial {
                     throw new IllegalStateException(found + " of " + keys + " keys are left");
                 }
             }
-            site.read(Measure.CRASH_RESTART, seconds);
+            site.recordMeasure(Measure.CRASH_RESTART, seconds);
         }
     }
 }

@@ -2,7 +2,7 @@
 /// data on a disk.
 ///
 /// [ProductionCommand] runs groups of measurements. Each group is a trial, which starts its servers
-/// through a [Site].
+/// through a [TrialEnvironment].
 ///
 /// Profiles on two cores show where kvd's time goes:
 ///

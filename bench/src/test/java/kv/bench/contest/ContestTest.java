@@ -24,8 +24,8 @@ class ContestTest {
 
     @Test
     void turnsArePairedAndJudgedInTheDirectionOfTheirRow() throws Exception {
-        assertEquals(0, run(reads(Measure.IDLE_CPU, 10, 5, 14, 20),
-                reads(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10)));
+        assertEquals(0, run(trialReporting(Measure.IDLE_CPU, 10, 5, 14, 20),
+                trialReporting(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10)));
         assertEquals("15 ms 9.50 ms 0.63 0.50-0.70 1 met", row(Measure.IDLE_CPU));
         assertEquals("10 20 2.00 2.00-2.00 3 missed", row(Measure.PODS_HIGHEST_RATE));
     }
@@ -35,7 +35,7 @@ class ContestTest {
         printed = new StringWriter();
         CommandLine.populateCommand(new Contest(), "--directory=" + directory, "--previous=old")
                 .run(new PrintWriter(printed), new PrintWriter(printed),
-                        reads(Measure.IDLE_CPU, 10, 8, 4, 6, 8, 10));
+                        trialReporting(Measure.IDLE_CPU, 10, 8, 4, 6, 8, 10));
         assertEquals(
                 List.of("10 ms 5.00 ms 0.50 0.40-0.60 1 met", "8.00 ms 5.00 ms 0.63 0.50-0.75"),
                 rows(Measure.IDLE_CPU));
@@ -45,14 +45,15 @@ class ContestTest {
     void aFailedTrialLosesNoOtherRow() throws Exception {
         assertEquals(1, run(turn -> {
             throw new IOException("no server");
-        }, reads(Measure.IDLE_CPU, 1, 2, 2, 1)));
+        }, trialReporting(Measure.IDLE_CPU, 1, 2, 2, 1)));
         assertTrue(row(Measure.IDLE_CPU).endsWith("missed"));
     }
 
     @Test
     void aLaterRunReplacesOnlyItsOwnRows() throws Exception {
-        run(reads(Measure.IDLE_CPU, 1, 9, 9, 1), reads(Measure.EMPTY_RSS, 10, 30, 30, 10));
-        run(reads(Measure.IDLE_CPU, 10, 5, 5, 10));
+        run(trialReporting(Measure.IDLE_CPU, 1, 9, 9, 1),
+                trialReporting(Measure.EMPTY_RSS, 10, 30, 30, 10));
+        run(trialReporting(Measure.IDLE_CPU, 10, 5, 5, 10));
         assertEquals("10 ms 5.00 ms 0.50 0.50-0.50 1 met", row(Measure.IDLE_CPU));
         assertEquals("10 MB 30 MB 3.00 3.00-3.00 4 met", row(Measure.EMPTY_RSS));
         String chart = Files.readString(directory.resolve("chart.svg"));
@@ -61,8 +62,9 @@ class ContestTest {
 
     @Test
     void theChartColorsEachBarByTheBetterServer() throws Exception {
-        run(reads(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10),
-                reads(Measure.IDLE_CPU, 10, 20, 20, 10), reads(Measure.EMPTY_RSS, 10, 5, 5, 10));
+        run(trialReporting(Measure.PODS_HIGHEST_RATE, 10, 20, 20, 10),
+                trialReporting(Measure.IDLE_CPU, 10, 20, 20, 10),
+                trialReporting(Measure.EMPTY_RSS, 10, 5, 5, 10));
         List<String> bars = Files.readAllLines(directory.resolve("chart.svg")).stream()
                 .filter(line -> line.endsWith("height=\"14\"/>"))
                 .map(line -> line.split("\"")[1]).toList();
@@ -72,11 +74,11 @@ class ContestTest {
     @Test
     void anotherFileIsNotOverwritten() throws IOException {
         Path file = Files.writeString(directory.resolve("results"), "some other text\n");
-        assertThrows(IOException.class, () -> run(reads(Measure.IDLE_CPU, 1, 1, 1, 1)));
+        assertThrows(IOException.class, () -> run(trialReporting(Measure.IDLE_CPU, 1, 1, 1, 1)));
         assertEquals("some other text\n", Files.readString(file));
     }
 
-    private static Contest.Trial reads(Measure measure, Integer... values) {
+    private static Contest.Trial trialReporting(Measure measure, Integer... values) {
         Iterator<Integer> next = List.of(values).iterator();
         return turn -> turn.read(measure, next.next());
     }

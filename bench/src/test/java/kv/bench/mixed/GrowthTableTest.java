@@ -38,7 +38,8 @@ class GrowthTableTest {
     }
 
     private List<String> growingOnDisk() {
-        return table.growing().stream().filter(name -> name.matches("m (store|log).*")).toList();
+        return table.growingQuantities().stream().filter(name -> name.matches("m (store|log).*"))
+                .toList();
     }
 
     private void sample(int quarter, long storeMegabytes, long logMegabytes) throws IOException {

@@ -14,13 +14,13 @@ import kv.bundle.loader.BundleLoader;
 /// @param target the wrapped object; null to call the static methods of `type`
 record BundledObject(Class<?> type, Object target) {
 
-    private static final String SERVER = "kv.server.Kvd";
-    private static final String REFUSAL = "kv.server.StartException";
+    private static final String SERVER_CLASS = "kv.server.Kvd";
+    private static final String START_EXCEPTION_CLASS = "kv.server.StartException";
 
     /// Returns a wrapper for the static methods of `kv.server.Kvd`.
     static BundledObject serverClass() {
         try {
-            return new BundledObject(BundleLoader.shared().loadClass(SERVER), null);
+            return new BundledObject(BundleLoader.shared().loadClass(SERVER_CLASS), null);
         } catch (IOException e) {
             throw new StartException("cannot unpack kvd into "
                     + System.getProperty("java.io.tmpdir"), e.toString(),
@@ -49,7 +49,7 @@ record BundledObject(Class<?> type, Object target) {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
-            switch (translated(e.getCause())) {
+            switch (toPublicException(e.getCause())) {
                 case RuntimeException failure -> throw failure;
                 case Error error -> throw error;
                 default -> throw new IllegalStateException(e.getCause());
@@ -61,8 +61,8 @@ record BundledObject(Class<?> type, Object target) {
 
     /// Converts a `kv.server.StartException`, whose class the program cannot see, into this
     /// package's [StartException]. Returns other failures unchanged.
-    static Throwable translated(Throwable failure) {
-        if (!failure.getClass().getName().equals(REFUSAL)) {
+    static Throwable toPublicException(Throwable failure) {
+        if (!failure.getClass().getName().equals(START_EXCEPTION_CLASS)) {
             return failure;
         }
         BundledObject refusal = of(failure);

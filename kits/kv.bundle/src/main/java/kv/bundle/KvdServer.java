@@ -37,7 +37,7 @@ public final class KvdServer implements AutoCloseable {
     /// steps of the start are refused, with the error that has stopped the member, or with a
     /// [java.util.concurrent.CancellationException] if the server is closed first.
     public CompletableFuture<Void> ready() {
-        return forProgram(server.call("ready"));
+        return withCallerContextLoader(server.call("ready"));
     }
 
     /// Completes when the server has released its ports and its data directory.
@@ -45,7 +45,7 @@ public final class KvdServer implements AutoCloseable {
     /// The future fails with the cause if the server has stopped by itself, for example after a
     /// failed sync or because the member was removed from its cluster.
     public CompletableFuture<Void> stopped() {
-        return forProgram(server.call("stopped"));
+        return withCallerContextLoader(server.call("stopped"));
     }
 
     /// The addresses on which the server listens for clients, with the assigned port in place of 0.
@@ -69,12 +69,13 @@ public final class KvdServer implements AutoCloseable {
     /// Wraps a future of the server so that the program's callbacks, which run on a server thread,
     /// get the caller's context class loader. Libraries such as gRPC look for their providers in
     /// that loader.
-    private static CompletableFuture<Void> forProgram(CompletableFuture<Void> bundled) {
+    private static CompletableFuture<Void> withCallerContextLoader(
+            CompletableFuture<Void> bundled) {
         ClassLoader ofProgram = Thread.currentThread().getContextClassLoader();
         var result = new CompletableFuture<Void>();
         bundled.whenComplete((_, failure) -> BundledObject.withContextLoader(ofProgram,
                 () -> failure == null ? result.complete(null)
-                        : result.completeExceptionally(BundledObject.translated(failure))));
+                        : result.completeExceptionally(BundledObject.toPublicException(failure))));
         return result;
     }
 

@@ -19,9 +19,9 @@ import kv.server.Kvd;
 /// arguments are a folder, and `bundle` or `embedded`.
 final class Application {
 
-    private static final int STARTS = 4;
-    private static final int FIRST_WITH_TLS = 3;
-    private static final long THREAD_LIMIT_MS = 10_000;
+    private static final int START_COUNT = 4;
+    private static final int FIRST_START_WITH_TLS = 3;
+    private static final long THREAD_JOIN_TIMEOUT_MS = 10_000;
 
     private Application() {
     }
@@ -30,21 +30,23 @@ final class Application {
         List<Object> before = globalState();
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
         List<Integer> descriptors = new ArrayList<>();
-        for (int i = 1; i <= STARTS; i++) {
+        for (int i = 1; i <= START_COUNT; i++) {
             long startNs = System.nanoTime();
-            List<String> flags = flags(Path.of(arguments[0], "m" + i), i >= FIRST_WITH_TLS);
-            try (var _ = arguments[1].equals("bundle") ? bundled(flags) : embedded(flags)) {
-                System.out.printf("start %d%s: %d ms, %s%n", i, i >= FIRST_WITH_TLS ? " (TLS)" : "",
+            List<String> flags = flags(Path.of(arguments[0], "m" + i), i >= FIRST_START_WITH_TLS);
+            try (var _ =
+                    arguments[1].equals("bundle") ? startBundled(flags) : startEmbedded(flags)) {
+                System.out.printf("start %d%s: %d ms, %s%n", i,
+                        i >= FIRST_START_WITH_TLS ? " (TLS)" : "",
                         (System.nanoTime() - startNs) / 1_000_000, residentMemory());
             }
             descriptors.add(openDescriptors());
         }
         System.out.println("descriptors added by the last start: "
-                + Math.max(0, descriptors.getLast() - descriptors.get(STARTS - 2)));
+                + Math.max(0, descriptors.getLast() - descriptors.get(START_COUNT - 2)));
         List<String> left = new ArrayList<>();
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
-            if (!threads.contains(thread) && !isShared(thread)) {
-                thread.join(THREAD_LIMIT_MS);
+            if (!threads.contains(thread) && !isSharedJdkThread(thread)) {
+                thread.join(THREAD_JOIN_TIMEOUT_MS);
                 left.addAll(thread.isAlive() ? List.of(thread.getName()) : List.of());
             }
         }
@@ -54,13 +56,13 @@ final class Application {
         System.out.println("state changed: " + changed);
     }
 
-    private static AutoCloseable bundled(List<String> flags) {
+    private static AutoCloseable startBundled(List<String> flags) {
         KvdServer server = KvdServer.builder().arguments(flags).start();
         server.ready().join();
         return server;
     }
 
-    private static AutoCloseable embedded(List<String> flags) {
+    private static AutoCloseable startEmbedded(List<String> flags) {
         Kvd server = Kvd.builder().arguments(flags).flag("storage-engine", "heap").start();
         server.ready().join();
         return server;
@@ -87,7 +89,7 @@ final class Application {
 
     /// Whether a thread is one of the daemon threads that the JDK starts on first use, for the
     /// whole JVM.
-    private static boolean isShared(Thread thread) {
+    private static boolean isSharedJdkThread(Thread thread) {
         return thread.isDaemon() && thread.getName().matches(
                 "ForkJoinPool.*|VirtualThread-.*|.*-Poller|Cleaner-.*|process reaper.*");
     }

@@ -51,12 +51,12 @@ class KvdServerIT {
         }
     }
 
-    private static ServerSocket usedPort() throws IOException {
+    private static ServerSocket occupyPort() throws IOException {
         return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
     private static String freeUrl() throws IOException {
-        try (ServerSocket port = usedPort()) {
+        try (ServerSocket port = occupyPort()) {
             return "http://127.0.0.1:" + port.getLocalPort();
         }
     }
@@ -80,7 +80,7 @@ class KvdServerIT {
 
     @Test
     void aRefusalHasTheTypesOfTheApi() throws IOException {
-        try (ServerSocket port = usedPort()) {
+        try (ServerSocket port = occupyPort()) {
             String url = "http://127.0.0.1:" + port.getLocalPort();
             StartException refusal = assertThrows(StartException.class, member("a", url)::start);
             assertEquals("cannot listen on " + url, refusal.summary());
@@ -121,7 +121,7 @@ class KvdServerIT {
     @Test
     void aServerThatIsClosedWithoutAMajorityNeverBecomesReady() throws IOException {
         String own = freeUrl();
-        try (ServerSocket silent = usedPort()) {
+        try (ServerSocket silent = occupyPort()) {
             KvdServer server = member("a", own).flag("storage-engine", "heap").flag(
                     "initial-cluster", "a=" + own + ",b=http://127.0.0.1:" + silent.getLocalPort())
                     .start();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LibraryIT {
 
-    private static final String PROGRAM =
+    private static final String TEST_CLASSES =
             Path.of("target/test-classes").toAbsolutePath().toString();
 
     @TempDir
@@ -31,26 +31,26 @@ class LibraryIT {
 
     @Test
     void theBundleLeavesNothingBehindOnTheClassPath() throws IOException {
-        run("bundle", "-cp", bundle() + File.pathSeparator + PROGRAM);
+        run("bundle", "-cp", bundleJar() + File.pathSeparator + TEST_CLASSES);
     }
 
     @Test
     void leavesNothingBehindOnTheClassPath() throws IOException {
-        run("embedded", "-cp", jars() + File.pathSeparator + PROGRAM);
+        run("embedded", "-cp", embeddedJarsPath() + File.pathSeparator + TEST_CLASSES);
     }
 
     @Test
     void leavesNothingBehindOnTheModulePath() throws IOException {
-        run("embedded", "-p", jars(), "--add-modules=kv.server", "-cp", PROGRAM);
+        run("embedded", "-p", embeddedJarsPath(), "--add-modules=kv.server", "-cp", TEST_CLASSES);
     }
 
     /// The packaged jar of `kv.bundle`.
-    static File bundle() {
+    static File bundleJar() {
         return new File(URI.create(
                 KvdServer.class.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
-    private static String jars() throws IOException {
+    private static String embeddedJarsPath() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("target/classes/META-INF/kv.bundle"))) {
             return files.map(Path::toString).filter(name -> name.endsWith(".jar"))
                     .filter(name -> !name.contains("rocksdb"))

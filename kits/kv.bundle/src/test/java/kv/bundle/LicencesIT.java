@@ -13,7 +13,7 @@ class LicencesIT {
 
     @Test
     void theJarHasALicenceForEachLibraryInIt() throws IOException {
-        try (var jar = new ZipFile(LibraryIT.bundle())) {
+        try (var jar = new ZipFile(LibraryIT.bundleJar())) {
             List<String> files = jar.stream().filter(entry -> !entry.isDirectory())
                     .map(ZipEntry::getName).toList();
             List<String> libraries = files.stream().filter(name -> name.endsWith(".jar"))

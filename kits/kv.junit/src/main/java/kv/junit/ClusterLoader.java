@@ -11,13 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kv.bundle.loader.BundleLoader;
-import kv.junit.bridge.Servers;
+import kv.junit.bridge.ServerLauncher;
 
 /// A class loader that adds `kv.junit.inside` and a test's plugins to the classes of `kv.bundle`.
 /// It sees `kv.junit.bridge`, but nothing else of the test's class path. Any thread.
 final class ClusterLoader extends URLClassLoader {
 
-    private static final ClassLoader OF_TEST = ClusterLoader.class.getClassLoader();
+    private static final ClassLoader TEST_LOADER = ClusterLoader.class.getClassLoader();
     /// The cached loaders, one for each list of plugin classes. They are never removed, so that
     /// only the first cluster of a JVM waits for classes to be loaded and compiled.
     private static final Map<List<String>, ClusterLoader> LOADERS = new HashMap<>();
@@ -29,7 +29,8 @@ final class ClusterLoader extends URLClassLoader {
     private ClusterLoader(List<String> added, BundleLoader bundle) {
         super("kvd-cluster",
                 added.stream().map(ClusterLoader::locationOf).toArray(URL[]::new), bundle);
-        Servers.class.getModule().addExports(Servers.class.getPackageName(), getUnnamedModule());
+        ServerLauncher.class.getModule()
+                .addExports(ServerLauncher.class.getPackageName(), getUnnamedModule());
     }
 
     /// @param added names of classes on the test's class path, whose jars or folders the loader
@@ -45,7 +46,7 @@ final class ClusterLoader extends URLClassLoader {
     }
 
     private static URL locationOf(String className) {
-        URL found = OF_TEST.getResource(fileOf(className));
+        URL found = TEST_LOADER.getResource(fileOf(className));
         if (found == null) {
             throw new IllegalArgumentException(className
                     + " is not on the class path: add its jar to the dependencies of the test");
@@ -66,9 +67,9 @@ final class ClusterLoader extends URLClassLoader {
     }
 
     /// Creates the launcher for the servers of a new cluster.
-    Servers newServers() {
+    ServerLauncher newServers() {
         try {
-            return (Servers) loadClass("kv.junit.inside.MemoryServers")
+            return (ServerLauncher) loadClass("kv.junit.inside.MemoryServers")
                     .getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("the jar of kv.junit is damaged", e);
@@ -78,12 +79,12 @@ final class ClusterLoader extends URLClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         if (name.startsWith("kv.junit.bridge.")) {
-            return OF_TEST.loadClass(name);
+            return TEST_LOADER.loadClass(name);
         }
         if (!name.startsWith("kv.junit.inside.")) {
             return super.findClass(name);
         }
-        try (InputStream in = OF_TEST.getResourceAsStream(fileOf(name))) {
+        try (InputStream in = TEST_LOADER.getResourceAsStream(fileOf(name))) {
             if (in == null) {
                 throw new ClassNotFoundException(name);
             }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import kv.junit.bridge.Server.User;
+import kv.junit.bridge.ServerHandle.User;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -35,13 +35,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class KvdCluster implements AutoCloseable,
         BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
-    private final Settings settings;
+    private final KvdClusterSettings settings;
     private volatile Optional<RunningCluster> running = Optional.empty();
     /// The JUnit ids of the classes and tests that use the cluster now; they may run in parallel.
     /// Empty if the test has started the cluster itself.
-    private final Set<String> inUseBy = new HashSet<>();
+    private final Set<String> activeContextIds = new HashSet<>();
 
-    private KvdCluster(Settings settings) {
+    private KvdCluster(KvdClusterSettings settings) {
         this.settings = settings;
     }
 
@@ -121,43 +121,43 @@ public final class KvdCluster implements AutoCloseable,
     public synchronized void close() {
         Optional<RunningCluster> closing = running;
         running = Optional.empty();
-        inUseBy.clear();
+        activeContextIds.clear();
         closing.ifPresent(RunningCluster::close);
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        enter(context);
+        acquire(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        enter(context);
+        acquire(context);
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        leave(context);
+        release(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        leave(context);
+        release(context);
     }
 
-    private synchronized void enter(ExtensionContext context) {
+    private synchronized void acquire(ExtensionContext context) {
         if (running.isEmpty()) {
             start();
-        } else if (inUseBy.isEmpty()) {
+        } else if (activeContextIds.isEmpty()) {
             return;
         }
-        inUseBy.add(context.getUniqueId());
+        activeContextIds.add(context.getUniqueId());
     }
 
-    private synchronized void leave(ExtensionContext context) {
+    private synchronized void release(ExtensionContext context) {
         running.ifPresent(cluster -> context.getExecutionException()
                 .ifPresent(failure -> LogReport.attach(failure, cluster.members())));
-        if (inUseBy.remove(context.getUniqueId()) && inUseBy.isEmpty()) {
+        if (activeContextIds.remove(context.getUniqueId()) && activeContextIds.isEmpty()) {
             close();
         }
     }
@@ -167,8 +167,8 @@ public final class KvdCluster implements AutoCloseable,
 
         private final List<User> users = new ArrayList<>();
         private final List<String> arguments = new ArrayList<>();
-        private final List<String> classes = new ArrayList<>();
-        private int size = 1;
+        private final List<String> pluginClasses = new ArrayList<>();
+        private int memberCount = 1;
         private boolean tls;
         private Optional<String> rootPassword = Optional.empty();
 
@@ -180,7 +180,7 @@ public final class KvdCluster implements AutoCloseable,
             if (count < 1) {
                 throw new IllegalArgumentException("a cluster needs a member, but has " + count);
             }
-            size = count;
+            memberCount = count;
             return this;
         }
 
@@ -223,14 +223,15 @@ public final class KvdCluster implements AutoCloseable,
         ///
         /// @param classNames one class from each jar or folder of the plugin and its libraries
         public Builder plugin(String... classNames) {
-            classes.addAll(List.of(classNames));
+            pluginClasses.addAll(List.of(classNames));
             return this;
         }
 
         /// Creates the cluster, without starting it.
         public KvdCluster build() {
-            return new KvdCluster(new Settings(size, tls, rootPassword, List.copyOf(users),
-                    List.copyOf(arguments), List.copyOf(classes)));
+            return new KvdCluster(
+                    new KvdClusterSettings(memberCount, tls, rootPassword, List.copyOf(users),
+                    List.copyOf(arguments), List.copyOf(pluginClasses)));
         }
     }
 }

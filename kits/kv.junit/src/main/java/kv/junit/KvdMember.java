@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import kv.junit.bridge.Server;
+import kv.junit.bridge.ServerHandle;
 
 /// A member of a [KvdCluster]. Its name, address and data stay the same over a restart. Any thread.
 public final class KvdMember {
@@ -12,7 +12,7 @@ public final class KvdMember {
     private final RunningCluster cluster;
     private final String name;
     private final MemberLog log = new MemberLog();
-    private volatile Optional<Server> server = Optional.empty();
+    private volatile Optional<ServerHandle> server = Optional.empty();
     private volatile URI clientUrl;
     private volatile boolean isolated;
 
@@ -47,9 +47,9 @@ public final class KvdMember {
     /// lose a leader without warning, call [#isolate()] first. Does nothing if the member is
     /// stopped.
     public synchronized void stop() {
-        Optional<Server> running = server;
+        Optional<ServerHandle> running = server;
         server = Optional.empty();
-        running.ifPresent(stopping -> inside(() -> {
+        running.ifPresent(stopping -> inMemberContext(() -> {
             stopping.stop();
             return null;
         }));
@@ -58,7 +58,7 @@ public final class KvdMember {
     /// Stops the member if it runs, and starts it with its data. Waits until it serves clients,
     /// unless it is isolated or the cluster has no majority.
     public void restart() {
-        cluster.reporting(() -> {
+        cluster.runWithLogsOnFailure(() -> {
             stop();
             start();
             cluster.awaitReady();
@@ -78,28 +78,29 @@ public final class KvdMember {
             cluster.servers().heal(name);
             isolated = false;
         }
-        cluster.reporting(cluster::awaitReady);
+        cluster.runWithLogsOnFailure(cluster::awaitReady);
     }
 
     synchronized void start() {
-        Server started = inside(() -> cluster.servers().start(name, cluster.arguments(this)));
+        ServerHandle started =
+                inMemberContext(() -> cluster.servers().start(name, cluster.arguments(this)));
         clientUrl = started.clientUrl();
         server = Optional.of(started);
     }
 
     /// The server, if it runs and is not isolated.
-    Optional<Server> connected() {
+    Optional<ServerHandle> connectedServer() {
         return server.filter(_ -> !isolated);
     }
 
     /// Runs an action with kvd's context class loader and this member's log. The threads that kvd
     /// starts inherit both, and kvd looks for plugins in that loader.
-    private <T> T inside(Supplier<T> action) {
+    private <T> T inMemberContext(Supplier<T> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(cluster.servers().getClass().getClassLoader());
         try {
-            return log.record(action);
+            return log.capture(action);
         } finally {
             thread.setContextClassLoader(before);
         }

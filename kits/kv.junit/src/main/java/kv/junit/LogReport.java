@@ -7,11 +7,12 @@ import java.util.List;
 final class LogReport extends Exception {
 
     private static final long serialVersionUID = 1L;
-    private static final int RECORDS = 50;
+    private static final int MAX_RECORDS = 50;
 
     private LogReport(KvdMember member, List<String> log) {
         super("the log of " + member + " ends with:\n" + String.join("\n",
-                log.subList(Math.max(0, log.size() - RECORDS), log.size())), null, false, false);
+                log.subList(Math.max(0, log.size() - MAX_RECORDS), log.size())), null,
+                false, false);
     }
 
     /// Attaches the log of each member to a failure, unless logs are already attached.

@@ -23,12 +23,12 @@ import kv.bundle.loader.BundleLoader;
 final class MemberLog {
 
     private static final int MAX_RECORDS = 1000;
-    private static final InheritableThreadLocal<MemberLog> OF_THREAD =
+    private static final InheritableThreadLocal<MemberLog> THREAD_LOG =
             new InheritableThreadLocal<>();
     /// The parent of kvd's loggers. java.util.logging holds it only weakly.
-    private static final Logger KVD = Logger.getLogger("kv");
+    private static final Logger KVD_LOGGER = Logger.getLogger("kv");
     private static final Handler ROUTER = new Router();
-    private static final Set<MemberLog> ALL =
+    private static final Set<MemberLog> ALL_LOGS =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private final Deque<String> records = new ArrayDeque<>();
@@ -39,14 +39,14 @@ final class MemberLog {
 
         @Override
         public void publish(LogRecord record) {
-            MemberLog log = OF_THREAD.get();
+            MemberLog log = THREAD_LOG.get();
             if (log != null) {
                 log.add(text(record));
             } else if (calledByMember()) {
-                List.of(ALL.toArray(new MemberLog[0]))
+                List.of(ALL_LOGS.toArray(new MemberLog[0]))
                         .forEach(each -> each.add(text(record) + " (of any member)"));
             } else {
-                Arrays.stream(KVD.getParent().getHandlers())
+                Arrays.stream(KVD_LOGGER.getParent().getHandlers())
                         .forEach(handler -> handler.publish(record));
             }
         }
@@ -74,23 +74,23 @@ final class MemberLog {
 
     /// Runs an action, and captures its log records, and those of the threads that it creates, in
     /// this log.
-    <T> T record(Supplier<T> action) {
-        route();
-        ALL.add(this);
-        OF_THREAD.set(this);
+    <T> T capture(Supplier<T> action) {
+        installRouter();
+        ALL_LOGS.add(this);
+        THREAD_LOG.set(this);
         try {
             return action.get();
         } finally {
-            OF_THREAD.remove();
+            THREAD_LOG.remove();
         }
     }
 
     /// Installs the routing handler if it is missing. Called for each capture, because frameworks
     /// reset java.util.logging between tests.
-    private static synchronized void route() {
-        if (!Arrays.asList(KVD.getHandlers()).contains(ROUTER)) {
-            KVD.addHandler(ROUTER);
-            KVD.setUseParentHandlers(false);
+    private static synchronized void installRouter() {
+        if (!Arrays.asList(KVD_LOGGER.getHandlers()).contains(ROUTER)) {
+            KVD_LOGGER.addHandler(ROUTER);
+            KVD_LOGGER.setUseParentHandlers(false);
         }
     }
 

@@ -16,37 +16,37 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kv.junit.bridge.Server;
-import kv.junit.bridge.Servers;
+import kv.junit.bridge.ServerHandle;
+import kv.junit.bridge.ServerLauncher;
 
 /// The members and files of a cluster, from one start to its end. Any thread.
 final class RunningCluster {
 
-    private static final long LIMIT_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
     private static final long POLL_MS = 10;
 
     /// Flags that make members faster than kvd's defaults do. A member in a test cannot lose power,
     /// so it need not sync.
-    private static final List<String> DEFAULTS = List.of("--storage-engine=heap",
+    private static final List<String> DEFAULT_FLAGS = List.of("--storage-engine=heap",
             "--heartbeat-interval=50", "--election-timeout=500", "--unsafe-no-fsync=true",
             "--bcrypt-cost=4");
 
-    private final Settings settings;
-    private final Servers servers;
+    private final KvdClusterSettings settings;
+    private final ServerLauncher servers;
     private final Path directory;
     private final List<KvdMember> members;
 
-    private RunningCluster(Settings settings) throws IOException {
+    private RunningCluster(KvdClusterSettings settings) throws IOException {
         this.settings = settings;
-        servers = ClusterLoader.with(settings.classes()).newServers();
+        servers = ClusterLoader.with(settings.pluginClasses()).newServers();
         directory = Files.createTempDirectory("kvd-cluster");
         URI anyPort = URI.create((settings.tls() ? "https" : "http") + "://127.0.0.1:0");
-        members = IntStream.rangeClosed(1, settings.size())
+        members = IntStream.rangeClosed(1, settings.memberCount())
                 .mapToObj(number -> new KvdMember(this, "m" + number, anyPort)).toList();
     }
 
     /// Starts all members, and waits until they serve. After a failure, nothing is left running.
-    static RunningCluster start(Settings settings) {
+    static RunningCluster start(KvdClusterSettings settings) {
         try {
             var cluster = new RunningCluster(settings);
             try {
@@ -69,13 +69,14 @@ final class RunningCluster {
         members.forEach(KvdMember::start);
         awaitReady();
         settings.rootPassword().ifPresent(password -> {
-            leader().connected().orElseThrow().enableAuthentication(password, settings.users());
-            connected().forEach(Server::awaitAuthentication);
+            leader().connectedServer().orElseThrow()
+                    .enableAuthentication(password, settings.users());
+            connectedServers().forEach(ServerHandle::awaitAuthentication);
         });
     }
 
     List<String> arguments(KvdMember member) {
-        List<String> arguments = new ArrayList<>(DEFAULTS);
+        List<String> arguments = new ArrayList<>(DEFAULT_FLAGS);
         arguments.addAll(List.of("--name=" + member.name(),
                 "--data-dir=" + directory.resolve(member.name()),
                 "--listen-client-urls=" + member.clientUrl(),
@@ -97,7 +98,7 @@ final class RunningCluster {
         return "memory://" + member.name();
     }
 
-    Servers servers() {
+    ServerLauncher servers() {
         return servers;
     }
 
@@ -112,18 +113,18 @@ final class RunningCluster {
         return directory.resolve("tls").resolve("cert.pem");
     }
 
-    private List<Server> connected() {
-        return members.stream().flatMap(member -> member.connected().stream()).toList();
+    private List<ServerHandle> connectedServers() {
+        return members.stream().flatMap(member -> member.connectedServer().stream()).toList();
     }
 
     private boolean hasMajority() {
-        return connected().size() > members.size() / 2;
+        return connectedServers().size() > members.size() / 2;
     }
 
     /// Waits until the members that can reach each other serve clients, if they are a majority.
     void awaitReady() {
         if (hasMajority()) {
-            for (Server server : connected()) {
+            for (ServerHandle server : connectedServers()) {
                 await(server.ready());
             }
         }
@@ -131,11 +132,11 @@ final class RunningCluster {
 
     private static void await(CompletableFuture<Void> ready) {
         try {
-            ready.get(LIMIT_MS, MILLISECONDS);
+            ready.get(TIMEOUT_MS, MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a member has failed to start", e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException("a member is not ready after " + LIMIT_MS + " ms", e);
+            throw new IllegalStateException("a member is not ready after " + TIMEOUT_MS + " ms", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the cluster", e);
@@ -145,26 +146,27 @@ final class RunningCluster {
     /// Waits until exactly one connected member considers itself the leader. A former leader may
     /// not have heard of its successor yet.
     KvdMember leader() {
-        for (long waitedMs = 0; waitedMs < LIMIT_MS && hasMajority(); waitedMs += POLL_MS) {
-            List<KvdMember> leaders = members.stream().filter(RunningCluster::leads).toList();
+        for (long waitedMs = 0; waitedMs < TIMEOUT_MS && hasMajority(); waitedMs += POLL_MS) {
+            List<KvdMember> leaders =
+                    members.stream().filter(RunningCluster::isConnectedLeader).toList();
             if (leaders.size() == 1) {
                 return leaders.getFirst();
             }
             await(new CompletableFuture<Void>().completeOnTimeout(null, POLL_MS, MILLISECONDS));
         }
         var failure = new IllegalStateException(hasMajority()
-                ? "no leader has been elected in " + LIMIT_MS + " ms"
+                ? "no leader has been elected in " + TIMEOUT_MS + " ms"
                 : "there can be no leader without a majority: restart or rejoin a member");
         LogReport.attach(failure, members);
         throw failure;
     }
 
-    private static boolean leads(KvdMember member) {
-        return member.connected().filter(Server::isLeader).isPresent();
+    private static boolean isConnectedLeader(KvdMember member) {
+        return member.connectedServer().filter(ServerHandle::isLeader).isPresent();
     }
 
     /// Runs an action. If it throws, attaches the members' logs to the exception.
-    void reporting(Runnable action) {
+    void runWithLogsOnFailure(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
@@ -176,7 +178,8 @@ final class RunningCluster {
     /// Stops the members and deletes their files. The leader stops last, so that it does not
     /// transfer its leadership.
     void close() {
-        members.stream().filter(member -> !leads(member)).toList().forEach(KvdMember::stop);
+        members.stream().filter(member -> !isConnectedLeader(member)).toList()
+                .forEach(KvdMember::stop);
         members.forEach(KvdMember::stop);
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

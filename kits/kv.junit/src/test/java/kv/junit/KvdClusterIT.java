@@ -28,23 +28,24 @@ class KvdClusterIT {
     void theOthersGoOnWithoutAnIsolatedLeaderWhichCatchesUpLater() {
         try (KvdCluster cluster = KvdCluster.of(3).start()) {
             KvdMember first = cluster.leader();
-            String status = new Gateway(cluster, first).post("maintenance/status", "{}");
+            String status = new JsonGatewayClient(cluster, first).post("maintenance/status", "{}");
             assertTrue(status.matches("(?s).*'member_id':('\\d+').*'leader':\\1.*"), status);
 
             first.isolate();
             KvdMember second = cluster.leader();
             assertNotSame(first, second);
-            new Gateway(cluster, second).put("a");
-            assertFalse(new Gateway(cluster, first).has("a", true));
+            new JsonGatewayClient(cluster, second).put("a");
+            assertFalse(new JsonGatewayClient(cluster, first).hasKey("a", true));
 
             URI address = first.clientUrl();
             first.stop();
             assertFalse(first.isRunning());
-            assertThrows(UncheckedIOException.class, () -> new Gateway(cluster, first).put("b"));
+            assertThrows(UncheckedIOException.class,
+                    () -> new JsonGatewayClient(cluster, first).put("b"));
             first.restart();
             first.rejoin();
             assertEquals(address, first.clientUrl());
-            assertTrue(new Gateway(cluster, first).has("a", false));
+            assertTrue(new JsonGatewayClient(cluster, first).hasKey("a", false));
         }
     }
 
@@ -54,15 +55,17 @@ class KvdClusterIT {
         try (KvdCluster cluster = KvdCluster.builder().members(3).rootPassword("x").rocksDb()
                 .build().start()) {
             for (KvdMember member : cluster.members()) {
-                assertTrue(new Gateway(cluster, member).put("a").contains("user name is empty"));
+                assertTrue(new JsonGatewayClient(cluster, member).put("a")
+                        .contains("user name is empty"));
             }
-            new Gateway(cluster, cluster.leader()).logIn("root", "x").put("a");
+            new JsonGatewayClient(cluster, cluster.leader()).logIn("root", "x").put("a");
             cluster.members().forEach(KvdMember::stop);
             Exception none = assertThrows(IllegalStateException.class, cluster::leader);
             assertTrue(none.getMessage().contains("majority"), none.getMessage());
             cluster.members().forEach(KvdMember::restart);
             KvdMember leader = cluster.leader();
-            assertTrue(new Gateway(cluster, leader).logIn("root", "x").has("a", false));
+            assertTrue(
+                    new JsonGatewayClient(cluster, leader).logIn("root", "x").hasKey("a", false));
             assertTrue(leader.log().toString().contains("rocksdb ("), leader.log()::toString);
         }
     }
@@ -74,13 +77,13 @@ class KvdClusterIT {
                 .user("bob", "secret", "").build().start()) {
             certificate = cluster.certificate();
             assertEquals("https", cluster.clientUrls().getFirst().getScheme());
-            var anybody = new Gateway(cluster, cluster.leader());
+            var anybody = new JsonGatewayClient(cluster, cluster.leader());
             assertTrue(anybody.put("a/1").contains("user name is empty"));
-            Gateway ann = anybody.logIn("ann", "secret");
+            JsonGatewayClient ann = anybody.logIn("ann", "secret");
             ann.put("a/1");
             assertTrue(ann.put("a0").contains("permission denied"));
-            assertTrue(anybody.logIn("bob", "secret").has("a/1", false));
-            assertTrue(anybody.logIn("root", "root").has("a/1", false));
+            assertTrue(anybody.logIn("bob", "secret").hasKey("a/1", false));
+            assertTrue(anybody.logIn("root", "root").hasKey("a/1", false));
             refusesASecondHandshake(cluster);
         }
         assertFalse(Files.exists(certificate.getParent().getParent()));
@@ -138,7 +141,7 @@ class KvdClusterIT {
         ClusterLoader more = ClusterLoader.with(
                 List.of(Test.class.getName(), KvdClusterIT.class.getName()));
         assertSame(more, more.loadClass(Tag.class.getName()).getClassLoader());
-        assertSame(more, more.loadClass(Gateway.class.getName()).getClassLoader());
+        assertSame(more, more.loadClass(JsonGatewayClient.class.getName()).getClassLoader());
         assertThrows(IllegalArgumentException.class,
                 KvdCluster.builder().plugin("no.such.Plugin").build()::start);
     }

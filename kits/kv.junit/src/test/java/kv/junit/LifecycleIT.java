@@ -32,7 +32,7 @@ class LifecycleIT {
 
         @Test
         void writesAndFails() {
-            new Gateway(CLUSTER, CLUSTER.leader()).put("a");
+            new JsonGatewayClient(CLUSTER, CLUSTER.leader()).put("a");
             fail("planted");
         }
 
@@ -40,7 +40,7 @@ class LifecycleIT {
         class Later {
             @Test
             void reads() {
-                assertTrue(new Gateway(CLUSTER, CLUSTER.leader()).has("a", false));
+                assertTrue(new JsonGatewayClient(CLUSTER, CLUSTER.leader()).hasKey("a", false));
             }
         }
     }
@@ -52,8 +52,8 @@ class LifecycleIT {
 
         @RepeatedTest(2)
         void findsNothingAndWrites() {
-            var client = new Gateway(cluster, cluster.leader());
-            assertFalse(client.has("a", false));
+            var client = new JsonGatewayClient(cluster, cluster.leader());
+            assertFalse(client.hasKey("a", false));
             client.put("a");
         }
     }

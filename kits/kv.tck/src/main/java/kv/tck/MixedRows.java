@@ -20,32 +20,32 @@ import kv.api.spi.storage.Table;
 /// with other sizes. No value can be compressed. Used by one thread.
 public final class MixedRows {
 
-    private static final int SMALLEST = 100;
-    private static final int LARGEST = 1_000_000;
+    private static final int MIN_VALUE_BYTES = 100;
+    private static final int MAX_VALUE_BYTES = 1_000_000;
     /// Maximum value size of the first kind of rows, so that every mix has many rows.
-    private static final int SMALL = 4_000;
-    private static final int KINDS = 3;
+    private static final int MAX_SMALL_VALUE_BYTES = 4_000;
+    private static final int KIND_COUNT = 3;
     private static final int ROUNDS_TO_FILL = 5;
     private static final int ROUNDS_PER_WIPE = 12;
     private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_DELETIONS = 1_000;
 
     private final Random random;
-    private final long kindBytes;
-    private final List<Kind> kinds;
+    private final long liveBytesPerKind;
+    private final List<RowKind> kinds;
     private long writtenRows;
     private long writtenBytes;
 
-    private enum Death { AT_RANDOM, OLDEST_FIRST, NEWEST_FIRST, LARGEST_FIRST }
+    private enum DeletionOrder { AT_RANDOM, OLDEST_FIRST, NEWEST_FIRST, LARGEST_FIRST }
 
-    private record Row(long number, int bytes) {
+    private record Row(long number, int valueBytes) {
 
         byte[] key() {
             return Workload.revision(number, 0);
         }
 
         byte[] value() {
-            byte[] value = new byte[bytes];
+            byte[] value = new byte[valueBytes];
             new SplittableRandom(number).nextBytes(value);
             return value;
         }
@@ -54,16 +54,18 @@ public final class MixedRows {
     /// @param liveBytes the approximate maximum size of all live values after a compaction
     public MixedRows(long seed, long liveBytes) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        kindBytes = liveBytes / KINDS;
-        kinds = IntStream.range(0, KINDS).mapToObj(i -> new Kind(i == 0 ? SMALL : LARGEST))
+        liveBytesPerKind = liveBytes / KIND_COUNT;
+        kinds = IntStream.range(0, KIND_COUNT)
+                .mapToObj(i -> new RowKind(i == 0 ? MAX_SMALL_VALUE_BYTES : MAX_VALUE_BYTES))
                 .toList();
     }
 
     /// Appends new rows of about a fifth of `liveBytes`, and syncs the engine.
     public void write(StorageEngine engine) {
         List<Integer> order = new ArrayList<>();
-        for (int kind = 0; kind < KINDS; kind++) {
-            long rows = Math.ceilDiv(kindBytes / ROUNDS_TO_FILL, kinds.get(kind).meanBytes());
+        for (int kind = 0; kind < KIND_COUNT; kind++) {
+            long rows =
+                    Math.ceilDiv(liveBytesPerKind / ROUNDS_TO_FILL, kinds.get(kind).meanBytes());
             order.addAll(Collections.nCopies((int) rows, kind));
         }
         Collections.shuffle(order, random);
@@ -73,7 +75,7 @@ public final class MixedRows {
     /// Deletes the rows whose life has ended, and syncs.
     public void compact(StorageEngine engine) {
         List<Row> dead = new ArrayList<>();
-        kinds.forEach(kind -> dead.addAll(kind.die()));
+        kinds.forEach(kind -> dead.addAll(kind.removeExpiredRows()));
         Collections.shuffle(dead, random);
         for (int from = 0; from < dead.size(); from += BATCH_DELETIONS) {
             RecordedBatch batch = RecordedBatch.after(engine.lastCommit());
@@ -86,12 +88,12 @@ public final class MixedRows {
 
     /// Writes the live rows to an empty engine, and syncs.
     public void copyTo(StorageEngine engine) {
-        put(engine, live());
+        put(engine, liveRows());
     }
 
     /// Fails unless the engine has exactly the live rows.
     public void assertShownBy(StorageEngine engine) {
-        Iterator<Row> rows = live().iterator();
+        Iterator<Row> rows = liveRows().iterator();
         engine.scan(Table.KEY, new byte[0], null, (key, value) -> {
             Row row = rows.next();
             assertArrayEquals(row.key(), key);
@@ -103,7 +105,7 @@ public final class MixedRows {
 
     /// The size of each live value.
     public IntStream liveSizes() {
-        return kinds.stream().flatMap(kind -> kind.rows.stream()).mapToInt(Row::bytes);
+        return kinds.stream().flatMap(kind -> kind.rows.stream()).mapToInt(Row::valueBytes);
     }
 
     /// The number of rows that were ever written.
@@ -116,7 +118,7 @@ public final class MixedRows {
         return writtenBytes;
     }
 
-    private List<Row> live() {
+    private List<Row> liveRows() {
         return kinds.stream().flatMap(kind -> kind.rows.stream())
                 .sorted(Comparator.comparingLong(Row::number)).toList();
     }
@@ -134,54 +136,55 @@ public final class MixedRows {
     }
 
     /// Rows with similar sizes and lifetimes.
-    private final class Kind {
+    private final class RowKind {
 
-        private final int limit;
+        private final int limitBytes;
         private final List<Row> rows = new ArrayList<>();
-        private int most;
-        private Death death;
+        private int maxValueBytes;
+        private DeletionOrder deletionOrder;
 
-        Kind(int limit) {
-            this.limit = limit;
-            draw();
+        RowKind(int limitBytes) {
+            this.limitBytes = limitBytes;
+            chooseSizeAndOrder();
         }
 
-        private void draw() {
-            double least = 2.0 * SMALLEST;
-            most = (int) (least * Math.pow(limit / least, Math.sqrt(random.nextDouble())));
-            death = Death.values()[random.nextInt(Death.values().length)];
+        private void chooseSizeAndOrder() {
+            double least = 2.0 * MIN_VALUE_BYTES;
+            maxValueBytes =
+                    (int) (least * Math.pow(limitBytes / least, Math.sqrt(random.nextDouble())));
+            deletionOrder = DeletionOrder.values()[random.nextInt(DeletionOrder.values().length)];
         }
 
         int meanBytes() {
-            return most * 3 / 4;
+            return maxValueBytes * 3 / 4;
         }
 
         Row add() {
-            Row row = new Row(++writtenRows, random.nextInt(most / 2, most + 1));
-            writtenBytes += row.bytes();
+            Row row = new Row(++writtenRows, random.nextInt(maxValueBytes / 2, maxValueBytes + 1));
+            writtenBytes += row.valueBytes();
             rows.add(row);
             return row;
         }
 
-        List<Row> die() {
+        List<Row> removeExpiredRows() {
             Collections.shuffle(rows, random);
             // Sort the rows to delete to the end.
-            rows.sort(Comparator.comparingLong(row -> switch (death) {
+            rows.sort(Comparator.comparingLong(row -> switch (deletionOrder) {
                 case AT_RANDOM -> 0;
                 case OLDEST_FIRST -> -row.number();
                 case NEWEST_FIRST -> row.number();
-                case LARGEST_FIRST -> row.bytes();
+                case LARGEST_FIRST -> row.valueBytes();
             }));
             boolean wiped = random.nextInt(ROUNDS_PER_WIPE) == 0;
-            long left = wiped ? kindBytes / 10 : kindBytes;
+            long left = wiped ? liveBytesPerKind / 10 : liveBytesPerKind;
             int kept = 0;
             while (kept < rows.size() && left > 0) {
-                left -= rows.get(kept++).bytes();
+                left -= rows.get(kept++).valueBytes();
             }
             List<Row> dead = List.copyOf(rows.subList(kept, rows.size()));
             rows.subList(kept, rows.size()).clear();
             if (wiped) {
-                draw();
+                chooseSizeAndOrder();
             }
             return dead;
         }

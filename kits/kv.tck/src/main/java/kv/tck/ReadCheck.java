@@ -12,25 +12,26 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
-import kv.tck.MarkedRows.Row;
+import kv.tck.RecognizableRows.Row;
 
 /// The ways to read rows from a storage engine. The damage test tries all, because an engine may
 /// implement each separately, and skip an integrity check in one of them.
 enum ReadCheck {
     GET, SCAN, SEEK, SCAN_BRIEFLY, SCAN_SIZES;
 
-    private static final byte[] START = {};
+    private static final byte[] TABLE_START = {};
 
     /// Fails unless every way to read returns exactly the expected rows and their commit point.
     ///
     /// @param turn selects which way to read comes first, and whether a snapshot is used. An engine
     ///     is unusable once it has noticed damage, so each way must come first for some value, with
     ///     and without a snapshot
-    static void assertShows(StorageEngine engine, MarkedRows rows, int turn) {
-        assertEquals(MarkedRows.LAST, engine.lastCommit(), "the commit point");
+    static void assertShows(StorageEngine engine, RecognizableRows rows, int turn) {
+        assertEquals(RecognizableRows.LAST_COMMIT, engine.lastCommit(), "the commit point");
         if (turn / values().length % 2 == 1) {
             try (StorageSnapshot snapshot = engine.snapshot()) {
-                assertEquals(MarkedRows.LAST, snapshot.point(), "the commit point of a snapshot");
+                assertEquals(RecognizableRows.LAST_COMMIT, snapshot.point(),
+                        "the commit point of a snapshot");
                 readInAllWays(snapshot, rows, turn);
             }
         } else {
@@ -38,10 +39,10 @@ enum ReadCheck {
         }
     }
 
-    private static void readInAllWays(StorageReads reads, MarkedRows rows, int turn) {
+    private static void readInAllWays(StorageReads reads, RecognizableRows rows, int turn) {
         for (int i = 0; i < values().length; i++) {
             for (Table table : Table.values()) {
-                values()[(turn + i) % values().length].read(reads, table, rows.of(table));
+                values()[(turn + i) % values().length].read(reads, table, rows.inTable(table));
             }
         }
     }
@@ -50,15 +51,15 @@ enum ReadCheck {
         Iterator<Row> expected = rows.iterator();
         switch (this) {
             case GET -> expected.forEachRemaining(row -> get(reads, row));
-            case SCAN -> reads.scan(table, START, null,
+            case SCAN -> reads.scan(table, TABLE_START, null,
                     (key, value) -> assertValue(next(expected, key), value));
             case SEEK -> rows.forEach(row -> reads.scan(table, row.key(), null,
                     (key, value) -> !assertValue(next(expected, key), value)));
-            case SCAN_BRIEFLY -> reads.scanBriefly(table, START, null,
+            case SCAN_BRIEFLY -> reads.scanBriefly(table, TABLE_START, null,
                     (key, keySize, value, valueSize) -> assertValue(
                             next(expected, Arrays.copyOf(key, keySize)),
                             Arrays.copyOf(value, valueSize)));
-            case SCAN_SIZES -> reads.scanSizes(table, START, (key, size) -> {
+            case SCAN_SIZES -> reads.scanSizes(table, TABLE_START, (key, size) -> {
                 assertEquals(next(expected, key).value().length, size, "a size of SCAN_SIZES");
                 return true;
             });

@@ -14,13 +14,13 @@ final class RecordedFiles {
     private final Recording recording;
     private final Map<Entry, Content> names = new HashMap<>();
     private final Map<Content, Long> lengths = new HashMap<>();
-    private final Map<Integer, OpenFile> open = new HashMap<>();
+    private final Map<Integer, OpenFile> openFiles = new HashMap<>();
     private final Map<Integer, Long> positions = new HashMap<>();
 
     private record Entry(Content folder, String name) {
     }
 
-    private record OpenFile(Path path, Content content, boolean appends, boolean syncs) {
+    private record OpenFile(Path path, Content content, boolean appends, boolean syncsEachWrite) {
     }
 
     RecordedFiles(Path directory, Recording recording) {
@@ -33,12 +33,13 @@ final class RecordedFiles {
     }
 
     boolean isOpen(int handle) {
-        return open.containsKey(handle);
+        return openFiles.containsKey(handle);
     }
 
     /// Resolves `path` against the folder with the descriptor `folder`, if that descriptor is open.
     Path resolve(int folder, String path) {
-        return (isOpen(folder) ? open.get(folder).path().resolve(path) : Path.of(path)).normalize();
+        return (isOpen(folder) ? openFiles.get(folder).path().resolve(path) : Path.of(path))
+                .normalize();
     }
 
     void open(Path path, String flags, int handle) {
@@ -47,9 +48,9 @@ final class RecordedFiles {
             return;
         }
         if (find(path) == null) {
-            name(path, new Content(false));
+            setEntry(path, new Content(false));
         }
-        open.put(handle, new OpenFile(path, find(path), flags.contains("O_APPEND"),
+        openFiles.put(handle, new OpenFile(path, find(path), flags.contains("O_APPEND"),
                 flags.contains("O_SYNC") || flags.contains("O_DSYNC")));
         positions.put(handle, 0L);
         if (flags.contains("O_TRUNC")) {
@@ -58,7 +59,7 @@ final class RecordedFiles {
     }
 
     void close(int handle) {
-        open.remove(handle);
+        openFiles.remove(handle);
         positions.remove(handle);
     }
 
@@ -79,47 +80,47 @@ final class RecordedFiles {
     }
 
     void write(int handle, long offset, byte[] bytes) {
-        OpenFile file = open.get(handle);
+        OpenFile file = openFiles.get(handle);
         if (file == null) {
             return;
         }
         long at = file.appends() ? lengths.getOrDefault(file.content(), 0L) : offset;
         recording.steps().add(new Recording.Write(file.content(), at, bytes));
         lengths.merge(file.content(), at + bytes.length, Math::max);
-        if (file.syncs()) {
+        if (file.syncsEachWrite()) {
             sync(handle, recording.steps().size());
         }
     }
 
     void resize(int handle, long size) {
         if (isOpen(handle)) {
-            recording.steps().add(new Recording.Resize(open.get(handle).content(), size));
-            lengths.put(open.get(handle).content(), size);
+            recording.steps().add(new Recording.Resize(openFiles.get(handle).content(), size));
+            lengths.put(openFiles.get(handle).content(), size);
         }
     }
 
     void sync(int handle, int began) {
         if (isOpen(handle)) {
-            recording.steps().add(new Recording.Sync(open.get(handle).content(), began));
+            recording.steps().add(new Recording.Sync(openFiles.get(handle).content(), began));
         }
     }
 
     void createFolder(Path path) {
-        name(path, new Content(true));
+        setEntry(path, new Content(true));
     }
 
     void rename(Path from, Path to) {
         if (contains(from)) {
-            name(to, find(from));
+            setEntry(to, find(from));
             delete(from);
         }
     }
 
     void delete(Path path) {
-        name(path, null);
+        setEntry(path, null);
     }
 
-    private void name(Path path, Content content) {
+    private void setEntry(Path path, Content content) {
         if (contains(path) && !path.equals(directory)) {
             Entry entry = entry(path);
             names.put(entry, content);

@@ -159,15 +159,15 @@ public abstract class StorageDamageContract extends StoragePowerContract {
 
     void damageEachPart(long seed, int flips) throws IOException {
         Random random = new Random(seed);
-        MarkedRows rows = new MarkedRows(random);
+        RecognizableRows rows = new RecognizableRows(random);
         Path whole = folder("marked");
-        FileParts parts = write(rows, whole);
+        FileRegions parts = write(rows, whole);
         Path copy = scratch.resolve("damaged");
         // An engine that refuses every copy would pass all that follows.
         readings(copy(whole, copy), rows, 0).forEach(Runnable::run);
         int turn = random.nextInt(Short.MAX_VALUE);
-        for (FileParts.Part part : FileParts.Part.values()) {
-            for (FileParts.Flip flip : parts.flips(part, flips, random)) {
+        for (FileRegions.Region part : FileRegions.Region.values()) {
+            for (FileRegions.BitFlip flip : parts.chooseFlips(part, flips, random)) {
                 delete(copy);
                 Path file = copy(whole, copy).resolve(flip.file());
                 byte[] bytes = Files.readAllBytes(file);
@@ -185,18 +185,18 @@ public abstract class StorageDamageContract extends StoragePowerContract {
         }
     }
 
-    private FileParts write(MarkedRows rows, Path directory) throws IOException {
+    private FileRegions write(RecognizableRows rows, Path directory) throws IOException {
         try (StorageEngine engine = provider().open(directory, smallOptions())) {
-            rows.write(engine, MarkedRows.LAST.sequence() - 1);
+            rows.write(engine, RecognizableRows.LAST_COMMIT.sequence() - 1);
         }
         Map<Path, byte[]> before = new HashMap<>();
         for (Path file : files(directory)) {
             before.put(file, Files.readAllBytes(file));
         }
         try (StorageEngine engine = provider().open(directory, smallOptions())) {
-            rows.write(engine, MarkedRows.LAST.sequence());
+            rows.write(engine, RecognizableRows.LAST_COMMIT.sequence());
         }
-        FileParts parts = new FileParts(rows);
+        FileRegions parts = new FileRegions(rows);
         for (Path file : files(directory)) {
             parts.add(directory.relativize(file), Files.readAllBytes(file),
                     before.getOrDefault(file, new byte[0]));
@@ -204,7 +204,7 @@ public abstract class StorageDamageContract extends StoragePowerContract {
         return parts;
     }
 
-    private void assertShowsOrNames(Path directory, Path file, MarkedRows rows, int turn) {
+    private void assertShowsOrNames(Path directory, Path file, RecognizableRows rows, int turn) {
         for (Runnable reading : readings(directory, rows, turn)) {
             try {
                 reading.run();
@@ -216,7 +216,7 @@ public abstract class StorageDamageContract extends StoragePowerContract {
     }
 
     /// The checks of all rows: read-only if the provider can do that, and then as usual.
-    private List<Runnable> readings(Path directory, MarkedRows rows, int turn) {
+    private List<Runnable> readings(Path directory, RecognizableRows rows, int turn) {
         Consumer<StorageEngine> check = engine -> {
             try (engine) {
                 ReadCheck.assertShows(engine, rows, turn);

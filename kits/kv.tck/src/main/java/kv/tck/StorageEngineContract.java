@@ -357,13 +357,13 @@ public abstract class StorageEngineContract extends StorageDamageContract {
 
     @Test
     void reportsTheSpaceOfItsRows() {
-        new SizeCheck(engine).run(declares(Capability.EXACT_SIZES));
+        new SizeInUseCheck(engine).run(declares(Capability.EXACT_SIZES));
     }
 
     @Test
     void servesDuringADefragmentationIfItSaysSo() throws Exception {
         if (declares(Capability.ONLINE_DEFRAGMENT)) {
-            new PauseCheck(engine).run();
+            new DefragmentPauseCheck(engine).run();
         }
     }
 

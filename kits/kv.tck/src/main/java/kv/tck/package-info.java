@@ -17,7 +17,7 @@
 /// [kv.tck.StoragePowerContract] runs that writer under `strace`: [kv.tck.TraceReader] produces a
 /// [kv.tck.Recording] of its writes and syncs, and [kv.tck.PowerLoss] creates possible states of
 /// the disk after a power failure at any step. [kv.tck.StorageDamageContract] flips bits in the
-/// files of an engine: anywhere, and in each of the [kv.tck.FileParts]. After each crash and each
+/// files of an engine: anywhere, and in each of the [kv.tck.FileRegions]. After each crash and each
 /// flip the engine is also opened read-only, if its provider can do that.
 ///
 /// [kv.tck.MixedRows] is a load with which an engine's own tests can check its use of disk space.

@@ -14,37 +14,38 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
-import kv.tck.IndexedFile.Gap;
+import kv.tck.IndexedFile.CheckGap;
 
 /// A minimal storage engine on an [IndexedFile], for the damage test. It can only add rows, which
 /// become visible after a sync.
 final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
 
     private final Path path;
-    private final Gap gap;
-    private final SortedMap<byte[], byte[]> added = new TreeMap<>(Arrays::compareUnsigned);
+    private final CheckGap checkGap;
+    private final SortedMap<byte[], byte[]> addedRows = new TreeMap<>(Arrays::compareUnsigned);
     private IndexedFile file;
-    private CommitPoint point;
+    private CommitPoint commitPoint;
 
-    IndexedEngine(Path directory, Gap gap) {
+    IndexedEngine(Path directory, CheckGap checkGap) {
         this.path = directory.resolve("rows");
-        this.gap = gap;
+        this.checkGap = checkGap;
         try {
-            file = Files.exists(path) ? read(gap) : empty();
+            file = Files.exists(path) ? read(checkGap) : empty();
         } catch (DamagedStorage e) {
-            if (gap != Gap.STARTS_EMPTY) {
+            if (checkGap != CheckGap.STARTS_EMPTY) {
                 throw e;
             }
             file = empty();
         }
-        point = file.point();
+        commitPoint = file.point();
     }
 
     private IndexedFile empty() {
-        return new IndexedFile(path, IndexedFile.format(CommitPoint.NONE, added, gap), gap);
+        return new IndexedFile(path, IndexedFile.format(CommitPoint.NONE, addedRows, checkGap),
+                checkGap);
     }
 
-    private IndexedFile read(Gap unchecked) {
+    private IndexedFile read(CheckGap unchecked) {
         try {
             return new IndexedFile(path, Files.readAllBytes(path), unchecked);
         } catch (IOException e) {
@@ -54,18 +55,18 @@ final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
 
     @Override
     public CommitPoint lastCommit() {
-        return point;
+        return commitPoint;
     }
 
     @Override
     public void commit(WriteBatch batch) {
         batch.forEach(this);
-        point = new CommitPoint(batch.sequence(), batch.consistentIndex());
+        commitPoint = new CommitPoint(batch.sequence(), batch.consistentIndex());
     }
 
     @Override
     public void put(Table table, Slice key, Slice value) {
-        added.put(IndexedFile.key(table, key.toBytes()), value.toBytes());
+        addedRows.put(IndexedFile.key(table, key.toBytes()), value.toBytes());
     }
 
     @Override
@@ -81,16 +82,16 @@ final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
     @Override
     public CommitPoint sync() {
         file.read(new byte[0], Integer.MAX_VALUE, true, (key, value) -> {
-            added.putIfAbsent(key, value);
+            addedRows.putIfAbsent(key, value);
             return true;
         });
         try {
-            Files.write(path, IndexedFile.format(point, added, gap));
+            Files.write(path, IndexedFile.format(commitPoint, addedRows, checkGap));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        file = read(gap);
-        return point;
+        file = read(checkGap);
+        return commitPoint;
     }
 
     @Override
@@ -105,7 +106,7 @@ final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
 
     @Override
     public StorageSnapshot snapshot() {
-        return gap == Gap.SNAPSHOTS ? read(Gap.GET) : file;
+        return checkGap == CheckGap.SNAPSHOTS ? read(CheckGap.GET) : file;
     }
 
     @Override

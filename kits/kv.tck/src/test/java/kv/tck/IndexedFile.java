@@ -14,7 +14,7 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 
 /// Sorted rows in one file, which are verified when they are read. Everything is protected by a
-/// checksum, except for one deliberate [Gap]. The file has a header, the rows, a filter of the
+/// checksum, except for one deliberate [CheckGap]. The file has a header, the rows, a filter of the
 /// keys, and an index of some keys.
 final class IndexedFile implements StorageSnapshot {
 
@@ -25,7 +25,7 @@ final class IndexedFile implements StorageSnapshot {
     private static final int BLOCK_ROWS = 16;
 
     /// The part of the file, or the way to read it, whose integrity check is deliberately left out.
-    enum Gap {
+    enum CheckGap {
         NONE, SEQUENCE, CONSISTENT_INDEX, INDEX_LENGTH, KEYS, TABLES, INDEX_KEYS, FILTER,
         SMALL_TABLES, END_OF_LARGE_VALUES, GET, SCAN, SNAPSHOTS, READ_ONLY,
         /// With the following gaps, the engine notices damage but handles it wrongly.
@@ -37,31 +37,31 @@ final class IndexedFile implements StorageSnapshot {
 
     private final Path path;
     private final ByteBuffer bytes;
-    private final Gap gap;
+    private final CheckGap checkGap;
     private final CommitPoint point;
-    private final int rowsEnd;
+    private final int rowsEndOffset;
     private final BitSet filter;
     private final List<Block> index = new ArrayList<>();
 
-    IndexedFile(Path path, byte[] content, Gap gap) {
+    IndexedFile(Path path, byte[] content, CheckGap checkGap) {
         this.path = path;
-        this.gap = gap;
+        this.checkGap = checkGap;
         bytes = ByteBuffer.wrap(content);
         point = new CommitPoint(bytes.getLong(), bytes.getLong());
-        rowsEnd = bytes.getInt();
+        rowsEndOffset = bytes.getInt();
         int blocks = bytes.getInt();
-        require(bytes.getInt() == headerSum(point, rowsEnd, blocks, gap));
-        byte[] bits = take(bytes.position(rowsEnd), FILTER_BYTES);
-        require(bytes.getInt() == Arrays.hashCode(bits) || gap == Gap.FILTER);
+        requireIntact(bytes.getInt() == headerChecksum(point, rowsEndOffset, blocks, checkGap));
+        byte[] bits = readField(bytes.position(rowsEndOffset), FILTER_BYTES);
+        requireIntact(bytes.getInt() == Arrays.hashCode(bits) || checkGap == CheckGap.FILTER);
         filter = BitSet.valueOf(bits);
         while (index.size() < blocks) {
-            Block block = new Block(take(bytes, KEY_BYTES), bytes.getInt());
-            require(bytes.getInt() == blockSum(block, gap));
+            Block block = new Block(readField(bytes, KEY_BYTES), bytes.getInt());
+            requireIntact(bytes.getInt() == blockChecksum(block, checkGap));
             index.add(block);
         }
     }
 
-    static byte[] format(CommitPoint point, SortedMap<byte[], byte[]> rows, Gap gap) {
+    static byte[] format(CommitPoint point, SortedMap<byte[], byte[]> rows, CheckGap gap) {
         ByteBuffer out = ByteBuffer.allocate(1 << 18).position(HEADER_BYTES);
         List<Block> blocks = new ArrayList<>();
         BitSet keys = new BitSet();
@@ -72,33 +72,35 @@ final class IndexedFile implements StorageSnapshot {
             }
             keys.set(filterBit(row.getKey()));
             out.put(row.getKey()).putInt(row.getValue().length).put(row.getValue())
-                    .putInt(rowSum(row.getKey(), row.getValue(), gap));
+                    .putInt(rowChecksum(row.getKey(), row.getValue(), gap));
         }
         int end = out.position();
         byte[] bits = Arrays.copyOf(keys.toByteArray(), FILTER_BYTES);
         out.put(bits).putInt(Arrays.hashCode(bits));
         blocks.forEach(block ->
-                out.put(block.firstKey()).putInt(block.position()).putInt(blockSum(block, gap)));
+                out.put(block.firstKey()).putInt(block.position())
+                        .putInt(blockChecksum(block, gap)));
         out.flip().putLong(point.sequence()).putLong(point.consistentIndex()).putInt(end)
-                .putInt(blocks.size()).putInt(headerSum(point, end, blocks.size(), gap));
+                .putInt(blocks.size()).putInt(headerChecksum(point, end, blocks.size(), gap));
         return Arrays.copyOf(out.array(), out.limit());
     }
 
-    private static int headerSum(CommitPoint point, int end, int blocks, Gap gap) {
-        return Arrays.hashCode(new long[] {gap == Gap.SEQUENCE ? 0 : point.sequence(),
-            gap == Gap.CONSISTENT_INDEX ? 0 : point.consistentIndex(), end,
-            gap == Gap.INDEX_LENGTH ? 0 : blocks});
+    private static int headerChecksum(CommitPoint point, int end, int blocks, CheckGap gap) {
+        return Arrays.hashCode(new long[] {gap == CheckGap.SEQUENCE ? 0 : point.sequence(),
+            gap == CheckGap.CONSISTENT_INDEX ? 0 : point.consistentIndex(), end,
+            gap == CheckGap.INDEX_LENGTH ? 0 : blocks});
     }
 
-    private static int blockSum(Block block, Gap gap) {
-        return block.position() + (gap == Gap.INDEX_KEYS ? 0 : Arrays.hashCode(block.firstKey()));
+    private static int blockChecksum(Block block, CheckGap gap) {
+        return block.position()
+                + (gap == CheckGap.INDEX_KEYS ? 0 : Arrays.hashCode(block.firstKey()));
     }
 
-    private static int rowSum(byte[] key, byte[] value, Gap gap) {
-        int checked = gap == Gap.SMALL_TABLES && key[0] != key(Table.KEY, key)[0] ? 0
-                : gap == Gap.END_OF_LARGE_VALUES ? Math.min(value.length, 4096) : value.length;
+    private static int rowChecksum(byte[] key, byte[] value, CheckGap gap) {
+        int checked = gap == CheckGap.SMALL_TABLES && key[0] != key(Table.KEY, key)[0] ? 0
+                : gap == CheckGap.END_OF_LARGE_VALUES ? Math.min(value.length, 4096) : value.length;
         return Arrays.hashCode(Arrays.copyOf(value, checked)) + Arrays.hashCode(Arrays.copyOfRange(
-                key, gap == Gap.TABLES ? 1 : 0, gap == Gap.KEYS ? 1 : key.length));
+                key, gap == CheckGap.TABLES ? 1 : 0, gap == CheckGap.KEYS ? 1 : key.length));
     }
 
     private static int filterBit(byte[] key) {
@@ -120,7 +122,7 @@ final class IndexedFile implements StorageSnapshot {
         byte[] wanted = key(table, key);
         List<byte[]> found = new ArrayList<>();
         if (filter.get(filterBit(wanted))) {
-            read(wanted, BLOCK_ROWS, gap != Gap.GET,
+            read(wanted, BLOCK_ROWS, checkGap != CheckGap.GET,
                     (stored, value) -> !(Arrays.equals(stored, wanted) && found.add(value)));
         }
         return found.isEmpty() ? null : found.getFirst();
@@ -130,7 +132,7 @@ final class IndexedFile implements StorageSnapshot {
     @Override
     public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
         byte[] first = key(table, from);
-        read(first, Integer.MAX_VALUE, gap != Gap.SCAN,
+        read(first, Integer.MAX_VALUE, checkGap != CheckGap.SCAN,
                 (key, value) -> Arrays.compareUnsigned(key, first) < 0 || key[0] == first[0]
                         && visitor.row(Arrays.copyOfRange(key, 1, key.length), value));
     }
@@ -143,11 +145,11 @@ final class IndexedFile implements StorageSnapshot {
                 in.position(block.position());
             }
         }
-        for (int row = 0; row < rows && in.position() < rowsEnd; row++) {
-            byte[] key = take(in, KEY_BYTES);
-            byte[] value = take(in, in.getInt());
-            boolean sound = in.getInt() == rowSum(key, value, gap) || !checks;
-            require(sound || gap == Gap.SKIPS_DAMAGED_ROWS);
+        for (int row = 0; row < rows && in.position() < rowsEndOffset; row++) {
+            byte[] key = readField(in, KEY_BYTES);
+            byte[] value = readField(in, in.getInt());
+            boolean sound = in.getInt() == rowChecksum(key, value, checkGap) || !checks;
+            requireIntact(sound || checkGap == CheckGap.SKIPS_DAMAGED_ROWS);
             if (sound && !visitor.row(key, value)) {
                 return;
             }
@@ -155,16 +157,17 @@ final class IndexedFile implements StorageSnapshot {
     }
 
     /// Reads `length` bytes, and requires that the buffer has an `int` after them.
-    private byte[] take(ByteBuffer in, int length) {
-        require(length >= 0 && length <= in.remaining() - Integer.BYTES);
+    private byte[] readField(ByteBuffer in, int length) {
+        requireIntact(length >= 0 && length <= in.remaining() - Integer.BYTES);
         byte[] field = new byte[length];
         in.get(field);
         return field;
     }
 
-    private void require(boolean sound) {
+    private void requireIntact(boolean sound) {
         if (!sound) {
-            throw gap == Gap.THROWS_ANOTHER_EXCEPTION ? new IllegalStateException(path.toString())
+            throw checkGap == CheckGap.THROWS_ANOTHER_EXCEPTION
+                    ? new IllegalStateException(path.toString())
                     : new DamagedStorage(path + " is damaged", null);
         }
     }

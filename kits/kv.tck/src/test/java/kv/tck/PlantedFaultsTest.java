@@ -33,52 +33,52 @@ class PlantedFaultsTest {
 
     @Test
     void findsABatchThatIsAcceptedTwice() throws IOException {
-        assertFinds(Fault.ACCEPTS_A_BATCH_TWICE, kit::refusesABatchOutOfOrder,
+        assertFinds(EngineFault.ACCEPTS_A_BATCH_TWICE, kit::refusesABatchOutOfOrder,
                 "must be refused");
     }
 
     @Test
     void findsAMissingLock() throws IOException {
-        assertFinds(Fault.TAKES_NO_LOCK, kit::refusesADirectoryThatIsOpen,
+        assertFinds(EngineFault.TAKES_NO_LOCK, kit::refusesADirectoryThatIsOpen,
                 "must be refused");
     }
 
     @Test
     void findsUnnoticedDamageInAFolder() throws IOException {
-        assertFinds(Fault.IGNORES_CHECKSUMS, kit::findsAFlippedBitAndNamesTheFile,
+        assertFinds(EngineFault.IGNORES_CHECKSUMS, kit::findsAFlippedBitAndNamesTheFile,
                 "-Dkvd.seed=7");
     }
 
     @Test
     void findsAConstantExactSize() throws IOException {
-        assertFinds(Fault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
+        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
                 "grew by 0");
     }
 
     @Test
     void findsAConstantEstimate() throws IOException {
         kit.provider().capabilities().remove(Capability.EXACT_SIZES);
-        assertFinds(Fault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
+        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
                 "grew by 0");
     }
 
     @Test
     void findsASizeThatNeverShrinks() throws IOException {
-        assertFinds(Fault.COUNTS_DELETED_ROWS, kit::reportsTheSpaceOfItsRows,
+        assertFinds(EngineFault.COUNTS_DELETED_ROWS, kit::reportsTheSpaceOfItsRows,
                 "deleted rows");
     }
 
     @Test
     @Tag("slow")
     void findsABlockingDefragmentation() throws IOException {
-        assertFinds(Fault.BLOCKS_WHILE_IT_DEFRAGMENTS,
+        assertFinds(EngineFault.BLOCKS_WHILE_IT_DEFRAGMENTS,
                 kit::servesDuringADefragmentationIfItSaysSo, "ONLINE_DEFRAGMENT");
     }
 
     @Test
     @Tag("slow")
     void findsUndeclaredNativeCode() throws IOException {
-        assertFinds(Fault.HIDES_NATIVE_CODE, kit::holdsACommittedPrefixAfterAKill,
+        assertFinds(EngineFault.HIDES_NATIVE_CODE, kit::holdsACommittedPrefixAfterAKill,
                 "NATIVE_ACCESS");
         kit.scratch = kit.folder("declared");
         kit.provider().capabilities().add(Capability.NATIVE_ACCESS);
@@ -89,32 +89,33 @@ class PlantedFaultsTest {
     @Tag("slow")
     void findsCommitsThatACrashLoses() throws IOException {
         kit.provider().capabilities().add(Capability.SURVIVES_PROCESS_CRASH);
-        assertFinds(Fault.NONE, kit::holdsACommittedPrefixAfterAHaltInsideACommit,
+        assertFinds(EngineFault.NONE, kit::holdsACommittedPrefixAfterAHaltInsideACommit,
                 "-Dkvd.seed=7; round 0: SURVIVES_PROCESS_CRASH");
     }
 
     @Test
     @Tag("slow")
     void findsAFileThatIsNotSynced() throws IOException {
-        assertFinds(Fault.SYNCS_NO_FILE, kit::holdsACommittedPrefixAfterALossOfPower,
+        assertFinds(EngineFault.SYNCS_NO_FILE, kit::holdsACommittedPrefixAfterALossOfPower,
                 "-Dkvd.seed=7; power failure 0: cannot read");
     }
 
     @Test
     @Tag("slow")
     void findsAFolderThatIsNotSynced() throws IOException {
-        assertFinds(Fault.SYNCS_THE_WRONG_FOLDER, kit::holdsACommittedPrefixAfterALossOfPower,
+        assertFinds(EngineFault.SYNCS_THE_WRONG_FOLDER, kit::holdsACommittedPrefixAfterALossOfPower,
                 "power failure 0: a synced commit is lost");
     }
 
     @Test
     @Tag("slow")
     void findsAWriteThatAPowerFailureTears() throws IOException {
-        assertFinds(Fault.WRITES_IN_PLACE, kit::holdsACommittedPrefixAfterALossOfPower,
+        assertFinds(EngineFault.WRITES_IN_PLACE, kit::holdsACommittedPrefixAfterALossOfPower,
                 "power failure 1: cannot read");
     }
 
-    private void assertFinds(Fault fault, Executable test, String message) throws IOException {
+    private void assertFinds(EngineFault fault, Executable test, String message)
+            throws IOException {
         kit.plant(fault);
         kit.open();
         try {

@@ -19,36 +19,37 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 
-/// A storage engine that is correct except for one planted [Fault]. It keeps its rows in a map,
-/// which each commit copies. Each sync writes the changes since the previous sync to a new file.
+/// A storage engine that is correct except for one planted [EngineFault]. It keeps its rows in a
+/// map, which each commit copies. Each sync writes the changes since the previous sync to a new
+/// file.
 final class SegmentEngine implements StorageEngine {
 
-    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> OPEN_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
-    private final Fault fault;
+    private final EngineFault fault;
     private final SegmentFiles files;
     private final ByteArrayOutputStream unsynced = new ByteArrayOutputStream();
     private volatile State state = new State(CommitPoint.NONE);
     private volatile CompletableFuture<Integer> defragmented = CompletableFuture.completedFuture(0);
     private volatile boolean closed;
-    private long largest;
+    private long peakBytes;
 
     @SuppressWarnings("restricted")
-    SegmentEngine(Path directory, Fault fault) {
+    SegmentEngine(Path directory, EngineFault fault) {
         this.directory = directory;
         this.fault = fault;
-        if (fault == Fault.HIDES_NATIVE_CODE) {
+        if (fault == EngineFault.HIDES_NATIVE_CODE) {
             MemorySegment.NULL.reinterpret(0);
         }
         files = new SegmentFiles(directory, fault);
         files.read(segment -> {
             state = state.copy(new CommitPoint(segment.getLong(), segment.getLong()));
             while (segment.hasRemaining()) {
-                state.change(segment.get() == 1, field(segment), field(segment));
+                state.change(segment.get() == 1, readField(segment), readField(segment));
             }
         });
-        if (!IN_USE.add(directory) && fault != Fault.TAKES_NO_LOCK) {
+        if (!OPEN_DIRECTORIES.add(directory) && fault != EngineFault.TAKES_NO_LOCK) {
             throw new StorageException(directory + " is in use", null);
         }
     }
@@ -62,7 +63,7 @@ final class SegmentEngine implements StorageEngine {
     public synchronized void commit(WriteBatch batch) {
         defragmented.join();
         if (batch.sequence() != lastCommit().sequence() + 1
-                && fault != Fault.ACCEPTS_A_BATCH_TWICE) {
+                && fault != EngineFault.ACCEPTS_A_BATCH_TWICE) {
             throw new IllegalArgumentException("out of order");
         }
         State next = state.copy(new CommitPoint(batch.sequence(), batch.consistentIndex()));
@@ -99,17 +100,17 @@ final class SegmentEngine implements StorageEngine {
     public Sizes sizes() {
         requireOpen();
         long bytes = state.rows.values().stream().mapToLong(value -> value.length).sum();
-        largest = Math.max(largest, bytes);
+        peakBytes = Math.max(peakBytes, bytes);
         return switch (fault) {
             case REPORTS_ONE_BYTE -> new Sizes(1, 1);
-            case COUNTS_DELETED_ROWS -> new Sizes(largest, largest);
-            default -> new Sizes(largest, bytes);
+            case COUNTS_DELETED_ROWS -> new Sizes(peakBytes, peakBytes);
+            default -> new Sizes(peakBytes, bytes);
         };
     }
 
     @Override
     public void defragment() {
-        if (fault == Fault.BLOCKS_WHILE_IT_DEFRAGMENTS) {
+        if (fault == EngineFault.BLOCKS_WHILE_IT_DEFRAGMENTS) {
             // Block commits with a future, not with the monitor: a loop of commits would keep this
             // thread from getting the monitor for a long time.
             defragmented = new CompletableFuture<>();
@@ -125,7 +126,7 @@ final class SegmentEngine implements StorageEngine {
     @Override
     public void close() {
         closed = true;
-        IN_USE.remove(directory);
+        OPEN_DIRECTORIES.remove(directory);
     }
 
     private void requireOpen() {
@@ -134,7 +135,7 @@ final class SegmentEngine implements StorageEngine {
         }
     }
 
-    private static byte[] field(ByteBuffer segment) {
+    private static byte[] readField(ByteBuffer segment) {
         byte[] bytes = new byte[Math.min(segment.getInt(), segment.remaining())];
         segment.get(bytes);
         return bytes;

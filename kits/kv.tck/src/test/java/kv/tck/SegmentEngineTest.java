@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 class SegmentEngineTest extends StorageEngineContract {
 
     private final StorageProvider provider = new SegmentProvider();
-    private Fault fault = Fault.NONE;
+    private EngineFault fault = EngineFault.NONE;
 
-    void plant(Fault planted) {
+    void plant(EngineFault planted) {
         fault = planted;
     }
 

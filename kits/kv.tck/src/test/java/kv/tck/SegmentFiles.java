@@ -18,10 +18,10 @@ import kv.api.spi.storage.StorageException;
 final class SegmentFiles {
 
     private final Path folder;
-    private final Fault fault;
+    private final EngineFault fault;
     private int count;
 
-    SegmentFiles(Path directory, Fault fault) {
+    SegmentFiles(Path directory, EngineFault fault) {
         this.folder = directory.resolve("segments");
         this.fault = fault;
     }
@@ -30,40 +30,40 @@ final class SegmentFiles {
         try {
             Files.createDirectories(folder);
             sync(folder.getParent());
-            for (; Files.exists(next()); count++) {
-                byte[] bytes = Files.readAllBytes(next());
+            for (; Files.exists(nextFile()); count++) {
+                byte[] bytes = Files.readAllBytes(nextFile());
                 byte[] content = Arrays.copyOfRange(bytes, 4, Math.max(4, bytes.length));
                 if (ByteBuffer.wrap(bytes).getInt() != Arrays.hashCode(content)
-                        && fault != Fault.IGNORES_CHECKSUMS) {
+                        && fault != EngineFault.IGNORES_CHECKSUMS) {
                     throw new IOException("wrong checksum");
                 }
                 reader.accept(ByteBuffer.wrap(content));
             }
         } catch (IOException | RuntimeException e) {
-            throw new StorageException("cannot read " + next() + ": " + e, e);
+            throw new StorageException("cannot read " + nextFile() + ": " + e, e);
         }
     }
 
     void add(byte[] content) {
-        Path draft = fault == Fault.WRITES_IN_PLACE ? next() : folder.resolve("draft");
+        Path draft = fault == EngineFault.WRITES_IN_PLACE ? nextFile() : folder.resolve("draft");
         ByteBuffer[] parts = {
             ByteBuffer.allocate(4).putInt(0, Arrays.hashCode(content)), ByteBuffer.wrap(content)};
         try (FileChannel file = FileChannel.open(draft, CREATE, TRUNCATE_EXISTING, WRITE)) {
             do {
                 file.write(parts);
             } while (parts[1].hasRemaining());
-            if (fault != Fault.SYNCS_NO_FILE) {
+            if (fault != EngineFault.SYNCS_NO_FILE) {
                 file.force(false);
             }
-            Files.move(draft, next());
-            sync(fault == Fault.SYNCS_THE_WRONG_FOLDER ? folder.getParent() : folder);
+            Files.move(draft, nextFile());
+            sync(fault == EngineFault.SYNCS_THE_WRONG_FOLDER ? folder.getParent() : folder);
             count++;
         } catch (IOException e) {
             throw new StorageException("cannot write " + draft + ": " + e, e);
         }
     }
 
-    private Path next() {
+    private Path nextFile() {
         return folder.resolve("segment" + count);
     }
 

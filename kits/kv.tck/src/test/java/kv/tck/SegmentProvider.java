@@ -32,6 +32,6 @@ public final class SegmentProvider implements StorageProvider {
         if (!options.settings().keySet().equals(Set.of("fault"))) {
             throw new StorageException("wrong settings: " + options.settings(), null);
         }
-        return new SegmentEngine(directory, Fault.valueOf(options.settings().get("fault")));
+        return new SegmentEngine(directory, EngineFault.valueOf(options.settings().get("fault")));
     }
 }

@@ -12,7 +12,7 @@ import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
-import kv.tck.IndexedFile.Gap;
+import kv.tck.IndexedFile.CheckGap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class UncheckedDamageTest {
     @TempDir
     private Path folder;
 
-    private record Provider(String name, Set<Capability> capabilities, Gap gap)
+    private record Provider(String name, Set<Capability> capabilities, CheckGap gap)
             implements StorageProvider {
 
         @Override
@@ -38,24 +38,25 @@ class UncheckedDamageTest {
 
         @Override
         public Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
-            return gap == Gap.READ_ONLY
-                    ? Optional.of(new IndexedEngine(directory, Gap.GET)) : Optional.empty();
+            return gap == CheckGap.READ_ONLY
+                    ? Optional.of(new IndexedEngine(directory, CheckGap.GET)) : Optional.empty();
         }
     }
 
     @Test
     void passesTheEngineThatChecksAll() {
-        assertDoesNotThrow(() -> damage(Gap.NONE));
+        assertDoesNotThrow(() -> runDamageContract(CheckGap.NONE));
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void failsAnEngineWith(Gap gap) {
-        String failure = assertThrows(AssertionError.class, () -> damage(gap)).getMessage();
+    void failsAnEngineWith(CheckGap gap) {
+        String failure =
+                assertThrows(AssertionError.class, () -> runDamageContract(gap)).getMessage();
         assertTrue(failure.startsWith("repeat with -Dkvd.seed=" + seed + "; bit "), failure);
     }
 
-    private void damage(Gap gap) throws IOException {
+    private void runDamageContract(CheckGap gap) throws IOException {
         StorageDamageContract kit = new StorageDamageContract() {
             @Override
             protected StorageProvider provider() {

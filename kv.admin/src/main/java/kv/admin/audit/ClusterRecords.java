@@ -8,8 +8,8 @@ import kv.admin.frame.Call;
 import kv.admin.frame.Visit;
 import kv.client.audit.AuditEntry;
 import kv.client.audit.AuditTrail;
-import kv.client.local.Unknown;
-import kv.client.traffic.SlowGroups;
+import kv.client.local.MissingAnswer;
+import kv.client.traffic.SlowRequestSummary;
 
 /// The console's API calls that return the slow requests and the audit records of all members.
 /// Stateless.
@@ -62,12 +62,13 @@ final class ClusterRecords {
     }
 
     private static Slow slow(Visit visit) {
-        SlowGroups slow = SlowGroups.read(visit.members());
-        return new Slow(slow.groups().stream().map(ClusterRecords::group).toList(), slow.dropped(),
-                slow.unknown().stream().map(Unknown::toString).toList());
+        SlowRequestSummary slow = SlowRequestSummary.read(visit.members());
+        return new Slow(slow.groups().stream().map(ClusterRecords::group).toList(),
+                slow.droppedCount(),
+                slow.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 
-    private static Group group(SlowGroups.Group group) {
+    private static Group group(SlowRequestSummary.Group group) {
         Map<String, Double> stages = new LinkedHashMap<>();
         group.stages().forEach((stage, time) -> stages.put(stage, millis(time)));
         return new Group(group.call(), group.prefix(), group.user(), group.address(), group.count(),
@@ -81,11 +82,12 @@ final class ClusterRecords {
 
     private static Trail trail(Visit visit) {
         AuditTrail trail = AuditTrail.latest(visit.members(), MAX_RECORDS);
-        return new Trail(trail.entries().stream().map(ClusterRecords::audited).toList(),
-                trail.lost(), trail.unknown().stream().map(Unknown::toString).toList());
+        return new Trail(trail.entries().stream().map(ClusterRecords::toAudited).toList(),
+                trail.lostCount(),
+                trail.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 
-    private static Audited audited(AuditEntry entry) {
+    private static Audited toAudited(AuditEntry entry) {
         return new Audited(entry.time().toString(), entry.member(), entry.who(), entry.call(),
                 entry.keys(), entry.keyCount(), entry.detail(), entry.revision(), entry.result());
     }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Visit;
-import kv.client.limit.Flood;
-import kv.client.local.Unknown;
-import kv.client.traffic.Clients;
+import kv.client.limit.ClientFlood;
+import kv.client.local.MissingAnswer;
+import kv.client.traffic.ClientTraffic;
 
 /// The console's page `clients`, which shows the load by client. Stateless.
 public final class ClientsArea {
@@ -51,18 +51,18 @@ public final class ClientsArea {
     }
 
     private static Traffic traffic(Visit visit) {
-        Clients clients = Clients.read(visit.members());
+        ClientTraffic clients = ClientTraffic.read(visit.members());
         return new Traffic(table(clients.users()), table(clients.addresses()),
                 table(clients.prefixes()),
-                Flood.find(clients).map(flood -> new Flooding(
-                        flood.verdict().sentence(), LimitCalls.Rule.of(flood.suggested()))),
-                clients.unknown().stream().map(Unknown::toString).toList());
+                ClientFlood.find(clients).map(flood -> new Flooding(
+                        flood.verdict().sentence(), LimitCalls.Rule.of(flood.suggestedLimit()))),
+                clients.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 
-    private static Table table(Clients.Table table) {
+    private static Table table(ClientTraffic.Table table) {
         return new Table(table.rows().stream().map(row -> new Row(row.name(), row.requests(),
                 row.receivedBytes(), row.sentBytes(), row.busySeconds(), row.errors(),
                 row.watchers(), row.user(), row.address(), row.members())).toList(),
-                table.errorPerSecond());
+                table.maxLoadUndercount());
     }
 }

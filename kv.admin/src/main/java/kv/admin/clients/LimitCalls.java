@@ -10,15 +10,15 @@ import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Values;
-import kv.client.limit.Limit;
-import kv.client.limit.Limits;
-import kv.client.local.Unknown;
+import kv.client.limit.ClientLimit;
+import kv.client.limit.ClusterLimits;
+import kv.client.local.MissingAnswer;
 
 /// The console's API calls that list, set and lift rate limits at all members. Stateless.
 final class LimitCalls {
 
-    private static final String KIND = "user or address.";
-    private static final String NAME = "The user's name, or the address.";
+    private static final String KIND_HELP = "user or address.";
+    private static final String NAME_HELP = "The user's name, or the address.";
 
     private LimitCalls() {
     }
@@ -30,7 +30,7 @@ final class LimitCalls {
     /// @param bytes bytes per second; missing if unlimited
     record Rule(String kind, String name, Optional<Long> requests, Optional<Long> bytes) {
 
-        static Rule of(Limit limit) {
+        static Rule of(ClientLimit limit) {
             return new Rule(limit.subject().kind().name().toLowerCase(Locale.ROOT),
                     limit.subject().name(), limit.requestsPerSecond().stream().boxed().findFirst(),
                     limit.bytesPerSecond().stream().boxed().findFirst());
@@ -53,61 +53,65 @@ final class LimitCalls {
 
     static Call list() {
         return Call.read("clients/limits", "Lists the limits of all members. Needs the role root.")
-                .returns(Entries.class, visit -> entries(Limits.read(visit.members())));
+                .returns(Entries.class, visit -> entries(ClusterLimits.read(visit.members())));
     }
 
     static Call set() {
         return Call.change("clients/limit", "Limits a user or an address at all members.")
-                .needs("kind", Type.STRING, KIND)
-                .needs("name", Type.STRING, NAME)
+                .needs("kind", Type.STRING, KIND_HELP)
+                .needs("name", Type.STRING, NAME_HELP)
                 .takes("requests", Type.INTEGER, "Requests per second at each member; 0 blocks.")
                 .takes("bytes", Type.INTEGER, "Bytes per second at each member.")
                 .returns(Done.class,
-                        visit -> done("set", Limits.set(visit.members(), limit(visit.values()))));
+                        visit -> done("set",
+                                ClusterLimits.set(visit.members(), limit(visit.values()))));
     }
 
     static Call lift() {
         return Call.change("clients/lift", "Lifts a limit at all members.")
-                .needs("kind", Type.STRING, KIND)
-                .needs("name", Type.STRING, NAME)
+                .needs("kind", Type.STRING, KIND_HELP)
+                .needs("name", Type.STRING, NAME_HELP)
                 .returns(Done.class, visit ->
-                        done("lifted", Limits.lift(visit.members(), subject(visit.values()))));
+                        done("lifted",
+                                ClusterLimits.lift(visit.members(), subject(visit.values()))));
     }
 
-    private static Entries entries(Limits limits) {
+    private static Entries entries(ClusterLimits limits) {
         return new Entries(limits.entries().stream().map(entry ->
-                new Entry(Rule.of(entry.limit()), entry.members(), entry.refused())).toList(),
-                limits.members(), limits.unknown().stream().map(Unknown::toString).toList());
+                new Entry(Rule.of(entry.limit()), entry.members(), entry.refusedCount())).toList(),
+                limits.members(),
+                limits.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 
-    private static Limit limit(Values values) {
+    private static ClientLimit limit(Values values) {
         if (!values.has("requests") && !values.has("bytes")) {
             throw Refusal.invalid("A limit needs a number of requests or of bytes.");
         }
-        return new Limit(subject(values), rate(values, "requests"), rate(values, "bytes"));
+        return new ClientLimit(subject(values), rate(values, "requests"), rate(values, "bytes"));
     }
 
     private static OptionalLong rate(Values values, String name) {
         return values.has(name) ? OptionalLong.of(values.number(name, 0)) : OptionalLong.empty();
     }
 
-    private static Limit.Subject subject(Values values) {
-        return new Limit.Subject(switch (values.text("kind")) {
-            case "user" -> Limit.Kind.USER;
-            case "address" -> Limit.Kind.ADDRESS;
-            default -> throw Refusal.invalid("kind must be " + KIND);
+    private static ClientLimit.Subject subject(Values values) {
+        return new ClientLimit.Subject(switch (values.text("kind")) {
+            case "user" -> ClientLimit.Kind.USER;
+            case "address" -> ClientLimit.Kind.ADDRESS;
+            default -> throw Refusal.invalid("kind must be " + KIND_HELP);
         }, values.text("name"));
     }
 
     /// A change that has reached only some members is an error, so that nobody overlooks it.
-    private static Done done(String verb, Limits limits) {
+    private static Done done(String verb, ClusterLimits limits) {
         String sentence = "The limit is " + verb + " at "
                 + (limits.members().isEmpty() ? "no member" : String.join(", ", limits.members()))
                 + ".";
-        if (limits.unknown().isEmpty()) {
+        if (limits.missingAnswers().isEmpty()) {
             return new Done(sentence);
         }
-        throw new Refusal(502, sentence + limits.unknown().stream().map(Unknown::toString)
+        throw new Refusal(502,
+                sentence + limits.missingAnswers().stream().map(MissingAnswer::toString)
                 .collect(Collectors.joining("; ", " Not at ", ". Repeat it when they can.")));
     }
 }

@@ -15,7 +15,7 @@ import kv.client.events.LostMembers;
 import kv.client.local.MemberCalls;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Safety;
+import kv.client.safety.DataSafety;
 
 /// Reads the state and the metrics of all members for several pages. Metrics are read at most once
 /// a second, however many pages are open. Thread-safe; callers may block on the cluster.
@@ -71,8 +71,8 @@ public final class Readings {
     }
 
     /// Reads what the members of a view say about the backup and about damage.
-    public static Safety safety(Visit visit, ClusterView view) {
-        return Safety.read(new MemberCalls(visit.session(), List.of(), visit::call), view);
+    public static DataSafety safety(Visit visit, ClusterView view) {
+        return DataSafety.read(new MemberCalls(visit.session(), List.of(), visit::call), view);
     }
 
     /// Reads since when the silent members of a view are down.

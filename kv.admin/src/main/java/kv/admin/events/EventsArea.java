@@ -5,8 +5,8 @@ import java.util.List;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Visit;
-import kv.client.events.Timeline;
-import kv.client.local.Unknown;
+import kv.client.events.EventTimeline;
+import kv.client.local.MissingAnswer;
 
 /// The console's page `/events` and its API call. Stateless.
 public final class EventsArea {
@@ -31,10 +31,11 @@ public final class EventsArea {
     }
 
     private static Events events(Visit visit) {
-        Timeline timeline = Timeline.read(visit.members(), InstantSource.system());
+        EventTimeline timeline = EventTimeline.read(visit.members(), InstantSource.system());
         return new Events(timeline.events().reversed().stream().map(event -> new ClusterEvent(
-                        event.time().toString(), event.kind(), event.trouble(), event.sentence(),
+                        event.time().toString(), event.kind(), event.fault(), event.sentence(),
                         event.witnesses())).toList(),
-                timeline.clocks(), timeline.unknown().stream().map(Unknown::toString).toList());
+                timeline.clockNotes(),
+                timeline.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Visit;
 import kv.client.history.FolderHistory;
-import kv.client.history.Period;
+import kv.client.history.RevisionPeriod;
 import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
 import kv.client.keys.KeyRange;
@@ -39,12 +39,12 @@ final class FolderPast {
     static Changes changes(Visit visit) {
         FolderHistory history = FolderHistory.read(visit.patientCluster(),
                 KeyRange.prefix(visit.values().bytes("prefix")), new FolderHistory.Selection(
-                        new Period(0, Math.max(0, visit.values().number("before", 1) - 1)),
+                        new RevisionPeriod(0, Math.max(0, visit.values().number("before", 1) - 1)),
                         MAX_STEPS, visit.values().flag("deletions")), _ -> { });
         RevisionTimes times = times(visit);
         return new Changes(history.steps().reversed().stream()
                 .map(step -> step(step, times.timeOf(step.revision()))).toList(),
-                history.omitted(), history.compacted(), times.unknown());
+                history.hasOlderSteps(), history.compactRevision(), times.unknown());
     }
 
     static RevisionTimes times(Visit visit) {
@@ -52,8 +52,9 @@ final class FolderPast {
     }
 
     private static Step step(FolderHistory.Step step, Optional<TimeSpan> time) {
-        return new Step(step.revision(), step.created(), step.changed(), step.deleted(),
-                Blob.of(step.key()), time.flatMap(TimeSpan::earliest).map(Instant::toString),
+        return new Step(step.revision(), step.createdCount(), step.changedCount(),
+                step.deletedCount(), Blob.of(step.firstKey()),
+                time.flatMap(TimeSpan::earliest).map(Instant::toString),
                 time.map(TimeSpan::latest).map(Instant::toString));
     }
 }

@@ -14,27 +14,27 @@ import java.util.function.Consumer;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Refusal;
-import kv.admin.frame.Unfinished;
+import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.ErrorCode;
 import kv.api.KvException;
-import kv.client.history.Moment;
-import kv.client.history.Period;
-import kv.client.history.Restoration;
-import kv.client.history.Revert;
-import kv.client.history.Revert.Effect;
+import kv.client.history.LeaseRestorePolicy;
+import kv.client.history.RangeRevert;
+import kv.client.history.RangeRevert.Effect;
+import kv.client.history.RevisionOrTime;
+import kv.client.history.RevisionPeriod;
+import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
-import kv.client.keys.Tally;
 import kv.client.leases.LeaseReader;
 
 /// Returns a folder to an earlier state. Stateless.
 final class FolderRevert {
 
     /// Maximum number of keys that the result lists for each effect.
-    private static final int NAMED = 50;
+    private static final int MAX_NAMED_KEYS = 50;
     /// Servers' default limit on the operations in one transaction.
-    private static final int MAX_OPERATIONS = 128;
+    private static final int MAX_TXN_OPERATIONS = 128;
 
     /// The keys on which a revert has the same effect.
     ///
@@ -56,10 +56,10 @@ final class FolderRevert {
 
     static Result preview(Visit visit) {
         String typed = visit.values().text("from").strip().replaceFirst("^@", "");
-        long from = Moment.parse(typed, zone(visit))
-                .orElseThrow(() -> Refusal.invalid("Type " + Moment.FORMS + "."))
+        long from = RevisionOrTime.parse(typed, zone(visit))
+                .orElseThrow(() -> Refusal.invalid("Type " + RevisionOrTime.FORMS_HELP + "."))
                 .revision(() -> FolderPast.times(visit));
-        return result(visit, from, Revert::preview);
+        return result(visit, from, RangeRevert::preview);
     }
 
     private static ZoneId zone(Visit visit) {
@@ -73,7 +73,7 @@ final class FolderRevert {
 
     /// If the revert deletes keys, the user must confirm it by typing their number.
     static Confirmation confirmation(Visit visit) {
-        Result plan = result(visit, visit.values().number("from", 0), Revert::preview);
+        Result plan = result(visit, visit.values().number("from", 0), RangeRevert::preview);
         long deleted = plan.groups().stream()
                 .filter(group -> group.effect().equals(name(Effect.DELETED)))
                 .mapToLong(Group::keys).sum();
@@ -87,12 +87,13 @@ final class FolderRevert {
         return result(visit, visit.values().number("from", 0), FolderRevert::write);
     }
 
-    private static void write(Revert revert, Consumer<Revert.Outcome> outcomes) {
-        Tally<Effect> done = new Tally<>();
+    private static void write(RangeRevert revert, Consumer<RangeRevert.KeyResult> outcomes) {
+        KeyOutcomeCounts<Effect> done = new KeyOutcomeCounts<>();
         try {
             revert.run(outcomes.andThen(outcome -> done.add(outcome.effect())));
         } catch (KvException refusal) {
-            throw done.sum(Effect::writes) == 0 ? refusal : new Unfinished(refusal, "revert", done,
+            throw done.sum(Effect::writes) == 0
+                    ? refusal : new UnfinishedChange(refusal, "revert", done,
                     refusal.code().equals(Optional.of(ErrorCode.COMPACTED))
                             ? "Only a backup has the rest."
                             : "To continue, revert again from revision " + revert.period().from()
@@ -101,16 +102,16 @@ final class FolderRevert {
     }
 
     private static Result result(
-            Visit visit, long from, BiConsumer<Revert, Consumer<Revert.Outcome>> pass) {
-        Revert revert = new Revert(KeySpace.of(visit.cluster()),
+            Visit visit, long from, BiConsumer<RangeRevert, Consumer<RangeRevert.KeyResult>> pass) {
+        RangeRevert revert = new RangeRevert(KeySpace.of(visit.cluster()),
                 KeyRange.prefix(visit.values().bytes("prefix")),
-                new Period(from, visit.values().number("to", 0)),
-                new Restoration(new LeaseReader(visit.cluster())::exists,
-                        visit.values().flag("permanent")), MAX_OPERATIONS);
+                new RevisionPeriod(from, visit.values().number("to", 0)),
+                new LeaseRestorePolicy(new LeaseReader(visit.cluster())::exists,
+                        visit.values().flag("permanent")), MAX_TXN_OPERATIONS);
         Map<Effect, Long> counts = new EnumMap<>(Effect.class);
         Map<Effect, List<Blob>> named = new EnumMap<>(Effect.class);
         pass.accept(revert, outcome -> {
-            if (counts.merge(outcome.effect(), 1L, Long::sum) <= NAMED) {
+            if (counts.merge(outcome.effect(), 1L, Long::sum) <= MAX_NAMED_KEYS) {
                 named.computeIfAbsent(outcome.effect(), _ -> new ArrayList<>())
                         .add(Blob.of(outcome.key()));
             }

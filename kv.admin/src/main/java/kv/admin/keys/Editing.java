@@ -4,7 +4,7 @@ import java.util.Optional;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Visit;
-import kv.client.diff.Merge;
+import kv.client.diff.ThreeWayMerge;
 import kv.client.values.ValueForms;
 
 /// The API calls for the console's value editor: merging texts and checking YAML. They neither read
@@ -29,9 +29,9 @@ final class Editing {
                 .needs("yours", Type.VALUE, "One changed text.")
                 .needs("theirs", Type.VALUE, "The other one.")
                 .returns(Merged.class, visit -> {
-                    Merge merge = Merge.of(
+                    ThreeWayMerge merge = ThreeWayMerge.of(
                             text(visit, "base"), text(visit, "yours"), text(visit, "theirs"));
-                    return new Merged(merge.text(), merge.conflicts());
+                    return new Merged(merge.text(), merge.conflictCount());
                 });
     }
 

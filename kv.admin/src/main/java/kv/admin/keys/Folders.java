@@ -7,24 +7,24 @@ import kv.admin.frame.Call;
 import kv.admin.frame.Download;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
-import kv.admin.frame.Unfinished;
+import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.KvException;
 import kv.client.copy.CopyOptions;
 import kv.client.copy.Export;
 import kv.client.copy.Outcome;
 import kv.client.copy.TreeCopy;
+import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
-import kv.client.keys.Tally;
 import kv.client.leases.LeaseReader;
 
 /// The console's API calls that export and copy all keys with a prefix, as kvsh does. Stateless.
 final class Folders {
 
-    private static final String PREFIX = "The beginning of the keys.";
+    private static final String PREFIX_HELP = "The beginning of the keys.";
     /// Servers' default limit on the operations in one transaction.
-    private static final int MAX_OPERATIONS = 128;
+    private static final int MAX_TXN_OPERATIONS = 128;
 
     private Folders() {
     }
@@ -37,13 +37,13 @@ final class Folders {
 
     static Call export() {
         return Call.file("keys/export", "Sends keys as a file for `kvsh import`, with all values.")
-                .needs("prefix", Type.KEY, PREFIX)
+                .needs("prefix", Type.KEY, PREFIX_HELP)
                 .returns(Download.class, Folders::download);
     }
 
     static Call copy() {
         return Call.change("keys/copy", "Copies keys to another prefix. Existing keys stay.")
-                .needs("prefix", Type.KEY, PREFIX)
+                .needs("prefix", Type.KEY, PREFIX_HELP)
                 .needs("to", Type.KEY, "The beginning of the copies.")
                 .returns(Copied.class, Folders::copy);
     }
@@ -73,12 +73,12 @@ final class Folders {
         if (!obstacle.isEmpty()) {
             throw Refusal.invalid("Choose another name: " + obstacle + ".");
         }
-        Tally<Outcome> done = new Tally<>();
+        KeyOutcomeCounts<Outcome> done = new KeyOutcomeCounts<>();
         try {
-            copy.run(keys, new CopyOptions(false, false, MAX_OPERATIONS),
+            copy.run(keys, new CopyOptions(false, false, MAX_TXN_OPERATIONS),
                     (outcome, _) -> done.add(outcome));
         } catch (KvException refusal) {
-            throw done.isEmpty() ? refusal : new Unfinished(
+            throw done.isEmpty() ? refusal : new UnfinishedChange(
                     refusal, "copy", done, "To continue, copy again to the same name.");
         }
         return new Copied(

@@ -18,7 +18,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.client.history.Restoration;
+import kv.client.history.LeaseRestorePolicy;
 import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
@@ -67,13 +67,13 @@ record KeyChanges(Masks masks) {
         }
     }
 
-    /// Writes an earlier value again, with the lease that [Restoration] chooses.
+    /// Writes an earlier value again, with the lease that [LeaseRestorePolicy] chooses.
     Result restore(Visit visit) {
         ByteString key = visit.values().bytes("key");
         KeyValue earlier = at(visit, key, visit.values().number("revision", 0)).orElseThrow(
                 () -> new Refusal(409, "The key did not exist at this revision, or a compaction"
                         + " has removed that value."));
-        PutRequest put = new Restoration(
+        PutRequest put = new LeaseRestorePolicy(
                 new LeaseReader(visit.cluster())::exists, visit.values().flag("permanent"))
                 .put(earlier, at(visit, key, 0).orElse(KeyValue.getDefaultInstance()))
                 .orElseThrow(() -> new Refusal(410, "The lease of this key has ended. It can be"

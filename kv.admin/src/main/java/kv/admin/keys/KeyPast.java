@@ -63,7 +63,7 @@ record KeyPast(Masks masks) {
 
     private static Optional<KeyValue> find(Visit visit, long revision) {
         return ValueAtRevision.read(
-                Consistency.keys(visit), visit.values().bytes("key"), revision);
+                ConsistencyParameter.keys(visit), visit.values().bytes("key"), revision);
     }
 
     History history(Visit visit) {
@@ -75,7 +75,7 @@ record KeyPast(Masks masks) {
                     .map(change -> entry(key, change)).toList(),
                     all.omitted(), all.compacted(), false);
         }
-        KeyVersions versions = KeyVersions.read(Consistency.keys(visit), key,
+        KeyVersions versions = KeyVersions.read(ConsistencyParameter.keys(visit), key,
                 Math.max(0, visit.values().number("before", 1) - 1), MAX_CHANGES);
         List<Entry> entries = versions.values().stream().map(value -> entry(key, new Change(
                 value.getModRevision(), false, value.getValue(), value.getLease()))).toList();

@@ -122,13 +122,13 @@ record KeyTree(Masks masks) {
             search.next(MAX_FOUND - found.size()).forEach(key -> found.add(Blob.of(key)));
         } while (search.hasMore() && found.size() < MAX_FOUND
                 && System.nanoTime() - startNs <= SEARCH_NS);
-        return new Matches(found, search.searched(),
-                search.hasMore() ? Optional.of(Blob.of(search.last())) : Optional.empty());
+        return new Matches(found, search.searchedCount(),
+                search.hasMore() ? Optional.of(Blob.of(search.lastKey())) : Optional.empty());
     }
 
     /// An ordinary user gets the folders that lead to the keys of the user's roles.
     private static KeySpace readable(Visit visit) {
-        return new ReadableKeys(Consistency.keys(visit),
+        return new ReadableKeys(ConsistencyParameter.keys(visit),
                 () -> new AccessReader(visit.cluster()).readable(visit.user()));
     }
 }

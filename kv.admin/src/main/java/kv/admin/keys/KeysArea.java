@@ -36,21 +36,21 @@ public final class KeysArea {
                 .takes("separator", Type.STRING, "The separator; / if it is missing.")
                 .takes("after", Type.KEY, "The last entry of the previous response.")
                 .takes("revision", Type.INTEGER, "The revision at which to read them.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyTree.Level.class, tree::level);
     }
 
     private Call names() {
         return Call.read("keys/names", "Lists the first 50 names of a level, if they are text.")
                 .needs("prefix", Type.KEY, "The beginning of the keys.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyTree.Names.class, tree::names);
     }
 
     private Call count() {
         return Call.read("keys/count", "Counts keys.")
                 .takes("prefix", Type.KEY, "The beginning of the keys.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyTree.Count.class, tree::count);
     }
 
@@ -60,7 +60,7 @@ public final class KeysArea {
                 .takes("values", Type.BOOLEAN, "Whether to search the values too.")
                 .takes("prefix", Type.KEY, "The beginning of the keys.")
                 .takes("after", Type.KEY, "Where the previous response has stopped.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyTree.Matches.class, tree::search);
     }
 
@@ -69,7 +69,7 @@ public final class KeysArea {
                 + " an empty object.")
                 .needs("key", Type.KEY, "The key.")
                 .takes("revision", Type.INTEGER, "The revision at which to read it.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(Value.class, past::value);
     }
 
@@ -77,7 +77,7 @@ public final class KeysArea {
         return Call.reveal("keys/reveal", "Returns the value of a key even if it is hidden.")
                 .needs("key", Type.KEY, "The key.")
                 .takes("revision", Type.INTEGER, "The revision at which to read it.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(Value.class, past::reveal);
     }
 
@@ -88,7 +88,7 @@ public final class KeysArea {
                 .takes("quick", Type.BOOLEAN, "Whether to stop at the key's creation, as with"
                         + " before. Otherwise all changes of the cluster are searched, which"
                         + " needs a quorum.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyPast.History.class, past::history);
     }
 
@@ -97,7 +97,7 @@ public final class KeysArea {
                 .needs("key", Type.KEY, "The key.")
                 .needs("from", Type.INTEGER, "The revision of the first value.")
                 .takes("to", Type.INTEGER, "The revision of the second value; 0 for now.")
-                .takes(Consistency.NAME, Type.STRING, Consistency.SUMMARY)
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .returns(KeyPast.Comparison.class, past::compare);
     }
 

@@ -24,7 +24,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.spi.console.OwnMember;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
-import kv.client.cluster.Reclaim;
+import kv.client.cluster.NoSpaceRecovery;
 import kv.client.local.MemberCalls;
 import kv.client.members.HashComparison;
 
@@ -83,7 +83,7 @@ public record MaintenanceArea(OwnMember own) {
                         .returns(Done.class, MaintenanceArea::defragment),
                 Call.change("maintenance/reclaim", "Removes all history, defragments each member,"
                         + " and clears the alarm NOSPACE.")
-                        .confirmedBy(_ -> Confirmation.of(Reclaim.QUESTION))
+                        .confirmedBy(_ -> Confirmation.of(NoSpaceRecovery.QUESTION))
                         .returns(Done.class, MaintenanceArea::reclaim),
                 Call.file("maintenance/snapshot", "Sends all data as a file for"
                         + " `kvd snapshot restore` or `etcdutl snapshot restore`.")
@@ -148,8 +148,8 @@ public record MaintenanceArea(OwnMember own) {
     private static Done reclaim(Visit visit) {
         var steps = new StringJoiner(" ");
         var calls = new MemberCalls(visit.session(), List.of(), visit::call);
-        new Reclaim(visit.patientCluster(), visit.session()::servicesOf,
-                id -> Reclaim.keptTombstoneBytes(calls, id))
+        new NoSpaceRecovery(visit.patientCluster(), visit.session()::servicesOf,
+                id -> NoSpaceRecovery.keptTombstoneBytes(calls, id))
                 .run(Readings.view(visit), steps::add);
         return new Done(steps.toString());
     }

@@ -17,10 +17,10 @@ final class ClusterHour {
     private static final long HOUR_MS = 3_600_000;
 
     private final InstantSource clock;
-    private final Map<Long, LastHour> hours = new HashMap<>();
+    private final Map<Long, LastHour> hoursByMember = new HashMap<>();
     private List<MemberView> members = List.of();
-    private long own;
-    private long visitedMs;
+    private long localId;
+    private long lastVisitMs;
     private long endMs;
 
     /// The charts. All lists end at the same time; they may begin at different ones.
@@ -39,16 +39,16 @@ final class ClusterHour {
     }
 
     /// Records a visit of the overview page, and the members that the page has shown.
-    synchronized void visited(List<MemberView> seen) {
-        visitedMs = clock.millis();
+    synchronized void onVisit(List<MemberView> seen) {
+        lastVisitMs = clock.millis();
         if (!seen.isEmpty()) {
             members = seen;
         }
     }
 
     /// The members whose metrics should be read now, apart from the console's own.
-    synchronized List<MemberView> wanted(long ownId) {
-        return clock.millis() - visitedMs > HOUR_MS ? List.of()
+    synchronized List<MemberView> membersToScrape(long ownId) {
+        return clock.millis() - lastVisitMs > HOUR_MS ? List.of()
                 : members.stream().filter(member -> member.id() != ownId).toList();
     }
 
@@ -57,27 +57,28 @@ final class ClusterHour {
     ///
     /// @param ownReads the number of reads that the console has made at its own member
     synchronized void add(Map<Long, Scrape> metrics, long ownId, long ownReads) {
-        own = ownId;
+        localId = ownId;
         endMs = clock.millis();
-        hours.keySet().removeIf(id -> id != own
+        hoursByMember.keySet().removeIf(id -> id != localId
                 && members.stream().noneMatch(member -> member.id() == id));
-        metrics.keySet().forEach(id -> hours.computeIfAbsent(id, _ -> new LastHour()));
-        hours.forEach((id, hour) ->
-                hour.add(metrics.getOrDefault(id, Scrape.of("")), id == own ? ownReads : 0));
+        metrics.keySet().forEach(id -> hoursByMember.computeIfAbsent(id, _ -> new LastHour()));
+        hoursByMember.forEach((id, hour) ->
+                hour.add(metrics.getOrDefault(id, Scrape.of("")), id == localId ? ownReads : 0));
     }
 
     /// The requests per second to the console's own member, the oldest value first.
-    synchronized List<Double> rates() {
-        return of(own).rates();
+    synchronized List<Double> localRequestRates() {
+        return hourOf(localId).rates();
     }
 
     /// The charts of all members for the last hour.
     synchronized Hour charts() {
-        return new Hour(of(own).charts(), endMs, members.stream()
-                .map(member -> new Line(member.shownName(), of(member.id()).charts())).toList());
+        return new Hour(hourOf(localId).charts(), endMs, members.stream()
+                .map(member -> new Line(member.shownName(), hourOf(member.id()).charts()))
+                .toList());
     }
 
-    private LastHour of(long id) {
-        return hours.getOrDefault(id, new LastHour());
+    private LastHour hourOf(long id) {
+        return hoursByMember.getOrDefault(id, new LastHour());
     }
 }

@@ -16,8 +16,8 @@ import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
 import kv.client.events.LostMembers;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Backup;
-import kv.client.safety.Safety;
+import kv.client.safety.BackupStatus;
+import kv.client.safety.DataSafety;
 
 /// Creates the [Status] from what was read.
 ///
@@ -42,7 +42,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
 
-    Status document(Safety safety, LostMembers lost) {
+    Status document(DataSafety safety, LostMembers lost) {
         return new Status(atMs, verdict(safety), ifResponded(cluster()),
                 ifResponded(view.members().stream().map(member -> member(member, lost)).toList()),
                 ifResponded(view.alarms().stream().map(this::alarm).toList()),
@@ -71,13 +71,13 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
         return missing;
     }
 
-    private static Status.Backup backup(Backup backup) {
-        Optional<Backup> stored = Optional.of(backup).filter(state -> state.revision() > 0);
-        return new Status.Backup(backup.verdict().sentence(), stored.map(Backup::revision),
-                stored.flatMap(Backup::age).map(Duration::toMillis));
+    private static Status.Backup backup(BackupStatus backup) {
+        Optional<BackupStatus> stored = Optional.of(backup).filter(state -> state.revision() > 0);
+        return new Status.Backup(backup.verdict().sentence(), stored.map(BackupStatus::revision),
+                stored.flatMap(BackupStatus::age).map(Duration::toMillis));
     }
 
-    private Status.Summary verdict(Safety safety) {
+    private Status.Summary verdict(DataSafety safety) {
         Verdict verdict = Stream.concat(Verdict.faults(view).stream(), safety.concerns().stream())
                 .findFirst().orElseGet(() -> Verdict.of(view));
         return new Status.Summary(verdict.level().name().toLowerCase(Locale.ROOT),
@@ -102,7 +102,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                 view.lag(member).stream().boxed().findFirst(), trips,
                 trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
                 calls(member),
-                Optional.ofNullable(lost.since().get(member.id())).map(Instant::toString));
+                Optional.ofNullable(lost.downSince().get(member.id())).map(Instant::toString));
     }
 
     private Optional<Map<String, Double>> calls(MemberView member) {

@@ -16,7 +16,7 @@ import kv.client.cluster.ClusterView;
 import kv.client.events.LostMembers;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Safety;
+import kv.client.safety.DataSafety;
 
 /// Caches the status document for a second, so that many open pages cause little load. Guarded by
 /// its lock; callers may block on the cluster.
@@ -53,7 +53,8 @@ final class StatusFeed implements AutoCloseable {
         Scrape own = measurements().scrape();
         long id = ownId;
         Map<Long, Scrape> all = new HashMap<>(
-                new MemberMetrics(others.session(), SAMPLE_LIMIT).read(history.wanted(id)));
+                new MemberMetrics(others.session(), SAMPLE_LIMIT)
+                        .read(history.membersToScrape(id)));
         all.put(id, own);
         history.add(all, id, ownReads.get());
     }
@@ -72,14 +73,14 @@ final class StatusFeed implements AutoCloseable {
             ownReads.incrementAndGet();
             ClusterView view = Readings.anyView(visit);
             madeFor = visit.credentials();
-            history.visited(view.members());
+            history.onVisit(view.members());
             Measurements own = measurements();
             Map<Long, Scrape> rest = others.read(view.members().stream().filter(
                     member -> member.id() != ownId && member.status().isPresent()).toList());
-            Safety safety = Readings.safety(visit, view);
+            DataSafety safety = Readings.safety(visit, view);
             LostMembers lost = Readings.lost(visit, view);
             madeNs = System.nanoTime();
-            document = Optional.of(new StatusDocument(view, own, rest, history.rates(),
+            document = Optional.of(new StatusDocument(view, own, rest, history.localRequestRates(),
                     ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(safety, lost));
         }
         return document.orElseThrow();

@@ -8,7 +8,7 @@ import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Visit;
 import kv.client.keys.Separator;
-import kv.client.usage.Space;
+import kv.client.usage.FolderSpaceUsage;
 
 /// The console's page `/space` and its API call. Stateless.
 public final class SpaceArea {
@@ -46,19 +46,22 @@ public final class SpaceArea {
     }
 
     private static Usage usage(Visit visit) {
-        Space space = Space.read(visit.patientCluster(),
-                new Space.Scope(visit.values().bytes("prefix"), Separator.SLASH, 1), _ -> { });
+        FolderSpaceUsage space = FolderSpaceUsage.read(visit.patientCluster(),
+                new FolderSpaceUsage.Scope(visit.values().bytes("prefix"), Separator.SLASH, 1),
+                _ -> { });
         return new Usage(folder(space.total()), space.folders().stream().map(SpaceArea::folder)
                 .sorted(Comparator.comparingLong(folder -> -folder.values() - folder.history()))
                 .limit(MAX_FOLDERS).toList(),
-                space.omitted() || space.folders().size() > MAX_FOLDERS,
-                space.longest().stream().map(key -> new Key(Blob.of(key.name()), key.changes()))
-                        .toList(), space.mostlyHistory(), space.largest().stream()
+                space.hasMoreFolders() || space.folders().size() > MAX_FOLDERS,
+                space.longestHistories().stream()
+                        .map(key -> new Key(Blob.of(key.name()), key.changes()))
+                        .toList(), space.isMostlyHistory(), space.largestKeys().stream()
                         .map(key -> new LargeKey(Blob.of(key.key()), key.bytes())).toList());
     }
 
-    private static Folder folder(Space.Folder folder) {
+    private static Folder folder(FolderSpaceUsage.Folder folder) {
         return new Folder(
-                Blob.of(folder.name()), folder.keys(), folder.valueBytes(), folder.historyBytes());
+                Blob.of(folder.name()), folder.keyCount(), folder.valueBytes(),
+                folder.historyBytes());
     }
 }

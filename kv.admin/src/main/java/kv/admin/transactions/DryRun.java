@@ -47,8 +47,8 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
         TxnPreview preview = TxnPreview.of(
                 draft.request(), new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
-        return new DryRun(preview.holds(), preview.revision(), preview.steps().stream()
-                .map(step -> effect(step.operation(), step.found(), masks)).toList());
+        return new DryRun(preview.comparisonsHold(), preview.revision(), preview.steps().stream()
+                .map(step -> effect(step.operation(), step.currentKeys(), masks)).toList());
     }
 
     /// Comparisons with `<` and `>` would reveal a value byte by byte, without an audit record.

@@ -12,7 +12,7 @@ import kv.admin.frame.Confirmation;
 import kv.admin.frame.Live;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Signature.Kind;
-import kv.admin.frame.Unfinished;
+import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.admin.guard.AuditLog;
@@ -73,7 +73,7 @@ final class Calls {
         } catch (KvException | Refusal refusal) {
             result = "failed: " + refusal.getMessage();
             throw refusal;
-        } catch (Unfinished halfway) {
+        } catch (UnfinishedChange halfway) {
             Refusal why = Answers.explain(halfway.refusal());
             result = "failed: " + halfway.refusal().getMessage() + ". " + halfway.getMessage();
             throw new Refusal(why.status(), why.getMessage().replaceFirst("[^.]$", "$0.") + " "

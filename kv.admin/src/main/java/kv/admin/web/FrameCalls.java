@@ -13,7 +13,7 @@ import kv.admin.frame.Values;
 import kv.admin.guard.Users;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.client.cluster.Diagnosis;
+import kv.client.cluster.QuorumDiagnosis;
 import kv.client.cluster.Verdict;
 
 /// The calls that every page uses: who is logged in, login and logout, confirmations. Immutable.
@@ -88,9 +88,10 @@ record FrameCalls(Users users, Calls calls, Supplier<String> metrics) {
     }
 
     private Optional<String> trouble() {
-        Diagnosis.Finding finding = Diagnosis.Finding.of("this console's member", metricsText());
-        Verdict verdict = new Diagnosis(List.of(finding)).verdict();
-        return finding.state() == Diagnosis.State.HAS_LEADER ? Optional.empty()
+        QuorumDiagnosis.Finding finding =
+                QuorumDiagnosis.Finding.of("this console's member", metricsText());
+        Verdict verdict = new QuorumDiagnosis(List.of(finding)).verdict();
+        return finding.state() == QuorumDiagnosis.State.HAS_LEADER ? Optional.empty()
                 : Optional.of(verdict.sentence() + " " + verdict.advice());
     }
 

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.net.HostPort;
 import kv.net.RefusalLog;
 import kv.net.Url;
-import kv.net.dns.Resolver;
+import kv.net.dns.DnsResolver;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -76,7 +76,7 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
                     + " certificate on https://HOST:PORT", null);
         }
         try {
-            InetAddress host = Resolver.SYSTEM.addresses(url.host()).getFirst();
+            InetAddress host = DnsResolver.SYSTEM.addresses(url.host()).getFirst();
             if (secure || host.isLoopbackAddress()) {
                 return host;
             }
@@ -138,8 +138,8 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
         private final RefusalLog log = new RefusalLog(LOG);
 
         Limit(ServerConnector connector) {
-            super(Math.clamp(OpenFiles.ofProcess().forEachPort(), MIN_CONNECTIONS, MAX_CONNECTIONS),
-                    connector);
+            super(Math.clamp(OpenFileLimit.ofProcess().minConnectionsPerPort(), MIN_CONNECTIONS,
+                    MAX_CONNECTIONS), connector);
         }
 
         @Override

@@ -29,23 +29,23 @@ class ClusterHourTest {
 
     @Test
     void hasALineForEachMemberWithGapsWhereItWasSilent() {
-        hour.visited(MEMBERS);
+        hour.onVisit(MEMBERS);
         hour.add(Map.of(1L, reads(0), 2L, reads(0)), 1, 0);
         hour.add(Map.of(1L, reads(15), 2L, reads(4_000)), 1, 5);
         hour.add(Map.of(1L, reads(15)), 1, 5);
         assertEquals(List.of(List.of(Optional.of(1.0), Optional.of(0.0)),
                 List.of(Optional.of(400.0), Optional.empty())),
                 hour.charts().members().stream().map(line -> line.charts().requests()).toList());
-        assertEquals(List.of(1.0, 0.0), hour.rates());
+        assertEquals(List.of(1.0, 0.0), hour.localRequestRates());
     }
 
     @Test
     void asksOtherMembersOnlyForAnHourAfterAVisit() {
-        assertEquals(List.of(), hour.wanted(1));
-        hour.visited(MEMBERS);
+        assertEquals(List.of(), hour.membersToScrape(1));
+        hour.onVisit(MEMBERS);
         now = now.plus(Duration.ofMinutes(59));
-        assertEquals(List.of(member(2)), hour.wanted(1));
+        assertEquals(List.of(member(2)), hour.membersToScrape(1));
         now = now.plus(Duration.ofMinutes(2));
-        assertEquals(List.of(), hour.wanted(1));
+        assertEquals(List.of(), hour.membersToScrape(1));
     }
 }

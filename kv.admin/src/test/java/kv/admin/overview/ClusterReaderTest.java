@@ -31,8 +31,8 @@ import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.events.LostMembers;
-import kv.client.safety.Backup;
-import kv.client.safety.Safety;
+import kv.client.safety.BackupStatus;
+import kv.client.safety.DataSafety;
 import org.junit.jupiter.api.Test;
 
 class ClusterReaderTest {
@@ -184,7 +184,7 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
         Status status = new StatusDocument(reader.read(), measured, Map.of(), List.of(), 3, 1)
-                .document(Safety.UNKNOWN, LostMembers.UNKNOWN);
+                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN);
         Status.Member first = status.members().orElseThrow().getFirst();
         assertEquals("886b03c4ae679a15", first.id());
         assertEquals("leader", first.role());
@@ -198,10 +198,10 @@ class ClusterReaderTest {
         ClusterView view = new ClusterView(Optional.empty(), 1, FIRST, FIRST, 2, 9,
                 List.of(member(FIRST, ScriptedCluster.status())), List.of(),
                 new ClusterView.Read(Optional.empty(), 1));
-        var late = new Backup(
+        var late = new BackupStatus(
                 true, Optional.of(Duration.ofMinutes(2)), Duration.ofSeconds(5), 7, "", false);
         Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
-                .document(new Safety(Optional.of(late), List.of()), LostMembers.UNKNOWN);
+                .document(new DataSafety(Optional.of(late), List.of()), LostMembers.UNKNOWN);
         assertEquals("concern", status.verdict().level());
         assertEquals(Optional.of(new Status.Backup(status.verdict().sentence(), Optional.of(7L),
                 Optional.of(120_000L))), status.backup());
@@ -220,7 +220,7 @@ class ClusterReaderTest {
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
         List<Status.Member> members = new StatusDocument(
                 view, measured, Map.of(), List.of(2.0), 0, 1)
-                .document(Safety.UNKNOWN, LostMembers.UNKNOWN)
+                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(0L), members.getFirst().lag());
         assertEquals(Optional.empty(), members.getFirst().trips());
@@ -242,7 +242,7 @@ class ClusterReaderTest {
                 """);
         List<Status.Member> members = new StatusDocument(view, measured,
                 Map.of(FIRST, other.scrape()), List.of(), 0, 1)
-                .document(Safety.UNKNOWN, LostMembers.UNKNOWN)
+                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(Map.of("Put", 5.0)), members.getFirst().calls());
         assertEquals(Optional.empty(), members.getLast().calls());

@@ -46,7 +46,7 @@ public final class Dispatcher {
         Services gated = offered;
         for (Class<?> type : routes.stream().map(route -> route.method().service()).distinct()
                 .toList()) {
-            gated = GatedService.replace(gated, type, gate, routes);
+            gated = GatedService.addProxy(gated, type, gate, routes);
         }
         return gated;
     }
@@ -63,15 +63,15 @@ public final class Dispatcher {
         }
         Services bare = offered;
         for (Method<?, ?, ?> method : Methods.ALL) {
-            bare = GatedService.remove(bare, method.service(), gate.get());
+            bare = GatedService.removeProxy(bare, method.service(), gate.get());
         }
-        return behindGate(bare.with(CallGate.class, LoopGate.of(gate.get(), threads)));
+        return behindGate(bare.with(CallGate.class, EventLoopGate.of(gate.get(), threads)));
     }
 
     private static <S, Q extends MessageLite, R extends MessageLite> Optional<Route<Q, R>> bind(
             Method<S, Q, R> method, Services offered, CallGate gate) {
         Optional<S> found = offered.find(method.service())
-                .map(service -> GatedService.inside(method.service(), service, gate));
+                .map(service -> GatedService.unwrap(method.service(), service, gate));
         return found.map(service -> switch (method) {
             case Unary<S, Q, R> unary -> new Route.OfUnary<>(unary, service, gate);
             case ServerStreaming<S, Q, R> streaming ->

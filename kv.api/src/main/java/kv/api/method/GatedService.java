@@ -28,31 +28,32 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
     /// Returns the services with the one of `type` wrapped in a proxy that calls the gate.
     ///
     /// @param all the routes of `services`
-    static <S> Services replace(
+    static <S> Services addProxy(
             Services services, Class<S> type, CallGate gate, Collection<Route<?, ?>> all) {
         Map<String, Route<?, ?>> routes = all.stream()
                 .filter(route -> route.method().service() == type)
-                .collect(Collectors.toMap(route -> key(route.method().fullName()), route -> route));
-        S service = inside(type, services.find(type).orElseThrow(), gate);
+                .collect(Collectors.toMap(route -> routeKey(route.method().fullName()),
+                        route -> route));
+        S service = unwrap(type, services.find(type).orElseThrow(), gate);
         return services.with(type, type.cast(Proxy.newProxyInstance(type.getClassLoader(),
                 new Class<?>[] {type}, new GatedService(service, gate, routes))));
     }
 
     /// Returns the services with the proxy of `type` replaced by the service that it wraps.
-    static <S> Services remove(Services services, Class<S> type, CallGate gate) {
-        return services.find(type).map(service -> services.with(type, inside(type, service, gate)))
+    static <S> Services removeProxy(Services services, Class<S> type, CallGate gate) {
+        return services.find(type).map(service -> services.with(type, unwrap(type, service, gate)))
                 .orElse(services);
     }
 
     /// Returns the wrapped service if `service` is a proxy for this gate, otherwise `service`
     /// itself.
-    static <S> S inside(Class<S> type, S service, CallGate gate) {
+    static <S> S unwrap(Class<S> type, S service, CallGate gate) {
         return Proxy.isProxyClass(service.getClass())
                 && Proxy.getInvocationHandler(service) instanceof GatedService gated
                 && gated.gate == gate ? type.cast(gated.service) : service;
     }
 
-    private static String key(String name) {
+    private static String routeKey(String name) {
         return name.substring(name.indexOf('/') + 1).toLowerCase(Locale.ROOT);
     }
 
@@ -65,7 +66,8 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
                 default -> service + " behind the gate";
             };
         }
-        return call(Objects.requireNonNull(routes.get(key(method.getName())), method::toString),
+        return call(
+                Objects.requireNonNull(routes.get(routeKey(method.getName())), method::toString),
                 (CallContext) arguments[0], arguments[1], arguments[arguments.length - 1]);
     }
 
@@ -77,8 +79,8 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
             return null;
         }
         Q only = route instanceof Route.OfServerStreaming ? (Q) request : null;
-        if (call instanceof ClientCall && gate instanceof LoopGate lender) {
-            GatedStream<R> stream = GatedStream.of(lender.adopt(call), (ReplyStream<R>) reply);
+        if (call instanceof ClientCall && gate instanceof EventLoopGate lender) {
+            GatedStream<R> stream = GatedStream.of(lender.bindToLoop(call), (ReplyStream<R>) reply);
             return lender.open(() -> open(route, only, stream), stream);
         }
         return open(route, only, GatedStream.of(call, (ReplyStream<R>) reply));

@@ -14,18 +14,18 @@ import kv.api.service.ReplyStream;
 ///
 /// @param call the caller's context
 /// @param reply the caller's receiver of responses
-/// @param atGate cancelled when the stream has ended for any reason
-/// @param atService cancelled when the caller or the gate has ended the stream
+/// @param gateCancellation cancelled when the stream has ended for any reason
+/// @param serviceCancellation cancelled when the caller or the gate has ended the stream
 /// @param <R> the response message
 record GatedStream<R extends MessageLite>(
-        CallContext call, ReplyStream<R> reply, ClientCall atGate, ClientCall atService)
-        implements StreamCall, ReplyStream<R> {
+        CallContext call, ReplyStream<R> reply, ClientCall gateCancellation,
+        ClientCall serviceCancellation) implements StreamCall, ReplyStream<R> {
 
     static <R extends MessageLite> GatedStream<R> of(CallContext call, ReplyStream<R> reply) {
         var stream = new GatedStream<>(call, reply, ClientCall.unlimited(), ClientCall.unlimited());
         call.onCancel(() -> {
-            stream.atGate.cancel();
-            stream.atService.cancel();
+            stream.gateCancellation.cancel();
+            stream.serviceCancellation.cancel();
         });
         return stream;
     }
@@ -33,42 +33,42 @@ record GatedStream<R extends MessageLite>(
     @Override
     public void revoke(KvException refusal) {
         fail(refusal);
-        atService.cancel();
+        serviceCancellation.cancel();
     }
 
     @Override
     public void onEnd(Runnable action) {
-        atGate.onCancel(action);
+        gateCancellation.onCancel(action);
     }
 
     @Override
     public boolean cancelled() {
-        return atService.cancelled() || call.cancelled();
+        return serviceCancellation.cancelled() || call.cancelled();
     }
 
     @Override
     public void onCancel(Runnable action) {
-        atService.onCancel(action);
+        serviceCancellation.onCancel(action);
     }
 
     @Override
     public void complete() {
-        if (end()) {
+        if (markEnded()) {
             reply.complete();
         }
     }
 
     @Override
     public void fail(KvException refusal) {
-        if (end()) {
+        if (markEnded()) {
             reply.fail(refusal);
         }
     }
 
     /// Marks the stream as ended for the gate, and returns whether it was still open.
-    private boolean end() {
-        boolean open = !atGate.cancelled();
-        atGate.cancel();
+    private boolean markEnded() {
+        boolean open = !gateCancellation.cancelled();
+        gateCancellation.cancel();
         return open;
     }
 

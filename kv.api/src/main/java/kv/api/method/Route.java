@@ -35,8 +35,8 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
 
         /// Handles one call. The protocol calls this on the call's event loop.
         public void call(CallContext call, Q request, Reply<R> reply) {
-            if (call instanceof ClientCall && gate instanceof LoopGate lender) {
-                lender.run(() -> call(lender.adopt(call), request, reply), reply::fail);
+            if (call instanceof ClientCall && gate instanceof EventLoopGate lender) {
+                lender.runOnLoop(() -> call(lender.bindToLoop(call), request, reply), reply::fail);
                 return;
             }
             gate.serve(call, method.fullName(), request, reply, (admitted, receiver) ->
@@ -85,7 +85,7 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
             gate.begin(call, () -> {
                 AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
                 call.onEnd(stream.ended());
-                early.passTo(new SeenRequests<>(stream.received(),
+                early.passTo(new GatedRequestSink<>(stream.received(),
                         method.target().open(service, stream.call(), stream.reply())));
             }, reply::fail);
             return early.sink();

@@ -29,7 +29,7 @@ public final class LibraryConflict {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES).toList();
         return causes.stream().anyMatch(LinkageError.class::isInstance)
-                && Shortage.in(failure).isEmpty()
+                && ResourceShortage.in(failure).isEmpty()
                 ? Optional.of(causes.getLast()) : Optional.empty();
     }
 
@@ -39,13 +39,13 @@ public final class LibraryConflict {
             return "correct what the error names: a native library is missing, is for another"
                     + " platform, or may not run from the folder java.io.tmpdir.";
         }
-        return sharesLibraries() ? NEXT_STEP
+        return usesHostLibraries() ? NEXT_STEP
                 : "check that each plugin has its libraries, and was built for this release.";
     }
 
     /// Whether kvd uses the libraries of an embedding program. In the jlink image and in
     /// `kv.bundle`, kvd brings its own.
-    private static boolean sharesLibraries() {
+    private static boolean usesHostLibraries() {
         URL own = LibraryConflict.class.getResource("LibraryConflict.class");
         return own == null || !List.of("jrt", "kvd").contains(own.getProtocol());
     }

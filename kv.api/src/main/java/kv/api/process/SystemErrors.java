@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// needs to recognise. Of kvd's platforms, only Linux translates them.
 public final class SystemErrors {
 
-    private static final Map<Integer, String> ENGLISH = Map.ofEntries(
+    private static final Map<Integer, String> ENGLISH_BY_ERRNO = Map.ofEntries(
             Map.entry(1, "Operation not permitted"),
             Map.entry(2, "No such file or directory"),
             Map.entry(5, "Input/output error"),
@@ -37,7 +37,7 @@ public final class SystemErrors {
     /// Maps each localized error message to the English one; empty if the locale is English.
     private static final Map<String, String> TRANSLATIONS =
             System.getProperty("os.name").equals("Linux") && !isEnglish(System.getenv())
-                    ? askLibrary() : Map.of();
+                    ? loadTranslations() : Map.of();
 
     private SystemErrors() {
     }
@@ -67,14 +67,14 @@ public final class SystemErrors {
     }
 
     @SuppressWarnings("restricted")
-    private static Map<String, String> askLibrary() {
+    private static Map<String, String> loadTranslations() {
         try {
             Linker linker = Linker.nativeLinker();
             MethodHandle strerror = linker.downcallHandle(
                     linker.defaultLookup().findOrThrow("strerror"),
                     FunctionDescriptor.of(ADDRESS, JAVA_INT));
             Map<String, String> translations = new HashMap<>();
-            for (Map.Entry<Integer, String> error : ENGLISH.entrySet()) {
+            for (Map.Entry<Integer, String> error : ENGLISH_BY_ERRNO.entrySet()) {
                 var text = (MemorySegment) strerror.invokeExact((int) error.getKey());
                 translations.put(decode(text.reinterpret(Long.MAX_VALUE)), error.getValue());
             }

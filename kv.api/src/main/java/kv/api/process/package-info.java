@@ -1,6 +1,6 @@
-/// The process's resources and the errors about them: [OpenFiles] divides the limit of file
-/// descriptors, [Shortage] recognises errors from exhausted resources or missing permissions, and
-/// [LibraryConflict] recognises errors from incompatible libraries.
+/// The process's resources and the errors about them: [OpenFileLimit] divides the limit of file
+/// descriptors, [ResourceShortage] recognises errors from exhausted resources or missing
+/// permissions, and [LibraryConflict] recognises errors from incompatible libraries.
 ///
 /// Not public API: only kvd's own modules use it.
 package kv.api.process;

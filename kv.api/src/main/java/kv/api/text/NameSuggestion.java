@@ -14,24 +14,24 @@ public final class NameSuggestion {
 
     /// Returns the most similar name; empty if its distance is more than a third of the given
     /// name's length.
-    public static Optional<String> to(String given, Collection<String> names) {
+    public static Optional<String> closest(String given, Collection<String> names) {
         return names.stream()
-                .min(Comparator.<String>comparingInt(name -> distance(given, name))
+                .min(Comparator.<String>comparingInt(name -> editDistance(given, name))
                         .thenComparing(Comparator.naturalOrder()))
-                .filter(name -> distance(given, name) <= Math.max(1, given.length() / 3));
+                .filter(name -> editDistance(given, name) <= Math.max(1, given.length() / 3));
     }
 
-    static int distance(String a, String b) {
+    static int editDistance(String a, String b) {
         int[][] cost = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {
-                cost[i][j] = i == 0 || j == 0 ? i + j : cheapest(a, b, i, j, cost);
+                cost[i][j] = i == 0 || j == 0 ? i + j : cheapestEditCost(a, b, i, j, cost);
             }
         }
         return cost[a.length()][b.length()];
     }
 
-    private static int cheapest(String a, String b, int i, int j, int[][] cost) {
+    private static int cheapestEditCost(String a, String b, int i, int j, int[][] cost) {
         int changed = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
         int least = Math.min(cost[i - 1][j - 1] + changed,
                 1 + Math.min(cost[i - 1][j], cost[i][j - 1]));

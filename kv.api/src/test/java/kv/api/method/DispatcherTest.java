@@ -27,18 +27,18 @@ class DispatcherTest {
 
     private final List<String> steps = new ArrayList<>();
     private final ClientCall call = ClientCall.unlimited();
-    private final Services gated = Dispatcher.behindGate(recording());
+    private final Services gated = Dispatcher.behindGate(recordingServices());
     private boolean refuses;
     private Consumer<KvException> revoke;
-    private Object[] served;
-    private MessageLite named;
+    private Object[] lastArguments;
+    private MessageLite requestAtGate;
 
     private final class Gate implements CallGate {
 
         @Override
         public void begin(CallContext caller, MessageLite request, Runnable serve,
                 Consumer<KvException> refuse) {
-            named = request;
+            requestAtGate = request;
             serve.run();
         }
 
@@ -62,12 +62,12 @@ class DispatcherTest {
     @Test
     void theGateWithALoopForwardsEveryMethod() throws NoSuchMethodException {
         for (var method : CallGate.class.getMethods()) {
-            assertEquals(LoopGate.class, LoopGate.class
+            assertEquals(EventLoopGate.class, EventLoopGate.class
                     .getMethod(method.getName(), method.getParameterTypes()).getDeclaringClass());
         }
     }
 
-    private Services recording() {
+    private Services recordingServices() {
         Services services = Services.none().with(CallGate.class, new Gate());
         for (Method<?, ?, ?> method : Methods.ALL) {
             services = with(services, method.service());
@@ -84,7 +84,7 @@ class DispatcherTest {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
                 (_, method, arguments) -> {
                     steps.add(method.getName());
-                    served = arguments;
+                    lastArguments = arguments;
                     return null;
                 }));
     }
@@ -142,12 +142,12 @@ class DispatcherTest {
     void theGateLearnsTheRequestOfAStreamThatItMayDelay() {
         RangeRequest request = RangeRequest.newBuilder().setLimit(1).build();
         gated.find(KvService.class).orElseThrow().rangeStream(call, request, stream());
-        assertEquals(request, named);
+        assertEquals(request, requestAtGate);
     }
 
     private void watch() {
         gated.find(WatchService.class).orElseThrow().watch(call, stream());
-        ((CallContext) served[0]).onCancel(() -> steps.add("cancelled"));
+        ((CallContext) lastArguments[0]).onCancel(() -> steps.add("cancelled"));
         steps.clear();
     }
 
@@ -169,7 +169,7 @@ class DispatcherTest {
     @Test
     void theGateLearnsThatTheServiceHasEndedAStream() {
         watch();
-        ((ReplyStream<?>) served[1]).complete();
+        ((ReplyStream<?>) lastArguments[1]).complete();
         assertEquals(List.of("ended", "complete"), steps);
     }
 

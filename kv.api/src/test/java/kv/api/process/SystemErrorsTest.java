@@ -27,7 +27,7 @@ class SystemErrorsTest {
             try (var full = new FileOutputStream("/dev/full")) {
                 full.write(1);
             } catch (IOException e) {
-                System.out.print(e.getMessage() + ": " + Shortage.in(e));
+                System.out.print(e.getMessage() + ": " + ResourceShortage.in(e));
             }
         }
     }

@@ -19,7 +19,7 @@ public final class ReadableKeys implements KeySpace {
 
     private final KeySpace keys;
     private final Supplier<List<KeyRange>> rights;
-    private List<KeyRange> readable = List.of();
+    private List<KeyRange> readableRanges = List.of();
 
     /// @param rights returns the key ranges that the user may read; called only after a server has
     ///     refused a range
@@ -29,8 +29,8 @@ public final class ReadableKeys implements KeySpace {
     }
 
     /// Whether reads were narrowed to the permitted ranges, so that keys may have been left out.
-    public boolean narrowed() {
-        return !readable.isEmpty();
+    public boolean isNarrowed() {
+        return !readableRanges.isEmpty();
     }
 
     /// Reads the permitted parts of a range. Until reads are narrowed, a range is refused if the
@@ -38,7 +38,7 @@ public final class ReadableKeys implements KeySpace {
     @Override
     public RangeResponse range(RangeRequest request) {
         KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
-        if (!narrowed()) {
+        if (!isNarrowed()) {
             try {
                 return keys.range(request);
             } catch (KvException refusal) {
@@ -49,11 +49,11 @@ public final class ReadableKeys implements KeySpace {
                 if (range.within(permitted).isEmpty()) {
                     throw refusal;
                 }
-                readable = permitted;
+                readableRanges = permitted;
             }
         }
         RangeResponse.Builder all = RangeResponse.newBuilder();
-        range.within(readable).forEach(part -> add(request, part, all));
+        range.within(readableRanges).forEach(part -> add(request, part, all));
         return all.build();
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Safety;
+import kv.client.safety.DataSafety;
 
 /// What is known about the cluster.
 ///
@@ -19,7 +19,7 @@ import kv.client.safety.Safety;
 /// @param now the time of the reading
 /// @param safety what the members say about the backup and about damage
 public record Evidence(ClusterView view, Map<Long, Scrape> metrics, Optional<Boolean> checksRights,
-        Instant now, Safety safety) {
+        Instant now, DataSafety safety) {
 
     /// Applies a rule to each member that has returned metrics.
     Stream<Advice> each(BiFunction<MemberView, Scrape, Optional<Advice>> rule) {

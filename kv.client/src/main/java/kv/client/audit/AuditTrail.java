@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import kv.api.report.AuditQuery;
 import kv.api.report.AuditReport;
-import kv.client.local.Answers;
+import kv.client.local.MemberAnswers;
 import kv.client.local.MemberCalls;
-import kv.client.local.Unknown;
+import kv.client.local.MissingAnswer;
 
 /// Audit records of all members. Each call is recorded only by the member that has served it.
 ///
 /// @param entries the audit records, the newest first
-/// @param lost the number of records that the members could not write since their start
-/// @param answered the number of members that have answered
-/// @param unknown the members whose records are missing
-public record AuditTrail(List<AuditEntry> entries, long lost,
-        int answered, List<Unknown> unknown) {
+/// @param lostCount the number of records that the members could not write since their start
+/// @param answeredCount the number of members that have answered
+/// @param missingAnswers the members whose records are missing
+public record AuditTrail(List<AuditEntry> entries, long lostCount,
+        int answeredCount, List<MissingAnswer> missingAnswers) {
     /// The most records that a member returns.
     public static final int MAX_ENTRIES = 1_000;
 
@@ -37,12 +37,14 @@ public record AuditTrail(List<AuditEntry> entries, long lost,
     }
 
     private static AuditTrail read(MemberCalls calls, List<Long> revisions, int most) {
-        Answers<AuditTrail> answers = calls.askAll("audit", new AuditQuery((long) most, revisions),
-                AuditReport.class, AuditTrail::ofMember);
+        MemberAnswers<AuditTrail> answers =
+                calls.askAll("audit", new AuditQuery((long) most, revisions),
+                        AuditReport.class, AuditTrail::ofMember);
         List<AuditTrail> each = answers.values();
         return new AuditTrail(each.stream().flatMap(one -> one.entries.stream())
                 .sorted(Comparator.comparing(AuditEntry::time).reversed()).limit(most).toList(),
-                each.stream().mapToLong(AuditTrail::lost).sum(), each.size(), answers.unknown());
+                each.stream().mapToLong(AuditTrail::lostCount).sum(), each.size(),
+                answers.missingAnswers());
     }
 
     private static AuditTrail ofMember(String member, AuditReport report) {

@@ -99,7 +99,7 @@ public record ClusterView(
     public OptionalLong lag(MemberView member) {
         Optional<StatusResponse> leader = member(leaderId).flatMap(MemberView::status);
         if (leader.isEmpty() || member.status().isEmpty()) {
-            return member.learning().map(Learning::lag).orElse(OptionalLong.empty());
+            return member.learning().map(LearnerState::lagEntries).orElse(OptionalLong.empty());
         }
         return OptionalLong.of(Math.max(0,
                 leader.get().getRaftIndex() - member.status().get().getRaftIndex()));

@@ -20,35 +20,36 @@ import kv.api.spi.client.ClientSession;
 record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
 
     /// The smallest visible difference in quota usage, which is shown in whole percent.
-    private static final double VISIBLE_SHARE = 0.01;
+    private static final double MIN_VISIBLE_FRACTION = 0.01;
 
-    /// Returns the members, with a [Learning] for each learner whose state kvd reports.
+    /// Returns the members, with a [LearnerState] for each learner whose state kvd reports.
     List<MemberView> describe(List<MemberView> members, long leaderId) {
         Optional<MemberView> leader =
                 members.stream().filter(member -> member.id() == leaderId).findFirst();
         return members.stream().map(member -> !member.learner() ? member
                 : member.with(member.name().isEmpty()
-                        ? leader.flatMap(known -> catchingUp(member, known)) : own(member)))
+                        ? leader.flatMap(known -> askLeaderForLag(member, known))
+                        : askLearner(member)))
                 .map(this::withQuotaRule).toList();
     }
 
     private MemberView withQuotaRule(MemberView member) {
         double unused = member.quotaUsed() - member.countingInUse().quotaUsed();
-        return !Verdict.isFull(member) && unused < VISIBLE_SHARE ? member
+        return !Verdict.isFull(member) && unused < MIN_VISIBLE_FRACTION ? member
                 : ask(member, "members", _ -> member.countingInUse()).orElse(member);
     }
 
-    private Optional<Learning> own(MemberView learner) {
+    private Optional<LearnerState> askLearner(MemberView learner) {
         return ask(learner, "join", json -> ReportJson.read(json, JoinStatusReport.class))
                 .filter(join -> join.state() != null && !join.state().isEmpty())
-                .map(join -> new Learning(
+                .map(join -> new LearnerState(
                         join.state(), join.error(), join.nextStep(), OptionalLong.empty()));
     }
 
     /// Asks the leader for a learner's lag, because a learner publishes its name and its URLs only
     /// when it has caught up.
-    private Optional<Learning> catchingUp(MemberView learner, MemberView leader) {
-        return ask(leader, "learners", json -> !json.has(learner.hexId()) ? null : new Learning(
+    private Optional<LearnerState> askLeaderForLag(MemberView learner, MemberView leader) {
+        return ask(leader, "learners", json -> !json.has(learner.hexId()) ? null : new LearnerState(
                 "joining", "", "", OptionalLong.of(json.get(learner.hexId()).getAsLong())));
     }
 

@@ -23,13 +23,13 @@ public record MemberView(
         List<String> clientUrls,
         Optional<StatusResponse> status,
         Optional<String> silence,
-        Optional<Learning> learning,
+        Optional<LearnerState> learning,
         boolean countsInUse) {
 
     /// Creates the view of a member whose quota may count its whole file.
     public MemberView(long id, String name, boolean learner, List<String> clientUrls,
             Optional<StatusResponse> status, Optional<String> silence,
-            Optional<Learning> learning) {
+            Optional<LearnerState> learning) {
         this(id, name, learner, clientUrls, status, silence, learning, false);
     }
 
@@ -39,7 +39,7 @@ public record MemberView(
         this(id, name, learner, clientUrls, status, silence, Optional.empty());
     }
 
-    MemberView with(Optional<Learning> told) {
+    MemberView with(Optional<LearnerState> told) {
         return new MemberView(id, name, learner, clientUrls, status, silence, told, countsInUse);
     }
 

@@ -2,5 +2,5 @@
 ///
 /// [ClusterReader] queries all members in parallel and returns a [ClusterView] with a [MemberView]
 /// for each. [Verdict] says in one sentence whether the cluster is healthy, and what to do if not.
-/// [Diagnosis] does so where nobody can log in.
+/// [QuorumDiagnosis] does so where nobody can log in.
 package kv.client.cluster;

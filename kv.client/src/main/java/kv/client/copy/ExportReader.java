@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 
 /// Reads a file that [Export] has written, or the output of `get -w jsonl` or `get -w json`. Every
 /// error names the line or the key. Used by one thread.
@@ -31,7 +31,7 @@ public final class ExportReader {
     private static final Comparator<ByteString> ORDER =
             ByteString.unsignedLexicographicalComparator();
 
-    private final JsonRecords records;
+    private final JsonRecordReader records;
     /// Keys that were read in search of a value.
     private final Queue<KeyValue> held = new ArrayDeque<>();
     private final Map<Long, Long> ttls = new HashMap<>();
@@ -42,8 +42,8 @@ public final class ExportReader {
     /// Whether the last object of an export has yet to come.
     private boolean open;
     /// The encoding that the user or the first object has named.
-    private Optional<Encoding> stated;
-    private Optional<Encoding> found = Optional.empty();
+    private Optional<RecordEncoding> stated;
+    private Optional<RecordEncoding> found = Optional.empty();
     private boolean hasValues;
 
     /// Reads the first object.
@@ -54,8 +54,8 @@ public final class ExportReader {
     }
 
     /// @param encoding that of records outside an export or a response; empty to detect it
-    public ExportReader(Reader file, Optional<Encoding> encoding) throws IOException {
-        records = new JsonRecords(file);
+    public ExportReader(Reader file, Optional<RecordEncoding> encoding) throws IOException {
+        records = new JsonRecordReader(file);
         stated = encoding;
         ahead = records.next();
         if (records.isBlank()) {
@@ -74,7 +74,7 @@ public final class ExportReader {
             throw new IOException(
                     "this kvsh reads formats up to " + Export.VERSION + ", not " + version);
         }
-        stated = Optional.of(Encoding.TEXT);
+        stated = Optional.of(RecordEncoding.TEXT);
         prefix = bytes(first, "prefix").orElse(ByteString.EMPTY);
         revision = number(first, "revision", 10);
         cluster = number(first, "cluster", RADIX);
@@ -188,22 +188,22 @@ public final class ExportReader {
     }
 
     private KeyValue pair(JsonObject object) throws IOException {
-        boolean text = encoding(object) == Encoding.TEXT;
+        boolean text = encoding(object) == RecordEncoding.TEXT;
         hasValues |= text || object.has("value");
         return text ? textPair(object) : base64Pair(object);
     }
 
-    private Encoding encoding(JsonObject object) throws IOException {
+    private RecordEncoding encoding(JsonObject object) throws IOException {
         if (records.inResponse()) {
-            return Encoding.BASE64;
+            return RecordEncoding.BASE64;
         }
-        Optional<Encoding> own = stated.or(() -> Encoding.of(object, found));
+        Optional<RecordEncoding> own = stated.or(() -> RecordEncoding.of(object, found));
         if (own.isEmpty() || found.isPresent() && !found.equals(own)) {
             throw new IOException("keys and values may be text, or base64 as etcdctl writes them"
                     + place() + ": import them with --base64 or --base64=false");
         }
-        if (stated.isEmpty() && own.get() == Encoding.TEXT
-                && Encoding.mayHaveEncodedValue(object)) {
+        if (stated.isEmpty() && own.get() == RecordEncoding.TEXT
+                && RecordEncoding.mayHaveEncodedValue(object)) {
             throw new IOException("another tool has written this record, and its value may be"
                     + " base64" + place() + ": if so, rename the fields value to value_base64;"
                     + " otherwise import with --base64=false");
@@ -213,9 +213,9 @@ public final class ExportReader {
     }
 
     private KeyValue base64Pair(JsonObject object) throws IOException {
-        ByteString key = Encoding.decoded(object.get("key")).orElse(ByteString.EMPTY);
-        Optional<ByteString> value = object.has("value") ? Encoding.decoded(object.get("value"))
-                : Optional.of(ByteString.EMPTY);
+        ByteString key = RecordEncoding.decoded(object.get("key")).orElse(ByteString.EMPTY);
+        Optional<ByteString> value = object.has("value")
+                ? RecordEncoding.decoded(object.get("value")) : Optional.of(ByteString.EMPTY);
         // A deletion in the output of `watch` has only the revision of the change.
         if (key.isEmpty() || value.isEmpty()
                 || !object.has("value") && !object.has("create_revision")) {
@@ -287,13 +287,13 @@ public final class ExportReader {
     }
 
     private String intact(String text) throws IOException {
-        if (SavedText.isDamaged(text)) {
-            throw new IOException(SavedText.DAMAGED + place());
+        if (TextFileReader.hasInvalidBytes(text)) {
+            throw new IOException(TextFileReader.INVALID_UTF8_MESSAGE + place());
         }
         return text;
     }
 
     private String place() {
-        return records.place();
+        return records.lineSuffix();
     }
 }

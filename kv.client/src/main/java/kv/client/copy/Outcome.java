@@ -1,9 +1,9 @@
 package kv.client.copy;
 
-import kv.client.keys.Tally;
+import kv.client.keys.KeyOutcomeCounts;
 
 /// What happened, or would happen, to a key.
-public enum Outcome implements Tally.Worded {
+public enum Outcome implements KeyOutcomeCounts.Worded {
     /// The key did not exist.
     CREATED("new"),
     /// The key had another value or lease.

@@ -16,8 +16,8 @@ import kv.client.local.MemberCalls;
 /// The time since which each unresponsive member has been down, as far as the other members have
 /// seen it.
 ///
-/// @param since the time of each loss by member id, on the reader's clock
-public record LostMembers(Map<Long, Instant> since) {
+/// @param downSince the time of each loss by member id, on the reader's clock
+public record LostMembers(Map<Long, Instant> downSince) {
 
     /// The result if no member reports a lost member.
     public static final LostMembers UNKNOWN = new LostMembers(Map.of());
@@ -50,10 +50,11 @@ public record LostMembers(Map<Long, Instant> since) {
 
     /// A sentence for each lost member, in the order of their names.
     public List<String> sentences(ClusterView view, Instant now) {
-        return since.entrySet().stream().map(lost ->
+        return downSince.entrySet().stream().map(lost ->
                 view.member(lost.getKey()).orElseThrow().shownName() + " has been down since "
                 + lost.getValue().truncatedTo(ChronoUnit.SECONDS) + ", for "
-                + Sentences.span(Duration.between(lost.getValue(), now).toMillis()) + ".")
+                + EventSentences.formatDuration(Duration.between(lost.getValue(), now).toMillis())
+                + ".")
                 .sorted().toList();
     }
 }

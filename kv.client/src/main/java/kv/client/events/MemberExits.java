@@ -14,11 +14,11 @@ import kv.api.events.EventKind;
 /// tell an orderly stop from a crash.
 ///
 /// @param lifecycle the starts, stops and failures of all members, the oldest first
-record MemberExits(List<Sighting> lifecycle) {
+record MemberExits(List<EventSighting> lifecycle) {
 
     /// How much earlier than a member's exit the loss of contact may be dated. A loss has the time
     /// of the poll before it, and clocks may differ a little.
-    private static final Duration MAX_EARLY = Duration.ofSeconds(1);
+    private static final Duration MAX_LOSS_LEAD = Duration.ofSeconds(1);
     private static final Set<EventKind> LIFECYCLE =
             Set.of(EventKind.START, EventKind.STOP, EventKind.FAILURE);
 
@@ -26,27 +26,27 @@ record MemberExits(List<Sighting> lifecycle) {
     /// loss after the failure that has caused it.
     ///
     /// @param all the records of all members, the oldest first, like the result
-    static List<Sighting> explain(List<Sighting> all) {
+    static List<EventSighting> explain(List<EventSighting> all) {
         var exits = new MemberExits(
                 all.stream().filter(one -> LIFECYCLE.contains(one.kind())).toList());
-        List<Sighting> kept = new ArrayList<>();
+        List<EventSighting> kept = new ArrayList<>();
         Set<List<String>> plannedLosses = new HashSet<>();
-        for (Sighting one : all) {
-            List<String> contact = List.of(one.witness(), one.subject());
+        for (EventSighting one : all) {
+            List<String> contact = List.of(one.witness(), one.subjectId());
             boolean wasPlanned = isAboutContact(one) && plannedLosses.remove(contact);
-            Optional<Sighting> exit =
-                    one.kind() == EventKind.CONTACT_LOST ? exits.before(one) : Optional.empty();
+            Optional<EventSighting> exit =
+                    one.kind() == EventKind.CONTACT_LOST ? exits.exitBefore(one) : Optional.empty();
             if (exit.filter(own -> own.kind() == EventKind.STOP).isPresent()) {
                 plannedLosses.add(contact);
             } else if (!wasPlanned || one.kind() != EventKind.CONTACT_BACK) {
-                kept.add(exit.map(failure -> behind(failure, one)).orElse(one));
+                kept.add(exit.map(failure -> orderedAfter(failure, one)).orElse(one));
             }
         }
-        kept.sort(Comparator.comparing(Sighting::time));
+        kept.sort(Comparator.comparing(EventSighting::time));
         return kept;
     }
 
-    private static boolean isAboutContact(Sighting one) {
+    private static boolean isAboutContact(EventSighting one) {
         return switch (one.kind()) {
             case CONTACT_LOST, NEVER_REACHED, CONTACT_BACK -> true;
             default -> false;
@@ -55,14 +55,15 @@ record MemberExits(List<Sighting> lifecycle) {
 
     /// The stop or failure that explains a loss of contact; empty if the lost member has recorded
     /// none since its last start.
-    private Optional<Sighting> before(Sighting loss) {
-        return lifecycle.reversed().stream().filter(own -> own.subject().equals(loss.subject()))
+    private Optional<EventSighting> exitBefore(EventSighting loss) {
+        return lifecycle.reversed().stream().filter(own -> own.subjectId().equals(loss.subjectId()))
                 .filter(own -> !own.time().isAfter(
-                        own.kind() == EventKind.START ? loss.time() : loss.time().plus(MAX_EARLY)))
+                        own.kind() == EventKind.START
+                                ? loss.time() : loss.time().plus(MAX_LOSS_LEAD)))
                 .findFirst().filter(own -> own.kind() != EventKind.START);
     }
 
-    private static Sighting behind(Sighting failure, Sighting loss) {
+    private static EventSighting orderedAfter(EventSighting failure, EventSighting loss) {
         Instant earliest = failure.time().plusMillis(1);
         return loss.time().isBefore(earliest)
                 ? loss.corrected(loss.kind(), earliest, loss.cause()) : loss;

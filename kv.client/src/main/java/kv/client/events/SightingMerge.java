@@ -10,10 +10,10 @@ import kv.api.events.EventKind;
 /// Joins the records that members have of the same event. Used by one thread.
 final class SightingMerge {
 
-    private final List<List<Sighting>> events = new ArrayList<>();
-    private final Map<EventKind, List<List<Sighting>>> byKind = new EnumMap<>(EventKind.class);
+    private final List<List<EventSighting>> events = new ArrayList<>();
+    private final Map<EventKind, List<List<EventSighting>>> byKind = new EnumMap<>(EventKind.class);
     /// The records of the newest start or end of each cluster-wide fault, by topic.
-    private final Map<String, List<Sighting>> clusterStates = new HashMap<>();
+    private final Map<String, List<EventSighting>> clusterStates = new HashMap<>();
 
     private SightingMerge() {
     }
@@ -22,15 +22,15 @@ final class SightingMerge {
     ///
     /// @param all the records of all members, the oldest first, like the result and each group in
     ///     it
-    static List<List<Sighting>> merge(List<Sighting> all) {
+    static List<List<EventSighting>> merge(List<EventSighting> all) {
         var merge = new SightingMerge();
         all.forEach(merge::add);
         return merge.events;
     }
 
-    private void add(Sighting one) {
+    private void add(EventSighting one) {
         switch (one.kind()) {
-            case DATA_DIFFERS, DATA_AGREES -> addState("data of " + one.subject(), one);
+            case DATA_DIFFERS, DATA_AGREES -> addState("data of " + one.subjectId(), one);
             case DATA_DISPUTED, DATA_UNDISPUTED -> addState("dispute", one);
             case BACKUP_FAILS, BACKUP_WORKS -> addState("backup", one);
             case BACKUP_WRITTEN -> endFailureOfBackup(one);
@@ -40,37 +40,37 @@ final class SightingMerge {
 
     /// A cluster-wide fault is one event however many members report it, and lasts until any member
     /// sees its end.
-    private void addState(String topic, Sighting one) {
-        List<Sighting> newest = clusterStates.get(topic);
+    private void addState(String topic, EventSighting one) {
+        List<EventSighting> newest = clusterStates.get(topic);
         if (newest != null && newest.getFirst().kind() == one.kind()) {
             newest.add(one);
         } else {
-            clusterStates.put(topic, begin(one));
+            clusterStates.put(topic, startEvent(one));
         }
     }
 
-    private void endFailureOfBackup(Sighting written) {
-        List<Sighting> newest = clusterStates.get("backup");
+    private void endFailureOfBackup(EventSighting written) {
+        List<EventSighting> newest = clusterStates.get("backup");
         if (newest != null && newest.getFirst().kind() == EventKind.BACKUP_FAILS) {
             addState("backup",
                     written.corrected(EventKind.BACKUP_WORKS, written.time(), written.cause()));
         }
     }
 
-    private void addEvent(Sighting one) {
-        List<List<Sighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
-        like.reversed().stream().filter(event -> belongs(one, event)).findFirst()
-                .ifPresentOrElse(event -> event.add(one), () -> like.add(begin(one)));
+    private void addEvent(EventSighting one) {
+        List<List<EventSighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
+        like.reversed().stream().filter(event -> belongsTo(one, event)).findFirst()
+                .ifPresentOrElse(event -> event.add(one), () -> like.add(startEvent(one)));
     }
 
-    private List<Sighting> begin(Sighting first) {
+    private List<EventSighting> startEvent(EventSighting first) {
         events.add(new ArrayList<>(List.of(first)));
         return events.getLast();
     }
 
     /// Whether a record belongs to an event. A member records an event only once, except that it
     /// records the current leader again after each start.
-    private static boolean belongs(Sighting one, List<Sighting> event) {
+    private static boolean belongsTo(EventSighting one, List<EventSighting> event) {
         return event.getFirst().matches(one) && (one.term() > 0
                 || event.stream().noneMatch(other -> other.witness().equals(one.witness())));
     }

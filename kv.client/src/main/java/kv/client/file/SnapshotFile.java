@@ -17,14 +17,14 @@ import kv.client.call.AwaitedStream;
 public final class SnapshotFile {
 
     private static final int HASH_BYTES = 32;
-    private static final int SECTOR = 512;
+    private static final int SECTOR_BYTES = 512;
 
     /// Receives the progress of a download, on the thread that receives the snapshot.
     @FunctionalInterface
     public interface Progress {
 
         /// Called after each chunk of the snapshot is written.
-        void saved(long bytes, long totalBytes);
+        void onProgress(long bytes, long totalBytes);
     }
 
     /// The file cannot be written, or the snapshot is incomplete. The message is etcdctl's.
@@ -81,7 +81,7 @@ public final class SnapshotFile {
             throw new NotSaved("could not write snapshot: " + failed.getCause().getMessage(),
                     failed);
         }
-        if (savedBytes % SECTOR != HASH_BYTES) {
+        if (savedBytes % SECTOR_BYTES != HASH_BYTES) {
             throw new NotSaved("sha256 checksum not found [bytes: " + savedBytes + "]", null);
         }
         return version;
@@ -97,6 +97,6 @@ public final class SnapshotFile {
             throw new UncheckedIOException(e);
         }
         version = piece.getVersion();
-        progress.saved(savedBytes, savedBytes + piece.getRemainingBytes());
+        progress.onProgress(savedBytes, savedBytes + piece.getRemainingBytes());
     }
 }

@@ -14,35 +14,36 @@ import kv.client.keys.KeyRange;
 /// and deleted keys.
 ///
 /// @param steps the newest revisions, the oldest of them first
-/// @param compacted the revision before which the server has no changes; 0 if it has them all
-/// @param omitted whether the server has older changes than these
-public record FolderHistory(List<Step> steps, long compacted, boolean omitted) {
+/// @param compactRevision the revision before which the server has no changes; 0 if it has them all
+/// @param hasOlderSteps whether the server has older changes than these
+public record FolderHistory(List<Step> steps, long compactRevision, boolean hasOlderSteps) {
 
     /// What one revision has done to the keys.
     ///
-    /// @param key the first key that the revision has changed
-    public record Step(long revision, long created, long changed, long deleted, ByteString key) {
+    /// @param firstKey the first key that the revision has changed
+    public record Step(long revision, long createdCount, long changedCount, long deletedCount,
+            ByteString firstKey) {
 
         /// The number of keys that the revision has created, changed or deleted.
-        public long keys() {
-            return created + changed + deleted;
+        public long keyCount() {
+            return createdCount + changedCount + deletedCount;
         }
 
         private Step plus(Event event) {
             if (event.getType() == Event.EventType.DELETE) {
-                return new Step(revision, created, changed, deleted + 1, key);
+                return new Step(revision, createdCount, changedCount, deletedCount + 1, firstKey);
             }
             return event.getKv().getVersion() == 1
-                    ? new Step(revision, created + 1, changed, deleted, key)
-                    : new Step(revision, created, changed + 1, deleted, key);
+                    ? new Step(revision, createdCount + 1, changedCount, deletedCount, firstKey)
+                    : new Step(revision, createdCount, changedCount + 1, deletedCount, firstKey);
         }
     }
 
     /// Selects the revisions to list.
     ///
-    /// @param most the maximum number of revisions
-    /// @param deletions whether to list only revisions that have deleted keys
-    public record Selection(Period period, int most, boolean deletions) {
+    /// @param maxSteps the maximum number of revisions
+    /// @param onlyDeletions whether to list only revisions that have deleted keys
+    public record Selection(RevisionPeriod period, int maxSteps, boolean onlyDeletions) {
     }
 
     /// Reads the history. The caller blocks.
@@ -63,16 +64,16 @@ public record FolderHistory(List<Step> steps, long compacted, boolean omitted) {
                     steps.add(steps.removeLast().plus(event));
                 });
         endStep(steps, wanted);
-        int omitted = Math.max(0, steps.size() - wanted.most());
+        int omitted = Math.max(0, steps.size() - wanted.maxSteps());
         return new FolderHistory(steps.stream().skip(omitted).toList(), compacted, omitted > 0);
     }
 
     /// Keeps one step more than the maximum, to show that older steps exist.
     private static void endStep(Deque<Step> steps, Selection wanted) {
-        if (wanted.deletions() && !steps.isEmpty() && steps.getLast().deleted() == 0) {
+        if (wanted.onlyDeletions() && !steps.isEmpty() && steps.getLast().deletedCount() == 0) {
             steps.removeLast();
         }
-        if (steps.size() - 1 > wanted.most()) {
+        if (steps.size() - 1 > wanted.maxSteps()) {
             steps.remove();
         }
     }

@@ -29,11 +29,11 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
     /// @throws KvException if the server refuses or the timeout has passed
     public static KeyHistory read(
             Services services, Supplier<ClientCall> call, ByteString key, int most) {
-        return read(new Caller(services, call), key, Period.ALL, most);
+        return read(new Caller(services, call), key, RevisionPeriod.ALL, most);
     }
 
     /// Reads the history of a key in a period.
-    public static KeyHistory read(Caller caller, ByteString key, Period period, int most) {
+    public static KeyHistory read(Caller caller, ByteString key, RevisionPeriod period, int most) {
         Deque<Change> changes = new ArrayDeque<>();
         long compacted = new PastEvents(caller, KeyRange.key(key), period.to())
                 .read(period.from() + 1, false, event -> {

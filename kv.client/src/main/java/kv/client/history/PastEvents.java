@@ -26,19 +26,19 @@ import kv.client.keys.KeySpace;
 /// shows that the watcher has received them all. Used by one thread, which blocks.
 public final class PastEvents {
 
-    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
-    private static final int SAMPLE = 100;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(50);
+    private static final int SAMPLE_KEY_COUNT = 100;
     /// etcd 3.4 reports its progress even before it has sent the events, which it does every
     /// 100 ms. So for a range, whose last change is unknown, several reports in a row are needed.
     private static final int REPORTS_FOR_RANGE = 5;
 
     private final Caller caller;
     private final KeyRange range;
-    private final long last;
+    private final long lastRevision;
     /// The revision of a change that the watch is known to deliver; 0 if none is known.
-    private final long expected;
-    private long received;
-    private int reports;
+    private final long expectedRevision;
+    private long receivedRevision;
+    private int progressReportCount;
 
     /// Determines the last revision to read.
     ///
@@ -49,14 +49,16 @@ public final class PastEvents {
         this.caller = caller;
         this.range = range;
         RangeResponse end = KeySpace.of(caller).range(
-                range.request().setRevision(to).setKeysOnly(true).setLimit(SAMPLE).build());
-        last = to == 0 ? end.getHeader().getRevision() : to;
-        expected = end.getKvsList().stream().mapToLong(KeyValue::getModRevision).max().orElse(0);
+                range.request().setRevision(to).setKeysOnly(true).setLimit(SAMPLE_KEY_COUNT)
+                        .build());
+        lastRevision = to == 0 ? end.getHeader().getRevision() : to;
+        expectedRevision =
+                end.getKvsList().stream().mapToLong(KeyValue::getModRevision).max().orElse(0);
     }
 
     /// The last revision whose changes are read.
-    public long last() {
-        return last;
+    public long lastRevision() {
+        return lastRevision;
     }
 
     /// Reads the changes, the oldest first.
@@ -67,7 +69,7 @@ public final class PastEvents {
     /// @throws KvException if the server refuses or the time limit has passed
     public long read(long first, boolean previous, Consumer<Event> events) {
         long compacted = 0;
-        while (Math.max(first, compacted) <= last) {
+        while (Math.max(first, compacted) <= lastRevision) {
             long later = watch(WatchCreateRequest.newBuilder().setKey(range.start())
                     .setRangeEnd(range.end()).setStartRevision(Math.max(first, compacted))
                     .setPrevKv(previous).setFragment(true).build(), events);
@@ -103,7 +105,7 @@ public final class PastEvents {
     /// etcd ignores a request for progress while the watcher is behind, so it must be repeated.
     private static WatchResponse next(PulledStream<WatchResponse> answers,
             RequestSink<WatchRequest> requests) throws InterruptedException {
-        while (!answers.await(ASK_AGAIN)) {
+        while (!answers.await(PROGRESS_INTERVAL)) {
             requests.next(WatchRequest.newBuilder()
                     .setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
         }
@@ -116,18 +118,18 @@ public final class PastEvents {
             throw new KvException(StatusCode.UNKNOWN, answer.getCancelReason());
         }
         for (Event event : answer.getEventsList()) {
-            received = event.getKv().getModRevision();
-            if (received > last) {
+            receivedRevision = event.getKv().getModRevision();
+            if (receivedRevision > lastRevision) {
                 return true;
             }
             events.accept(event);
         }
         if (answer.getCreated() || answer.getEventsCount() > 0) {
-            reports = 0;
-            return received == last && !answer.getFragment();
+            progressReportCount = 0;
+            return receivedRevision == lastRevision && !answer.getFragment();
         }
-        return answer.getHeader().getRevision() >= last
-                && (expected <= start || received >= expected)
-                && ++reports >= (range.end().isEmpty() ? 1 : REPORTS_FOR_RANGE);
+        return answer.getHeader().getRevision() >= lastRevision
+                && (expectedRevision <= start || receivedRevision >= expectedRevision)
+                && ++progressReportCount >= (range.end().isEmpty() ? 1 : REPORTS_FOR_RANGE);
     }
 }

@@ -20,14 +20,14 @@ public final class RevisionTimes {
 
     /// Members keep the time of an old revision only to a precision of about its age divided by
     /// this number.
-    private static final int PARTS_OF_AGE = 25;
+    private static final int AGE_PRECISION_DIVISOR = 25;
 
-    private final List<MemberTimeline> members;
-    private final String reasons;
+    private final List<MemberRevisionTimes> members;
+    private final String missingReasons;
 
-    RevisionTimes(List<MemberTimeline> members, String reasons) {
+    RevisionTimes(List<MemberRevisionTimes> members, String missingReasons) {
         this.members = members;
-        this.reasons = reasons;
+        this.missingReasons = missingReasons;
     }
 
     /// Asks all members. The caller blocks for a short time.
@@ -35,8 +35,8 @@ public final class RevisionTimes {
     /// @throws KvException if the login is refused
     public static RevisionTimes read(MemberCalls calls) {
         var answers = calls.askAll("revision-times", MemberCalls.NO_REQUEST,
-                RevisionTimesReport.class, (_, report) -> MemberTimeline.of(report));
-        return new RevisionTimes(answers.values(), answers.unknown().stream()
+                RevisionTimesReport.class, (_, report) -> MemberRevisionTimes.of(report));
+        return new RevisionTimes(answers.values(), answers.missingAnswers().stream()
                 .map(unknown -> unknown.member() + ": " + unknown.reason())
                 .collect(Collectors.joining("; ")));
     }
@@ -48,7 +48,7 @@ public final class RevisionTimes {
 
     /// Why no times are known; empty if a member has reported its times.
     public Optional<String> unknown() {
-        return members.isEmpty() ? Optional.of(reasons) : Optional.empty();
+        return members.isEmpty() ? Optional.of(missingReasons) : Optional.empty();
     }
 
     /// When a revision was made; empty if no member knows it.
@@ -64,22 +64,23 @@ public final class RevisionTimes {
     /// @param zone for the times in an error
     /// @throws KvException if no member knows the revision precisely enough
     long revisionAt(UnaryOperator<Instant> time, ZoneId zone) {
-        MemberTimeline best = members.stream()
-                .min(Comparator.comparing(member -> member.at(time.apply(member.now())).doubt()))
-                .orElseThrow(() -> refusal("no member knows the times of revisions (" + reasons
-                        + ")"));
+        MemberRevisionTimes best = members.stream()
+                .min(Comparator.comparing(member -> member.revisionAt(time.apply(member.now()))
+                        .uncertainty()))
+                .orElseThrow(() ->
+                        refusal("no member knows the times of revisions (" + missingReasons + ")"));
         Instant wanted = time.apply(best.now());
         if (wanted.isAfter(best.now())) {
             throw refusal(TimeSpan.text(wanted, zone) + " is in the future");
         }
-        MemberTimeline.Found found = best.at(wanted);
-        Duration allowed = TimeSpan.SHORT.plus(
-                Duration.between(wanted, best.now()).dividedBy(PARTS_OF_AGE));
-        if (found.revision() > 0 && found.doubt().compareTo(allowed) <= 0) {
+        MemberRevisionTimes.RevisionEstimate found = best.revisionAt(wanted);
+        Duration allowed = TimeSpan.MAX_POINT_LENGTH.plus(
+                Duration.between(wanted, best.now()).dividedBy(AGE_PRECISION_DIVISOR));
+        if (found.revision() > 0 && found.uncertainty().compareTo(allowed) <= 0) {
             return found.revision();
         }
         throw refusal("no member knows the revision of " + TimeSpan.text(wanted, zone) + " ("
-                + found.next().map(next -> "revisions " + (found.revision() + 1) + " to "
+                + found.nextSpan().map(next -> "revisions " + (found.revision() + 1) + " to "
                         + next.getKey() + " were made " + next.getValue().inWords(zone))
                         .orElse("they may lack revisions after " + found.revision()) + ")");
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 public record TimeSpan(Optional<Instant> earliest, Instant latest) {
 
     /// A span up to this length is written as one time.
-    static final Duration SHORT = Duration.ofSeconds(3);
-    private static final DateTimeFormatter FORM =
+    static final Duration MAX_POINT_LENGTH = Duration.ofSeconds(3);
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
-    private static final int DAY = "2026-03-01 ".length();
+    private static final int DATE_PREFIX_CHARS = "2026-03-01 ".length();
 
     /// The length of the span. A span without an earliest time is longer than any other.
     Duration length() {
@@ -29,14 +29,15 @@ public record TimeSpan(Optional<Instant> earliest, Instant latest) {
         if (earliest.isEmpty()) {
             return "before " + end;
         }
-        if (length().compareTo(SHORT) <= 0) {
+        if (length().compareTo(MAX_POINT_LENGTH) <= 0) {
             return end;
         }
         String start = text(earliest.get(), zone);
-        return start + " to " + (start.regionMatches(0, end, 0, DAY) ? end.substring(DAY) : end);
+        return start + " to " + (start.regionMatches(0, end, 0, DATE_PREFIX_CHARS)
+                ? end.substring(DATE_PREFIX_CHARS) : end);
     }
 
     static String text(Instant time, ZoneId zone) {
-        return FORM.format(time.atZone(zone));
+        return TIME_FORMAT.format(time.atZone(zone));
     }
 }

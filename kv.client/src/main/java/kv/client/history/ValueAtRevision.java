@@ -27,13 +27,14 @@ public final class ValueAtRevision {
         if (found.isPresent()) {
             return found.get().getKvsList().stream().findFirst();
         }
-        return Optional.of(kept(keys, key, revision)
+        return Optional.of(keptByCompaction(keys, key, revision)
                 .orElseThrow(() -> new KvException(ErrorCode.COMPACTED)));
     }
 
     /// Searches for the oldest readable revision by bisection, because a read does not report the
     /// compact revision.
-    private static Optional<KeyValue> kept(KeySpace keys, ByteString key, long revision) {
+    private static Optional<KeyValue> keptByCompaction(KeySpace keys, ByteString key,
+            long revision) {
         RangeResponse oldest = keys.range(KeyRange.key(key).request().build());
         long compacted = revision;
         long readable = oldest.getHeader().getRevision();

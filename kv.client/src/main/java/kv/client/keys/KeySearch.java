@@ -14,50 +14,51 @@ import kv.api.pb.mvccpb.KeyValue;
 /// can show progress or stop. Used by one thread.
 public final class KeySearch {
 
-    private static final int PAGE_KEYS = 5_000;
-    private static final int PAGE_VALUES = 200;
-    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    private static final int KEYS_ONLY_PAGE_SIZE = 5_000;
+    private static final int VALUES_PAGE_SIZE = 200;
+    private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
     private final KeySpace keys;
     private final RangeRequest.Builder request;
     private final String text;
     private final Predicate<ByteString> hidden;
-    private ByteString last = ByteString.EMPTY;
-    private long searched;
-    private boolean more = true;
+    private ByteString lastKey = ByteString.EMPTY;
+    private long searchedCount;
+    private boolean hasMore = true;
 
     /// @param range the keys and their revision; with `keys_only`, only names are searched
     /// @param hidden the keys whose values must not be searched
     public KeySearch(
             KeySpace keys, RangeRequest range, ByteString text, Predicate<ByteString> hidden) {
         this.keys = keys;
-        this.request = range.toBuilder().setLimit(range.getKeysOnly() ? PAGE_KEYS : PAGE_VALUES);
+        this.request = range.toBuilder()
+                .setLimit(range.getKeysOnly() ? KEYS_ONLY_PAGE_SIZE : VALUES_PAGE_SIZE);
         this.text = text.toString(StandardCharsets.ISO_8859_1);
         this.hidden = hidden;
     }
 
     /// Makes the search continue after this key.
     public void skipTo(ByteString key) {
-        last = key;
+        lastKey = key;
     }
 
     /// Searches the next page, up to a number of matches.
     public List<ByteString> next(int most) {
-        if (!last.isEmpty()) {
-            request.setKey(last.concat(ZERO));
+        if (!lastKey.isEmpty()) {
+            request.setKey(lastKey.concat(ZERO_BYTE));
         }
         RangeResponse page = keys.range(request.build());
         Iterator<KeyValue> pairs = page.getKvsList().iterator();
         List<ByteString> found = new ArrayList<>();
         while (pairs.hasNext() && found.size() < most) {
             KeyValue pair = pairs.next();
-            last = pair.getKey();
-            searched++;
-            if (matches(last) || matches(pair.getValue()) && !hidden.test(last)) {
-                found.add(last);
+            lastKey = pair.getKey();
+            searchedCount++;
+            if (matches(lastKey) || matches(pair.getValue()) && !hidden.test(lastKey)) {
+                found.add(lastKey);
             }
         }
-        more = pairs.hasNext() || page.getMore();
+        hasMore = pairs.hasNext() || page.getMore();
         return found;
     }
 
@@ -68,16 +69,16 @@ public final class KeySearch {
 
     /// Whether keys remain to be searched.
     public boolean hasMore() {
-        return more;
+        return hasMore;
     }
 
     /// The last key that was searched.
-    public ByteString last() {
-        return last;
+    public ByteString lastKey() {
+        return lastKey;
     }
 
     /// The number of keys that were searched.
-    public long searched() {
-        return searched;
+    public long searchedCount() {
+        return searchedCount;
     }
 }

@@ -14,23 +14,26 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 /// What a transaction would do now. The cluster evaluates its comparisons in another transaction,
 /// which only reads, so the result is exact for that revision. Immutable.
 ///
-/// @param holds whether all comparisons hold
+/// @param comparisonsHold whether all comparisons hold
 /// @param revision the revision at which the comparisons were evaluated
-/// @param compared the current state of each comparison's key, if [Detail#comparedKeys] requests it
+/// @param comparedValues the current state of each comparison's key, if [Detail#readsComparedKeys]
+///     requests it
 /// @param steps the operations that would run
 public record TxnPreview(
-        boolean holds, long revision, List<RangeResponse> compared, List<Step> steps) {
+        boolean comparisonsHold, long revision, List<RangeResponse> comparedValues,
+        List<Step> steps) {
 
     /// How much a preview reads.
     ///
-    /// @param sample the number of keys that are read for each operation; all its keys are counted
-    /// @param rangeValues whether the keys of a get or delete are read with their values
-    /// @param comparedKeys whether the key of each comparison is read
-    public record Detail(int sample, boolean rangeValues, boolean comparedKeys) {
+    /// @param sampleKeyCount the number of keys that are read for each operation; all its keys are
+    ///     counted
+    /// @param readsValues whether the keys of a get or delete are read with their values
+    /// @param readsComparedKeys whether the key of each comparison is read
+    public record Detail(int sampleKeyCount, boolean readsValues, boolean readsComparedKeys) {
     }
 
     /// An operation with the keys that it names, as they are before the transaction.
-    public record Step(RequestOp operation, RangeResponse found) {
+    public record Step(RequestOp operation, RangeResponse currentKeys) {
     }
 
     /// Finds out what a transaction would do, without changing anything.
@@ -39,7 +42,7 @@ public record TxnPreview(
     /// @param cluster runs a transaction
     public static TxnPreview of(
             TxnRequest request, Detail detail, Function<TxnRequest, TxnResponse> cluster) {
-        List<RangeRequest> compared = !detail.comparedKeys() ? List.of()
+        List<RangeRequest> compared = !detail.readsComparedKeys() ? List.of()
                 : request.getCompareList().stream().map(compare ->
                         RangeRequest.newBuilder().setKey(compare.getKey()).build()).toList();
         TxnResponse response = cluster.apply(TxnRequest.newBuilder()
@@ -71,9 +74,9 @@ public record TxnPreview(
                     .setRangeEnd(operation.getRequestDeleteRange().getRangeEnd());
             default -> operation.getRequestRange().toBuilder();
         };
-        if (!detail.rangeValues() && !operation.hasRequestPut()) {
+        if (!detail.readsValues() && !operation.hasRequestPut()) {
             range.setKeysOnly(true);
         }
-        return range.setLimit(detail.sample()).build();
+        return range.setLimit(detail.sampleKeyCount()).build();
     }
 }

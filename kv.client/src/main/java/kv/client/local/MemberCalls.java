@@ -34,33 +34,33 @@ import kv.client.call.Caller;
 /// @param session connects to the members
 /// @param endpoints the endpoints that the user has named; they are tried for a member whose
 ///     advertised URLs cannot be reached from here
-/// @param context creates the context of a call, with the user's token or [#password]
+/// @param context creates the context of a call, with the user's token or [#passwordMetadata]
 /// @param logsInAgain whether the caller repeats a call with a new token. If so, the call is
 ///     refused if any member does not know the token, as after its restart
-/// @param limit the timeout for listing the members, and again for their answers
+/// @param timeout the timeout for listing the members, and again for their answers
 public record MemberCalls(ClientSession session, List<String> endpoints,
-        Supplier<ClientCall> context, boolean logsInAgain, Duration limit) {
+        Supplier<ClientCall> context, boolean logsInAgain, Duration timeout) {
 
     /// The default timeout. A first call also loads classes and connects, which is slow on a busy
     /// machine.
-    public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     /// The request of a call that takes no parameters.
     public static final Object NO_REQUEST = Map.of();
 
-    private static final long AFTER_FIRST_MS = 2_000;
-    private static final Set<ErrorCode> ABOUT_CALLER = Set.of(ErrorCode.USER_EMPTY,
+    private static final long STRAGGLER_TIMEOUT_MS = 2_000;
+    private static final Set<ErrorCode> AUTH_ERRORS = Set.of(ErrorCode.USER_EMPTY,
             ErrorCode.INVALID_AUTH_TOKEN, ErrorCode.AUTH_OLD_REVISION, ErrorCode.AUTH_FAILED,
             ErrorCode.PERMISSION_DENIED, ErrorCode.USER_NOT_FOUND);
 
     /// Creates an instance for a caller that cannot log in again by itself.
     public MemberCalls(
             ClientSession session, List<String> endpoints, Supplier<ClientCall> context) {
-        this(session, endpoints, context, false, DEFAULT_LIMIT);
+        this(session, endpoints, context, false, DEFAULT_TIMEOUT);
     }
 
     /// The metadata with which each member checks a password itself, for when there is no quorum
     /// for a login.
-    public static Map<String, String> password(String user, String password) {
+    public static Map<String, String> passwordMetadata(String user, String password) {
         return Map.of("authorization", "Basic " + Base64.getEncoder().encodeToString(
                 (user + ":" + password).getBytes(StandardCharsets.UTF_8)));
     }
@@ -74,20 +74,20 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     ///     not having answered
     /// @throws KvException if the members cannot be listed, or if none answers and one refuses the
     ///     caller or the request
-    public <R, T> Answers<T> askAll(
+    public <R, T> MemberAnswers<T> askAll(
             String name, Object request, Class<R> type, BiFunction<String, R, T> convert) {
         return ask(_ -> true, name, request,
                 (member, json) -> convert.apply(member, ReportJson.read(json, type)));
     }
 
     /// Like [#askAll] without a request, but asks only the members with certain ids.
-    public <R, T> Answers<T> askSome(
+    public <R, T> MemberAnswers<T> askSome(
             LongPredicate ids, String name, Class<R> type, BiFunction<String, R, T> convert) {
         return ask(ids, name, NO_REQUEST,
                 (member, json) -> convert.apply(member, ReportJson.read(json, type)));
     }
 
-    private <T> Answers<T> ask(LongPredicate ids, String name, Object request,
+    private <T> MemberAnswers<T> ask(LongPredicate ids, String name, Object request,
             BiFunction<String, String, T> parse) {
         ClientCall call = context.get();
         List<Member> members = members(call).stream().filter(member -> ids.test(member.getID()))
@@ -96,24 +96,25 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 start(() -> parse.apply(name(member), ask(member, name, request, call)))).toList();
         asked.forEach(one -> one.whenComplete((_, failure) -> {
             if (failure == null || refusal(failure).status() != StatusCode.UNAVAILABLE) {
-                asked.forEach(other -> other.orTimeout(AFTER_FIRST_MS, TimeUnit.MILLISECONDS));
+                asked.forEach(other ->
+                        other.orTimeout(STRAGGLER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
             }
         }));
-        List<Answer<T>> answers = new ArrayList<>();
+        List<MemberAnswer<T>> answers = new ArrayList<>();
         List<KvException> refusals = new ArrayList<>();
         for (Member member : members) {
             answers.add(asked.get(answers.size()).handle((value, failure) -> {
                 Optional<KvException> refusal =
                         Optional.ofNullable(failure).map(MemberCalls::refusal);
-                refusal.filter(MemberCalls::aboutCall).ifPresent(refusals::add);
-                return new Answer<>(member.getID(), name(member), Optional.ofNullable(value),
+                refusal.filter(MemberCalls::isCallersFault).ifPresent(refusals::add);
+                return new MemberAnswer<>(member.getID(), name(member), Optional.ofNullable(value),
                         refusal.map(MemberCalls::reason));
             }).join());
         }
-        if (logsInAgain && refusals.stream().anyMatch(MemberCalls::unknownToken)) {
+        if (logsInAgain && refusals.stream().anyMatch(MemberCalls::isUnknownToken)) {
             throw new KvException(ErrorCode.INVALID_AUTH_TOKEN);
         }
-        var all = new Answers<>(List.copyOf(answers));
+        var all = new MemberAnswers<>(List.copyOf(answers));
         if (all.values().isEmpty() && !refusals.isEmpty()) {
             throw refusals.getFirst();
         }
@@ -123,7 +124,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     /// Lists the members. With a password, it uses kvd's HTTP call: etcd lists its members only
     /// through gRPC, which takes no password.
     private List<Member> members(ClientCall call) {
-        Supplier<ClientCall> limited = () -> ClientCall.within(limit).with(call.metadata());
+        Supplier<ClientCall> limited = () -> ClientCall.within(timeout).with(call.metadata());
         if (call.metadata("authorization").isEmpty() || endpoints.isEmpty()) {
             return new Caller(session.services(), limited).ask(ClusterService.class,
                     ClusterService::memberList, MemberListRequest.getDefaultInstance())
@@ -135,7 +136,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 .whenComplete((members, failure) -> {
                     if (failure == null) {
                         first.complete(members);
-                    } else if (left.decrementAndGet() == 0 || aboutCall(refusal(failure))) {
+                    } else if (left.decrementAndGet() == 0 || isCallersFault(refusal(failure))) {
                         first.completeExceptionally(failure);
                     }
                 }));
@@ -163,14 +164,14 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
         List<String> urls = new ArrayList<>(member.getClientURLsList());
         endpoints.stream().filter(endpoint -> !urls.contains(endpoint)).forEach(urls::add);
         String path = "/kvd/" + name + "?member=" + Long.toHexString(member.getID());
-        ClientCall limited = ClientCall.within(limit).with(call.metadata());
+        ClientCall limited = ClientCall.within(timeout).with(call.metadata());
         KvException first = null;
         for (String url : urls) {
             try {
                 return session.post(url, path, ReportJson.text(request), limited);
             } catch (KvException refusal) {
-                first = first == null || aboutCall(refusal) ? refusal : first;
-                if (aboutCall(refusal) || limited.deadlineNs() - System.nanoTime() <= 0) {
+                first = first == null || isCallersFault(refusal) ? refusal : first;
+                if (isCallersFault(refusal) || limited.deadlineNs() - System.nanoTime() <= 0) {
                     break;
                 }
             }
@@ -190,17 +191,17 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 : new KvException(StatusCode.UNKNOWN, "its answer cannot be read");
     }
 
-    private static boolean aboutCall(KvException refusal) {
+    private static boolean isCallersFault(KvException refusal) {
         return refusal.status() == StatusCode.INVALID_ARGUMENT
-                || refusal.code().filter(ABOUT_CALLER::contains).isPresent();
+                || refusal.code().filter(AUTH_ERRORS::contains).isPresent();
     }
 
-    private static boolean unknownToken(KvException refusal) {
+    private static boolean isUnknownToken(KvException refusal) {
         return refusal.code().equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN));
     }
 
     private static String reason(KvException refusal) {
-        if (unknownToken(refusal)) {
+        if (isUnknownToken(refusal)) {
             return "it does not know your login; log in again";
         }
         return refusal.status() == StatusCode.UNIMPLEMENTED

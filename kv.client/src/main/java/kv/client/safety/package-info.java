@@ -1,6 +1,6 @@
 /// Whether the data of a cluster is safe: its continuous backup, and damage that members report.
 ///
-/// Start with [Safety], which asks the members. [Backup] judges the age of the backup.
+/// Start with [DataSafety], which asks the members. [BackupStatus] judges the age of the backup.
 ///
 /// Not here: the state of members and alarms (`kv.client.cluster`).
 package kv.client.safety;

@@ -1,4 +1,5 @@
-/// Who uses a cluster, and how much: [Clients] and [SlowGroups]. Only root may read them.
+/// Who uses a cluster, and how much: [ClientTraffic] and [SlowRequestSummary]. Only root may read
+/// them.
 ///
 /// Not here: how much is stored (`kv.client.usage`).
 package kv.client.traffic;

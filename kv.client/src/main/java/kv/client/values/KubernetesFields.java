@@ -21,11 +21,12 @@ final class KubernetesFields {
 
     private static final int MAX_DEPTH = 20;
     /// The end of the year 9999, in seconds since 1970.
-    private static final long MAX_SECONDS = 253_402_300_799L;
+    private static final long MAX_EPOCH_SECONDS = 253_402_300_799L;
     /// Message fields that Kubernetes' JSON inlines into their parent.
-    private static final Set<String> INLINE = Set.of("volumeSource", "persistentVolumeSource",
-            "localObjectReference", "handler", "ephemeralContainerCommon", "ingressRuleValue",
-            "rule", "ruleWithOperations", "deviceConfiguration");
+    private static final Set<String> INLINED_FIELDS =
+            Set.of("volumeSource", "persistentVolumeSource",
+                    "localObjectReference", "handler", "ephemeralContainerCommon",
+                    "ingressRuleValue", "rule", "ruleWithOperations", "deviceConfiguration");
 
     private KubernetesFields() {
     }
@@ -35,7 +36,7 @@ final class KubernetesFields {
     static Map<String, Object> of(Message message) {
         var fields = new TreeMap<String, Object>();
         message.getAllFields().forEach((field, value) -> {
-            if (value instanceof Message inner && INLINE.contains(field.getName())) {
+            if (value instanceof Message inner && INLINED_FIELDS.contains(field.getName())) {
                 fields.putAll(of(inner));
             } else if (!UnsetFields.isUnset(field, value)) {
                 fields.put(field.getName(), field.isMapField() ? map(value) : value(value));
@@ -43,7 +44,7 @@ final class KubernetesFields {
         });
         fields.values().removeIf(""::equals);
         message.getUnknownFields().asMap().forEach(
-                (number, field) -> fields.put("field" + number, plain(field, 1)));
+                (number, field) -> fields.put("field" + number, convertUnknown(field, 1)));
         return fields;
     }
 
@@ -73,14 +74,14 @@ final class KubernetesFields {
             case "IntOrString" -> field(message, (long) field(message, 1) == 0 ? 2 : 3);
             case "FieldsV1", "RawExtension", "JSON" -> ValueForms.parsed(
                     (ByteString) field(message, 1)).map(ValueForms::plain)
-                    .orElseGet(() -> plain((ByteString) field(message, 1), 1));
+                    .orElseGet(() -> convertUnknown((ByteString) field(message, 1), 1));
             default -> of(message);
         };
     }
 
     /// Formats a timestamp; empty if it is outside the years 1970 to 9999.
     private static String time(long seconds, int nanos) {
-        return seconds < 0 || seconds > MAX_SECONDS ? ""
+        return seconds < 0 || seconds > MAX_EPOCH_SECONDS ? ""
                 : Instant.ofEpochSecond(seconds, nanos).toString();
     }
 
@@ -90,18 +91,18 @@ final class KubernetesFields {
     }
 
     /// Converts a field without a known name. A field that occurs several times becomes a list.
-    private static Object plain(Field field, int depth) {
+    private static Object convertUnknown(Field field, int depth) {
         List<Object> values = new ArrayList<>();
         values.addAll(field.getVarintList());
         values.addAll(field.getFixed32List());
         values.addAll(field.getFixed64List());
-        field.getLengthDelimitedList().forEach(bytes -> values.add(plain(bytes, depth)));
+        field.getLengthDelimitedList().forEach(bytes -> values.add(convertUnknown(bytes, depth)));
         return values.size() == 1 ? values.getFirst() : values;
     }
 
     /// Protobuf's wire format does not say whether bytes are text or a message. Text is tried
     /// first, because a message rarely consists of printable characters.
-    private static Object plain(ByteString bytes, int depth) {
+    private static Object convertUnknown(ByteString bytes, int depth) {
         if (ValueForms.isPrintable(bytes)) {
             return bytes.toStringUtf8();
         }
@@ -110,7 +111,7 @@ final class KubernetesFields {
             if (depth < MAX_DEPTH && !fields.asMap().isEmpty()) {
                 var message = new LinkedHashMap<String, Object>();
                 fields.asMap().forEach((number, field) ->
-                        message.put("field" + number, plain(field, depth + 1)));
+                        message.put("field" + number, convertUnknown(field, depth + 1)));
                 return message;
             }
         } catch (InvalidProtocolBufferException e) {

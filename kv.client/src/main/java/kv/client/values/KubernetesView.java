@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 public final class KubernetesView {
 
     private static final String METADATA = "metadata";
-    private static final String MANAGED = "managedFields";
+    private static final String MANAGED_FIELDS = "managedFields";
     /// Fields that change whenever others do, and are therefore reported only if no other field has
     /// changed.
-    private static final List<String> BOOKKEEPING =
+    private static final List<String> BOOKKEEPING_PATHS =
             List.of("metadata.generation", "metadata.managedFields");
 
     private final Map<?, ?> fields;
@@ -34,10 +34,10 @@ public final class KubernetesView {
     /// `managedFields`.
     public static Optional<KubernetesView> of(ByteString value) {
         return ofProtobuf(value).or(() -> Optional.of(value)
-                .filter(json -> json.toString(StandardCharsets.ISO_8859_1).contains(MANAGED))
+                .filter(json -> json.toString(StandardCharsets.ISO_8859_1).contains(MANAGED_FIELDS))
                 .flatMap(ValueForms::parsed).filter(JsonElement::isJsonObject)
                 .map(json -> new KubernetesView((Map<?, ?>) ValueForms.plain(json)))
-                .filter(KubernetesView::isFolded));
+                .filter(KubernetesView::hasManagedFields));
     }
 
     /// Decodes a value; empty unless it has Kubernetes' protobuf format.
@@ -45,8 +45,9 @@ public final class KubernetesView {
         return KubernetesObject.decode(value).map(KubernetesView::new);
     }
 
-    boolean isFolded() {
-        return fields.get(METADATA) instanceof Map<?, ?> metadata && metadata.containsKey(MANAGED);
+    boolean hasManagedFields() {
+        return fields.get(METADATA) instanceof Map<?, ?> metadata
+                && metadata.containsKey(MANAGED_FIELDS);
     }
 
     /// Writes the object as YAML, with or without its `managedFields`.
@@ -54,7 +55,7 @@ public final class KubernetesView {
         Map<Object, Object> shown = new LinkedHashMap<>(fields);
         if (!managedFields && fields.get(METADATA) instanceof Map<?, ?> all) {
             Map<?, ?> metadata = new LinkedHashMap<>(all);
-            metadata.remove(MANAGED);
+            metadata.remove(MANAGED_FIELDS);
             shown.put(METADATA, metadata);
         }
         return YamlText.of(shown);
@@ -65,7 +66,8 @@ public final class KubernetesView {
     public List<String> changesSince(KubernetesView earlier) {
         List<String> all = changes("", earlier.fields, fields)
                 .sorted(Comparator.comparing(path -> path.startsWith(METADATA))).toList();
-        List<String> telling = all.stream().filter(path -> !BOOKKEEPING.contains(path)).toList();
+        List<String> telling =
+                all.stream().filter(path -> !BOOKKEEPING_PATHS.contains(path)).toList();
         return telling.isEmpty() ? all : telling;
     }
 
@@ -76,7 +78,7 @@ public final class KubernetesView {
                             before.get(name), after.get(name)));
         }
         if (from instanceof List<?> before && to instanceof List<?> after
-                && before.size() == after.size() && !BOOKKEEPING.contains(path)) {
+                && before.size() == after.size() && !BOOKKEEPING_PATHS.contains(path)) {
             return IntStream.range(0, after.size()).boxed()
                     .flatMap(i -> changes(path + "[" + i + "]", before.get(i), after.get(i)));
         }

@@ -52,7 +52,7 @@ public final class ValueForms {
         if (value.size() <= MAX_PARSED_BYTES) {
             KubernetesView.of(value).ifPresent(object -> {
                 forms.put("Kubernetes", object.yaml(false));
-                if (object.isFolded()) {
+                if (object.hasManagedFields()) {
                     forms.put("With managedFields", object.yaml(true));
                 }
             });

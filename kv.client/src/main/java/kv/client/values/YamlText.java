@@ -16,7 +16,7 @@ final class YamlText extends StandardRepresenter {
 
     private static final DumpSettings SETTINGS =
             DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build();
-    private static final Pattern NO_TEXT = Pattern.compile("""
+    private static final Pattern NON_STRING_SCALAR = Pattern.compile("""
             y | n | yes | no | on | off | true | false | null | ~ | = | <<
             | [-+]? ( 0[xob][-+0-9a-f_]++ | \\.inf | \\.nan )
             | [-+]? [0-9_:]*+ ( \\.[0-9_]*+ )? ( (?<=[0-9_.]) e[-+]?[0-9_]++ )?
@@ -41,7 +41,7 @@ final class YamlText extends StandardRepresenter {
             return super.representScalar(tag, value.replaceFirst("E|$", ".0$0"), style);
         }
         boolean quoted = tag.equals(Tag.STR)
-                && (NO_TEXT.matcher(value).matches() || LINE_END.matcher(value).find());
+                && (NON_STRING_SCALAR.matcher(value).matches() || LINE_END.matcher(value).find());
         return super.representScalar(tag, value, quoted ? ScalarStyle.DOUBLE_QUOTED : style);
     }
 }

@@ -14,11 +14,11 @@ import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
-import kv.client.cluster.Learning;
+import kv.client.cluster.LearnerState;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Backup;
-import kv.client.safety.Safety;
+import kv.client.safety.BackupStatus;
+import kv.client.safety.DataSafety;
 import org.junit.jupiter.api.Test;
 
 class AdvisorTest {
@@ -46,7 +46,7 @@ class AdvisorTest {
         }
         return new Evidence(new ClusterView(Optional.empty(), 7, 1, 1, 2, 3, members, List.of(),
                 new ClusterView.Read(Optional.empty(), 500)), scrapes, checksRights, NOW,
-                Safety.UNKNOWN);
+                DataSafety.UNKNOWN);
     }
 
     /// Evidence about one member on a loopback address.
@@ -94,7 +94,7 @@ class AdvisorTest {
         MemberView late = member(0xac, true, LOCAL, STATUS.toBuilder().setRaftIndex(500).build());
         var replica = new MemberView(0xaa, "r", true, List.of(LOCAL), Optional.of(STATUS),
                 Optional.empty(),
-                Optional.of(new Learning("replica", "", "", OptionalLong.empty())));
+                Optional.of(new LearnerState("replica", "", "", OptionalLong.empty())));
         Evidence evidence =
                 evidence(List.of(voter(1, LOCAL), replica, ready, late), Optional.empty());
         assertAdvice(Level.TIP, "The learner m171", evidence);
@@ -130,10 +130,10 @@ class AdvisorTest {
                 kvd_backup_writing 1
                 """);
         assertEquals(List.of(), Advisor.advise(old));
-        var failing = new Backup(
+        var failing = new BackupStatus(
                 true, Optional.of(Duration.ofSeconds(9)), Duration.ofSeconds(5), 7, "full", false);
         assertAdvice(Level.WARNING, "The backup fails", new Evidence(old.view(), old.metrics(),
-                old.checksRights(), NOW, new Safety(Optional.of(failing), List.of())));
+                old.checksRights(), NOW, new DataSafety(Optional.of(failing), List.of())));
     }
 
     @Test

@@ -23,7 +23,7 @@ class EtcdctlJsonTest {
             "{'header':{'revision':3},'kvs':[" + EMPTY + "," + RED + "],'count':2}";
     private static final String BARE = "{'key':'L2Ji','value':'cmVk'}";
 
-    private static List<String> read(String file, Encoding... stated) throws IOException {
+    private static List<String> read(String file, RecordEncoding... stated) throws IOException {
         var reader = new ExportReader(
                 new StringReader(file.replace('\'', '"')), Stream.of(stated).findFirst());
         List<String> pairs = new ArrayList<>();
@@ -59,8 +59,8 @@ class EtcdctlJsonTest {
         assertRefused("--base64", BARE);
         assertRefused("--base64", "{'key':'AAAAAAAB','value':'aGVsbG8='}");
         assertRefused("--base64", RED + "{'key':'a','value':'b'}");
-        assertEquals(List.of("/bb=red 0"), read(BARE, Encoding.BASE64));
-        assertEquals(List.of("L2Ji=cmVk 0"), read(BARE, Encoding.TEXT));
+        assertEquals(List.of("/bb=red 0"), read(BARE, RecordEncoding.BASE64));
+        assertEquals(List.of("L2Ji=cmVk 0"), read(BARE, RecordEncoding.TEXT));
     }
 
     @Test
@@ -84,7 +84,7 @@ class EtcdctlJsonTest {
         }
         String consul = "{'key':'app/db','flags':0,'value':'cmVk'}";
         assertEquals(List.of("app/db=red 0"), read(consul.replace("value", "value_base64")));
-        assertEquals(List.of("app/db=cmVk 0"), read(consul, Encoding.TEXT));
+        assertEquals(List.of("app/db=cmVk 0"), read(consul, RecordEncoding.TEXT));
         assertEquals(List.of("app/db=true 0"), read(consul.replace("cmVk", "true")));
     }
 

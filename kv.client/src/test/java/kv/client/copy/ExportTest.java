@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,12 +208,12 @@ class ExportTest {
     @Test
     void refusesOtherEncodings() {
         byte[] file = "\n{\"key\":\"a\",\"value\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
-        assertEquals(SavedText.DAMAGED + " (line 2)",
+        assertEquals(TextFileReader.INVALID_UTF8_MESSAGE + " (line 2)",
                 assertThrows(IOException.class, () -> saved(file).next()).getMessage());
     }
 
     private static ExportReader saved(byte[] file) throws IOException {
-        return new ExportReader(SavedText.of(new ByteArrayInputStream(file)));
+        return new ExportReader(TextFileReader.of(new ByteArrayInputStream(file)));
     }
 
     @Test

@@ -71,8 +71,8 @@ class FolderHistoryTest {
         Services services = Services.none().with(KvService.class, (KvService) kv)
                 .with(WatchService.class, (_, replies) -> watch(replies));
         return FolderHistory.read(new Caller(services, ClientCall::unlimited),
-                KeyRange.prefix(ByteString.EMPTY), new Selection(Period.ALL, most, deletions),
-                _ -> { });
+                KeyRange.prefix(ByteString.EMPTY),
+                new Selection(RevisionPeriod.ALL, most, deletions), _ -> { });
     }
 
     @Test

@@ -21,25 +21,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RevisionTimesTest {
 
     private static final ZoneId ZONE = ZoneOffset.ofHours(1);
-    private static final MemberTimeline PRESENT =
+    private static final MemberRevisionTimes PRESENT =
             member("[5,0,3600000],[9,4799000,4800000],[12,5399000,5400000]");
-    private static final MemberTimeline AWAY = member("[5,0,3600000],[12,4200000,6000000]");
+    private static final MemberRevisionTimes AWAY = member("[5,0,3600000],[12,4200000,6000000]");
 
-    private static MemberTimeline member(String spans) {
-        return MemberTimeline.of(ReportJson.read(
+    private static MemberRevisionTimes member(String spans) {
+        return MemberRevisionTimes.of(ReportJson.read(
                 "{now:7200000,complete:7199000,spans:[" + spans + "]}", RevisionTimesReport.class));
     }
 
-    private static long revision(String moment, MemberTimeline... members) {
-        return Moment.parse(moment, ZONE).orElseThrow()
+    private static long revision(String moment, MemberRevisionTimes... members) {
+        return RevisionOrTime.parse(moment, ZONE).orElseThrow()
                 .revision(() -> new RevisionTimes(List.of(members), "m1: etcd"));
     }
 
-    private static String refusal(String moment, MemberTimeline... members) {
+    private static String refusal(String moment, MemberRevisionTimes... members) {
         return assertThrows(KvException.class, () -> revision(moment, members)).getMessage();
     }
 
-    private static Optional<String> time(long revision, MemberTimeline... members) {
+    private static Optional<String> time(long revision, MemberRevisionTimes... members) {
         return new RevisionTimes(List.of(members), "").timeOf(revision)
                 .map(time -> time.inWords(ZONE));
     }
@@ -73,7 +73,7 @@ class RevisionTimesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "7x", "25:00", "2026-13-01", "--5m", "9999999999999999999"})
     void refusesOtherText(String text) {
-        assertEquals(Optional.empty(), Moment.parse(text, ZONE));
+        assertEquals(Optional.empty(), RevisionOrTime.parse(text, ZONE));
     }
 
     @Test
@@ -85,7 +85,7 @@ class RevisionTimesTest {
         for (int i = 0; i < 5_000; i++) {
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(8), 0, parts.size()).forEach(n -> text.append(parts.get(n)));
-            found += Moment.parse(text.toString(), ZONE).isPresent() ? 1 : 0;
+            found += RevisionOrTime.parse(text.toString(), ZONE).isPresent() ? 1 : 0;
         }
         assertTrue(found > 0);
     }

@@ -21,7 +21,7 @@ class KeySearchTest {
         while (search.hasMore()) {
             search.next(2).forEach(key -> found.add(key.toStringUtf8()));
         }
-        assertEquals(505, search.searched());
+        assertEquals(505, search.searchedCount());
         return found;
     }
 

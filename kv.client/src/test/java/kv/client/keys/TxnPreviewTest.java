@@ -63,13 +63,13 @@ class TxnPreviewTest {
     @Test
     void hasTheOperationsOfTheBranchThatWouldRun() {
         TxnPreview success = preview(true, new Detail(3, true, true));
-        assertTrue(success.holds());
-        assertEquals(List.of(found(A)), success.compared());
+        assertTrue(success.comparisonsHold());
+        assertEquals(List.of(found(A)), success.comparedValues());
         assertEquals(List.of(new Step(PUT, found(B))), success.steps());
 
         TxnPreview failure = preview(false, new Detail(3, true, false));
-        assertFalse(failure.holds());
-        assertEquals(List.of(), failure.compared());
+        assertFalse(failure.comparisonsHold());
+        assertEquals(List.of(), failure.comparedValues());
         assertEquals(List.of(new Step(DELETE, found(B))), failure.steps());
     }
 }

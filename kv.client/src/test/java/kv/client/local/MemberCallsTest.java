@@ -20,10 +20,10 @@ import kv.client.audit.AuditEntry;
 import kv.client.audit.AuditTrail;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
-import kv.client.limit.Limits;
-import kv.client.safety.Safety;
-import kv.client.traffic.Clients;
-import kv.client.traffic.SlowGroups;
+import kv.client.limit.ClusterLimits;
+import kv.client.safety.DataSafety;
+import kv.client.traffic.ClientTraffic;
+import kv.client.traffic.SlowRequestSummary;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class MemberCallsTest implements ClientSession {
     /// JSON, its future or a refusal, by URL and member id.
     private final Map<String, Object> responses = new HashMap<>();
     private final MemberCalls calls = new MemberCalls(this, List.of("dead", "tunnel"),
-            () -> ClientCall.unlimited().with(MemberCalls.password("root", "pw")));
+            () -> ClientCall.unlimited().with(MemberCalls.passwordMetadata("root", "pw")));
 
     @Override
     public String post(String endpoint, String path, String json, ClientCall call) {
@@ -65,18 +65,18 @@ class MemberCallsTest implements ClientSession {
         responses.put("a a", clients(10, 100, 1));
         responses.put("tunnel b", clients(20, 100, 2));
         responses.put("c c", new KvException(StatusCode.UNIMPLEMENTED, "404"));
-        Clients clients = Clients.read(calls);
-        assertEquals(new Clients.Table(List.of(new Clients.Row(
+        ClientTraffic clients = ClientTraffic.read(calls);
+        assertEquals(new ClientTraffic.Table(List.of(new ClientTraffic.Row(
                 "/p/", 15, 0, 1536, 0, 0, 3, "u", "h", List.of("m1", "m2"))), 1.5),
                 clients.prefixes());
-        assertTrue(clients.unknown().toString().startsWith("[m3: it runs etcd"));
+        assertTrue(clients.missingAnswers().toString().startsWith("[m3: it runs etcd"));
     }
 
     @Test
     void aRefusedCallerGetsTheRefusalAndNoEmptyReport() {
         responses.put("b b", new KvException(ErrorCode.PERMISSION_DENIED));
         assertEquals(Optional.of(ErrorCode.PERMISSION_DENIED),
-                assertThrows(KvException.class, () -> Clients.read(calls)).code());
+                assertThrows(KvException.class, () -> ClientTraffic.read(calls)).code());
     }
 
     @Test
@@ -85,7 +85,8 @@ class MemberCallsTest implements ClientSession {
         var hung = new CompletableFuture<String>();
         responses.putAll(Map.of("a a", hung, "b b", clients(1, 1, 1), "c c", clients(1, 1, 1)));
         assertEquals(
-                List.of(new Unknown("m1", "no response in time")), Clients.read(calls).unknown());
+                List.of(new MissingAnswer("m1", "no response in time")),
+                ClientTraffic.read(calls).missingAnswers());
         hung.complete("{}");
     }
 
@@ -94,11 +95,11 @@ class MemberCallsTest implements ClientSession {
         String slow = "{dropped:1,groups:[{call:'KV/Put',prefix:'/p/',user:'u',address:'h',count:2,"
                 + "longest_ns:5,latest:'2026-01-01T00:00:00Z',stages_ns:{waiting:1,apply:7}}]}";
         responses.putAll(Map.of("a a", slow, "b b", slow.replace("ns:5", "ns:6")));
-        SlowGroups.Group group = SlowGroups.read(calls).groups().getFirst();
+        SlowRequestSummary.Group group = SlowRequestSummary.read(calls).groups().getFirst();
         assertEquals(List.of(4L, 16L, 6L, 14L), List.of(group.count(), group.total().toNanos(),
                 group.longest().toNanos(), group.stages().get("apply").toNanos()));
-        assertEquals(List.of(new Unknown("m3", "no response at c")),
-                SlowGroups.read(calls).unknown());
+        assertEquals(List.of(new MissingAnswer("m3", "no response at c")),
+                SlowRequestSummary.read(calls).missingAnswers());
     }
 
     @Test
@@ -118,14 +119,15 @@ class MemberCallsTest implements ClientSession {
         String whole = clients(1, 1, 1)
                 .replaceFirst("\\{", "{groups:[],dropped:0,records:[],lost:0,limits:[],");
         responses.putAll(Map.of("a a", whole, "b b", answer, "c c", whole));
-        List<Unknown> unknown = List.of(new Unknown("m2", "its answer cannot be read"));
-        assertEquals(unknown, Clients.read(calls).unknown());
-        assertEquals(unknown, SlowGroups.read(calls).unknown());
-        assertEquals(unknown, AuditTrail.latest(calls, 9).unknown());
-        assertEquals(unknown, Limits.read(calls).unknown());
+        List<MissingAnswer> unknown = List.of(new MissingAnswer("m2", "its answer cannot be read"));
+        assertEquals(unknown, ClientTraffic.read(calls).missingAnswers());
+        assertEquals(unknown, SlowRequestSummary.read(calls).missingAnswers());
+        assertEquals(unknown, AuditTrail.latest(calls, 9).missingAnswers());
+        assertEquals(unknown, ClusterLimits.read(calls).missingAnswers());
         var leader = new MemberView(0xb, "m2", false, List.of("b"),
                 Optional.of(StatusResponse.getDefaultInstance()), Optional.empty());
-        assertEquals(Safety.UNKNOWN, Safety.read(calls, new ClusterView(Optional.empty(), 1, 0xb,
+        assertEquals(DataSafety.UNKNOWN,
+                DataSafety.read(calls, new ClusterView(Optional.empty(), 1, 0xb,
                 0xb, 1, 1, List.of(leader), List.of(), new ClusterView.Read(Optional.empty(), 0))));
     }
 

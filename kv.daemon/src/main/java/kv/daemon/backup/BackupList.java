@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.HistoryLineage;
 import kv.member.backup.archive.HistorySuccession;
-import kv.member.backup.archive.Lineage;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.PieceOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -37,14 +37,15 @@ final class BackupList implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (BackupTarget target = source.open(providers, err)) {
-            Archive archive = new Archive(target);
+            BackupArchive archive = new BackupArchive(target);
             oldestFirst(archive, source.select(archive.histories()))
                     .forEach(history -> print(archive, history));
         }
         return 0;
     }
 
-    private static List<History> oldestFirst(Archive archive, List<History> histories) {
+    private static List<BackupHistory> oldestFirst(BackupArchive archive,
+            List<BackupHistory> histories) {
         try {
             return HistorySuccession.read(archive, histories).oldestFirst();
         } catch (IOException _) {
@@ -53,38 +54,38 @@ final class BackupList implements Callable<Integer> {
     }
 
     /// Names a snapshot and its writer for the operator, and says if it is withdrawn.
-    static String describe(Archive archive, History history, Piece snapshot) {
+    static String describe(BackupArchive archive, BackupHistory history, BackupPiece snapshot) {
         Optional<Long> writerId;
         try {
             writerId = archive.writerId(snapshot);
         } catch (IOException _) {
             writerId = Optional.empty(); // reported when the snapshot's content is read
         }
-        return (history.withdrawn().contains(snapshot) ? "withdrawn " : "") + "snapshot of "
-                + snapshot.end()
+        return (history.withdrawnSnapshots().contains(snapshot) ? "withdrawn " : "")
+                + "snapshot of " + snapshot.endMoment()
                 + writerId.map(id -> ", written by member " + Long.toHexString(id)).orElse("");
     }
 
-    private void print(Archive archive, History history) {
-        Optional<Origin> writer = writer(archive, history);
+    private void print(BackupArchive archive, BackupHistory history) {
+        Optional<PieceOrigin> writer = latestOrigin(archive, history);
         out.println("history " + history.id() + writer
                 .map(origin -> " of cluster " + Long.toHexString(origin.clusterId())).orElse(""));
         writer.map(origin -> origin.notes().lineage())
-                .filter(lineage -> lineage.kind() != Lineage.Kind.UNKNOWN)
+                .filter(lineage -> lineage.kind() != HistoryLineage.Kind.UNKNOWN)
                 .ifPresent(lineage -> out.println("  " + lineage));
         out.println("  snapshots: " + history.snapshots().size() + ", pieces of the log: "
                 + history.logs().size());
         history.snapshots()
                 .forEach(snapshot -> out.println("  " + describe(archive, history, snapshot)));
-        for (History.Span span : history.withoutWithdrawn().spans()) {
+        for (BackupHistory.RestorableSpan span : history.withoutWithdrawn().spans()) {
             out.println("  from " + span.from());
             out.println("  to   " + span.to());
         }
         history.gaps().forEach(gap ->
-                out.println("  missing: entries " + gap.first() + " to " + gap.last()));
+                out.println("  missing: entries " + gap.firstIndex() + " to " + gap.lastIndex()));
     }
 
-    private Optional<Origin> writer(Archive archive, History history) {
+    private Optional<PieceOrigin> latestOrigin(BackupArchive archive, BackupHistory history) {
         try {
             return Optional.of(archive.header(history.pieces().toList().getLast()).origin());
         } catch (IOException unreadable) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
 import kv.daemon.backup.progress.ProgressLines;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.HistorySuccession;
-import kv.member.backup.archive.Piece;
-import kv.member.backup.archive.Removal;
+import kv.member.backup.archive.PieceRemover;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         + " --yes, only shows what would be deleted.")
 final class BackupPrune implements Callable<Integer> {
 
-    private static final int PROGRESS_STEP = 1000;
+    private static final int PROGRESS_STEP_PIECES = 1000;
 
     private final Providers providers;
     private final PrintStream out;
@@ -52,13 +52,14 @@ final class BackupPrune implements Callable<Integer> {
         if (!source.namesHistory()) {
             throw SnapshotFailure.arguments("give --history; kvd backup list shows the ids");
         }
-        Optional<Long> keptFromMs = before.map(text -> GoalOptions.millis("--before", text));
+        Optional<Long> keptFromMs =
+                before.map(text -> RestoreGoalOptions.parseTimeMs("--before", text));
         try (BackupTarget target = source.open(providers, err)) {
-            Archive archive = new Archive(target);
-            List<Piece> pieces = plan(archive, keptFromMs);
+            BackupArchive archive = new BackupArchive(target);
+            List<BackupPiece> pieces = plan(archive, keptFromMs);
             for (int i = 0; confirmed && i < pieces.size(); i++) {
                 archive.delete(pieces.get(i));
-                if ((i + 1) % PROGRESS_STEP == 0) {
+                if ((i + 1) % PROGRESS_STEP_PIECES == 0) {
                     err.println("deleted " + (i + 1) + " of " + pieces.size() + " pieces");
                 }
             }
@@ -67,20 +68,23 @@ final class BackupPrune implements Callable<Integer> {
         return 0;
     }
 
-    private List<Piece> plan(Archive archive, Optional<Long> keptFromMs) throws IOException {
-        List<Piece> pieces =
+    private List<BackupPiece> plan(BackupArchive archive, Optional<Long> keptFromMs)
+            throws IOException {
+        List<BackupPiece> pieces =
                 keptFromMs.isEmpty() ? allPieces(archive) : piecesBefore(archive, keptFromMs.get());
-        long snapshots = pieces.stream().filter(one -> one.kind() == Piece.Kind.SNAPSHOT).count();
+        long snapshots =
+                pieces.stream().filter(one -> one.kind() == BackupPiece.Kind.SNAPSHOT).count();
         out.println("  to delete: snapshots: " + snapshots + ", pieces of the log: "
                 + (pieces.size() - snapshots));
         return pieces;
     }
 
-    /// Lists all pieces of the selected history in the safe deletion order of a [Removal]. Also
-    /// includes the log pieces of hours that the catalog misses because their first piece is gone.
-    private List<Piece> allPieces(Archive archive) throws IOException {
-        List<History> all = archive.histories();
-        History history = source.select(all).getFirst();
+    /// Lists all pieces of the selected history in the safe deletion order of a [PieceRemover].
+    /// Also includes the log pieces of hours that the catalog misses because their first piece is
+    /// gone.
+    private List<BackupPiece> allPieces(BackupArchive archive) throws IOException {
+        List<BackupHistory> all = archive.histories();
+        BackupHistory history = source.select(all).getFirst();
         out.println("history " + history.id() + " keeps nothing");
         if (HistorySuccession.read(archive, all).oldestFirst().stream()
                 .dropWhile(one -> one != history).skip(1)
@@ -89,21 +93,24 @@ final class BackupPrune implements Callable<Integer> {
                     + " this one, it has no backup until it has stored a new snapshot");
         }
         return history.pieces()
-                .sorted(Comparator.comparing(one -> one.kind() == Piece.Kind.FIRST_LOG_OF_HOUR))
+                .sorted(Comparator.comparing(one ->
+                        one.kind() == BackupPiece.Kind.FIRST_LOG_OF_HOUR))
                 .toList();
     }
 
-    private List<Piece> piecesBefore(Archive archive, long keptFromMs) throws IOException {
-        History history = source.select(archive.catalog()).getFirst();
-        Piece base = history.withoutWithdrawn().snapshotAtTime(keptFromMs).orElseThrow(() ->
+    private List<BackupPiece> piecesBefore(BackupArchive archive, long keptFromMs)
+            throws IOException {
+        BackupHistory history = source.select(archive.catalog()).getFirst();
+        BackupPiece base = history.withoutWithdrawn().snapshotAtTime(keptFromMs).orElseThrow(() ->
                 SnapshotFailure.because("history " + history.id() + " has no snapshot before"
-                        + " that time" + (history.withdrawn().isEmpty() ? "" : " that is not"
+                        + " that time"
+                        + (history.withdrawnSnapshots().isEmpty() ? "" : " that is not"
                         + " withdrawn") + ". Next: see kvd backup list."));
         archive.readSnapshot(base,
                 new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
-        out.println("history " + history.id() + " keeps the moments from " + base.end());
-        List<Piece> pieces = new ArrayList<>();
-        new Removal(archive, pieces::add).before(history, base, keptFromMs);
+        out.println("history " + history.id() + " keeps the moments from " + base.endMoment());
+        List<BackupPiece> pieces = new ArrayList<>();
+        new PieceRemover(archive, pieces::add).removeBefore(history, base, keptFromMs);
         return pieces;
     }
 }

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.progress.ProgressLines;
-import kv.member.backup.archive.ApplyInputs;
-import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.ApplySettings;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupExpiry;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.DamagedPiece;
-import kv.member.backup.archive.EntryChain;
-import kv.member.backup.archive.Expiry;
+import kv.member.backup.archive.EntryChainReader;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Piece;
 import kv.member.backup.archive.RestoreMark;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.offline.Replay;
+import kv.member.offline.EngineReplay;
 import kv.net.FileThreads;
 import kv.raft.model.InvariantError;
 import kv.store.bolt.BoltStreamReader;
@@ -33,17 +33,17 @@ import kv.store.wal.EncodedEntry;
 /// from the target, and applies the entries after it. Used once, by one thread.
 final class BackupReplay {
 
-    private static final long STEP_BYTES = 64L << 20;
+    private static final long PROGRESS_STEP_BYTES = 64L << 20;
 
-    private final Archive archive;
+    private final BackupArchive archive;
     private final RestorePoint point;
     private final PrintStream err;
     /// Ids of the members that wrote withdrawn snapshots. Their log entries are valid, but the
     /// revisions that they recorded come from their contradicted data, and are not checked.
-    private final Set<Long> contradictedIds = new HashSet<>();
+    private final Set<Long> contradictedMemberIds = new HashSet<>();
     /// The settings with which the previous log piece was applied; null before the first piece.
-    private ApplyInputs inputs;
-    private long unshownBytes;
+    private ApplySettings inputs;
+    private long unreportedBytes;
     private boolean checksRevisions = true;
     private Reached reached;
 
@@ -54,7 +54,7 @@ final class BackupReplay {
     }
 
     /// @param err receives progress and warnings
-    BackupReplay(Archive archive, RestorePoint point, PrintStream err) {
+    BackupReplay(BackupArchive archive, RestorePoint point, PrintStream err) {
         this.archive = archive;
         this.point = point;
         this.err = err;
@@ -68,16 +68,16 @@ final class BackupReplay {
     /// Restores the state into an empty storage engine, and syncs the engine.
     ///
     /// @param revisionBump as in [Restore.Plan]
-    void into(StorageEngine engine, long revisionBump) throws IOException {
-        Piece snapshot = loadNewestSnapshot(engine);
+    void restoreInto(StorageEngine engine, long revisionBump) throws IOException {
+        BackupPiece snapshot = loadNewestSnapshot(engine);
         Contents.check(engine);
-        reached = Replay.onLargeStack(() -> applyEntries(snapshot, engine));
+        reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
                 : RestoredRows.bumpedTo(Math.addExact(reached.revision(), revisionBump)),
                 reached.index()));
     }
 
-    /// The state that [#into] has reached.
+    /// The state that [#restoreInto] has reached.
     Reached reached() {
         return reached;
     }
@@ -89,8 +89,8 @@ final class BackupReplay {
 
     /// Loads the newest intact snapshot into the engine, and returns it. If a snapshot is damaged,
     /// an older one is used, and more entries are replayed.
-    private Piece loadNewestSnapshot(StorageEngine engine) throws IOException {
-        for (Piece snapshot : point.snapshots()) {
+    private BackupPiece loadNewestSnapshot(StorageEngine engine) throws IOException {
+        for (BackupPiece snapshot : point.snapshots()) {
             err.println("starting from the "
                     + BackupList.describe(archive, point.history(), snapshot));
             Optional<BoltStreamReader> intact = open(snapshot);
@@ -99,14 +99,14 @@ final class BackupReplay {
                 return snapshot;
             }
         }
-        requireNotExpired(point.snapshots().getFirst().last());
+        requireNotExpired(point.snapshots().getFirst().lastIndex());
         throw SnapshotFailure.because("history " + point.history().id() + " has no readable"
                 + " snapshot before this moment. Next: see kvd backup verify for the moments that"
                 + " can be reached; if they are in another history, choose it with --history.");
     }
 
     /// Reads the whole snapshot once, to detect damage before any row is loaded into the engine.
-    private Optional<BoltStreamReader> open(Piece snapshot) throws IOException {
+    private Optional<BoltStreamReader> open(BackupPiece snapshot) throws IOException {
         Iterator<String> passes = List.of("checked", "loaded").iterator();
         try {
             return Optional.of(BoltStreamReader.open(Path.of(snapshot.name()), out -> archive
@@ -117,44 +117,46 @@ final class BackupReplay {
         }
     }
 
-    private void load(BoltStreamReader rows, Piece snapshot, StorageEngine engine)
+    private void load(BoltStreamReader rows, BackupPiece snapshot, StorageEngine engine)
             throws IOException {
         EngineLoader loader = new EngineLoader(engine);
         try {
             rows.readRows(loader::row);
         } catch (DamagedPiece damaged) {
-            requireNotExpired(snapshot.last());
+            requireNotExpired(snapshot.lastIndex());
             throw damaged;
         }
-        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.last()));
+        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.lastIndex()));
     }
 
-    private Reached applyEntries(Piece snapshot, StorageEngine engine) {
-        Replay replay = new Replay(engine, MvccOptions.defaults().withValueCacheBytes(0));
-        EntryChain chain = archive.entriesAfter(
+    private Reached applyEntries(BackupPiece snapshot, StorageEngine engine) {
+        EngineReplay replay =
+                new EngineReplay(engine, MvccOptions.defaults().withValueCacheBytes(0));
+        EntryChainReader chain = archive.entriesAfter(
                 point.history(), snapshot, Optional.of(FileThreads.parallel("kvd-read")));
-        requireRecorded(List.of(snapshot.end()), replay);
+        requireRecordedRevision(List.of(snapshot.endMoment()), replay);
         try {
-            for (Piece withdrawn : point.excluded()) {
-                archive.writerId(withdrawn).ifPresent(contradictedIds::add);
+            for (BackupPiece withdrawn : point.excludedSnapshots()) {
+                archive.writerId(withdrawn).ifPresent(contradictedMemberIds::add);
             }
-            while (replay.index() < point.index() && replay.revision() < point.revision()) {
-                apply(chain.next().orElseThrow(() -> RestorePoint.unreachable(
-                        "the log ends early", point.history(), chain.reached())), replay);
+            while (replay.appliedIndex() < point.index() && replay.revision() < point.revision()) {
+                apply(chain.next().orElseThrow(() -> RestorePoint.unreachableFailure(
+                        "the log ends early", point.history(), chain.reachedMoment())), replay);
             }
         } catch (DamagedPiece damaged) {
-            requireNotExpired(chain.reached().index() + 1);
-            throw RestorePoint.unreachable(damaged.getMessage(), point.history(), chain.reached());
+            requireNotExpired(chain.reachedMoment().index() + 1);
+            throw RestorePoint.unreachableFailure(damaged.getMessage(), point.history(),
+                    chain.reachedMoment());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        replay.finish();
-        return new Reached(replay.index(), replay.revision());
+        replay.runPendingCompactions();
+        return new Reached(replay.appliedIndex(), replay.revision());
     }
 
     private void requireNotExpired(long index) {
         try {
-            if (new Expiry(archive).hasTaken(point.history(), index)) {
+            if (new BackupExpiry(archive).hasExpiredSince(point.history(), index)) {
                 throw SnapshotFailure.because("what this restore needs has expired meanwhile, and"
                         + " the retention has deleted it. Next: see kvd backup list for what is"
                         + " left.");
@@ -164,13 +166,13 @@ final class BackupReplay {
         }
     }
 
-    private void apply(LogPiece piece, Replay replay) {
+    private void apply(LogPiece piece, EngineReplay replay) {
         List<EncodedEntry> entries = piece.entries().stream()
                 .takeWhile(entry -> entry.index() <= point.index()).toList();
         try {
-            if (!piece.origin().inputs().equals(inputs)) {
-                inputs = piece.origin().inputs();
-                replay.use(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
+            if (!piece.origin().applySettings().equals(inputs)) {
+                inputs = piece.origin().applySettings();
+                replay.useSettings(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
                         ApplyRules.decode(inputs.assumedRules()));
             }
             replay.apply(entries, point.revision());
@@ -179,23 +181,23 @@ final class BackupReplay {
                     + " cannot apply (" + unknown.getMessage() + "). Next: restore with kvd "
                     + piece.origin().release() + ", which wrote it.");
         }
-        if (!contradictedIds.contains(piece.origin().memberId())) {
-            requireRecorded(piece.moments(), replay);
+        if (!contradictedMemberIds.contains(piece.origin().memberId())) {
+            requireRecordedRevision(piece.moments(), replay);
         }
-        unshownBytes += entries.stream().mapToLong(EncodedEntry::sizeBytes).sum();
-        if (unshownBytes >= STEP_BYTES) {
-            unshownBytes = 0;
+        unreportedBytes += entries.stream().mapToLong(EncodedEntry::sizeBytes).sum();
+        if (unreportedBytes >= PROGRESS_STEP_BYTES) {
+            unreportedBytes = 0;
             err.println("applied the entries up to " + (point.index() == Long.MAX_VALUE
                     ? "revision " + replay.revision() + " of " + point.revision()
-                    : replay.index() + " of " + point.index()));
+                    : replay.appliedIndex() + " of " + point.index()));
         }
     }
 
     /// Fails if the replay's revision differs from the one recorded for the same index. That
     /// happens if the snapshot or the log comes from a member with corrupt data.
-    private void requireRecorded(List<Moment> moments, Replay replay) {
-        for (Moment moment : moments) {
-            if (checksRevisions && moment.index() == replay.index()
+    private void requireRecordedRevision(List<BackupMoment> moments, EngineReplay replay) {
+        for (BackupMoment moment : moments) {
+            if (checksRevisions && moment.index() == replay.appliedIndex()
                     && moment.revision() != replay.revision()) {
                 throw SnapshotFailure.because("the replay reaches revision " + replay.revision()
                         + ", but the cluster had " + moment + ". Next: restore an earlier moment,"

@@ -12,11 +12,11 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
 import kv.daemon.backup.disk.RestoreSpace;
-import kv.daemon.backup.once.NewCluster;
-import kv.member.backup.archive.Ancestry;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
-import kv.member.backup.archive.Moment;
+import kv.daemon.backup.once.RestoredCluster;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.HistoryAncestry;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 final class BackupRestore implements Callable<Integer> {
 
     /// The largest `--bump-revision`. It leaves half of the number range for later revisions.
-    private static final long MAX_BUMP = Long.MAX_VALUE / 2;
+    private static final long MAX_REVISION_BUMP = Long.MAX_VALUE / 2;
     private static final long DEFAULT_BUMP = 1_000_000_000;
 
     private final Providers providers;
@@ -41,7 +41,7 @@ final class BackupRestore implements Callable<Integer> {
     private final TargetOptions source = new TargetOptions();
 
     @Mixin
-    private final GoalOptions moment = new GoalOptions();
+    private final RestoreGoalOptions moment = new RestoreGoalOptions();
 
     @Mixin
     private final DirectoryOptions member = new DirectoryOptions();
@@ -80,34 +80,35 @@ final class BackupRestore implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkFlags();
-        Goal goal = moment.goal();
+        RestoreGoal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);
         if (once && isRestored()) {
             return 0;
         }
         try (BackupTarget target = source.open(providers, err)) {
-            Archive archive = new Archive(target);
-            List<History> all = archive.histories();
-            if (once && hasBegun(new Ancestry(archive, all))) {
+            BackupArchive archive = new BackupArchive(target);
+            List<BackupHistory> all = archive.histories();
+            if (once && hasNewClusterWritten(new HistoryAncestry(archive, all))) {
                 return 0;
             }
             RestorePoint found = goal.find(archive, source.select(all), err);
             RestorePoint point = allowWithdrawn ? found : found.withoutWithdrawn(archive, err);
             if (once) {
-                requireFixed(goal, point.history());
+                requireFixedMoment(goal, point.history());
             }
-            long used = all.stream().mapToLong(one -> Goal.last(one).revision()).max().orElse(0);
+            long used = all.stream().mapToLong(one -> RestoreGoal.lastMoment(one).revision()).max()
+                    .orElse(0);
             if (givenBump.isEmpty()) {
-                requireRoomInDefaultBump(point, used);
+                requireDefaultBumpSuffices(point, used);
             }
             var replay = new BackupReplay(archive, point, err);
             if (skipRevisionCheck) {
                 replay.skipRevisionCheck();
             }
             String next = restore(replay, provider, RestoreSpace.of(archive, new RestoreSpace.Plan(
-                    point.snapshots().getFirst(), point.end(), provider.name(), file.isPresent()),
-                    file.orElseGet(member::directory)));
+                    point.snapshots().getFirst(), point.lastPiece(), provider.name(),
+                    file.isPresent()), file.orElseGet(member::directory)));
             report(point.history(), replay.reached(), used);
             out.println(next);
         } catch (BrokenStore broken) {
@@ -116,8 +117,9 @@ final class BackupRestore implements Callable<Integer> {
         return 0;
     }
 
-    private NewCluster newCluster() {
-        return new NewCluster(member.founding(source.settings(), providers).clusterId());
+    private RestoredCluster newCluster() {
+        return new RestoredCluster(
+                member.clusterBootstrap(source.settings(), providers).clusterId());
     }
 
     /// Whether the member already has its restored data. Does not contact the backup target, so
@@ -132,9 +134,9 @@ final class BackupRestore implements Callable<Integer> {
         return restored;
     }
 
-    private boolean hasBegun(Ancestry backup) throws IOException {
-        NewCluster cluster = newCluster();
-        Optional<History> history = cluster.historyIn(backup);
+    private boolean hasNewClusterWritten(HistoryAncestry backup) throws IOException {
+        RestoredCluster cluster = newCluster();
+        Optional<BackupHistory> history = cluster.historyIn(backup);
         history.ifPresent(written -> out.println("nothing is restored: cluster " + cluster
                 + " has already written history " + written.id() + ". Next: start the member with"
                 + " --initial-cluster-state=existing; if that cluster is lost too, restore this"
@@ -144,16 +146,16 @@ final class BackupRestore implements Callable<Integer> {
 
     /// Refuses a time beyond the end of the backup. Members restore at different times, and a
     /// former leader may extend the backup in between, so they could restore different states.
-    private static void requireFixed(Goal goal, History history) {
-        Moment end = Goal.last(history);
-        if (goal.scale() == Goal.Scale.TIME && goal.value() > end.timeMs()) {
+    private static void requireFixedMoment(RestoreGoal goal, BackupHistory history) {
+        BackupMoment end = RestoreGoal.lastMoment(history);
+        if (goal.coordinate() == RestoreGoal.Coordinate.TIME && goal.value() > end.timeMs()) {
             throw SnapshotFailure.because("--once needs a moment that cannot move, and the backup"
                     + " ends at " + end + ". Next: restore that with "
                     + RestorePoint.flags(history, end.index()) + ".");
         }
     }
 
-    private long bump() {
+    private long revisionBump() {
         return givenBump.orElse(DEFAULT_BUMP);
     }
 
@@ -162,7 +164,7 @@ final class BackupRestore implements Callable<Integer> {
     /// restore later would choose another value.
     ///
     /// @param used the highest revision of all histories
-    private static void requireRoomInDefaultBump(RestorePoint point, long used) {
+    private static void requireDefaultBumpSuffices(RestorePoint point, long used) {
         long behind = used - point.snapshots().getFirst().revision();
         if (behind > DEFAULT_BUMP / 2) {
             throw SnapshotFailure.because("the backup has revisions up to " + used + ", so the"
@@ -173,14 +175,15 @@ final class BackupRestore implements Callable<Integer> {
     }
 
     private void checkFlags() {
-        if (bump() < 0 || bump() > MAX_BUMP) {
-            throw SnapshotFailure.arguments("--bump-revision must be from 0 to " + MAX_BUMP);
+        if (revisionBump() < 0 || revisionBump() > MAX_REVISION_BUMP) {
+            throw SnapshotFailure.arguments(
+                    "--bump-revision must be from 0 to " + MAX_REVISION_BUMP);
         }
-        if (markCompacted.filter(mark -> mark != bump() > 0).isPresent()) {
+        if (markCompacted.filter(mark -> mark != revisionBump() > 0).isPresent()) {
             throw SnapshotFailure.arguments(
                     "revisions are marked as compacted exactly if --bump-revision is not 0");
         }
-        if (file.isPresent() && member.given()) {
+        if (file.isPresent() && member.namesDirectory()) {
             throw SnapshotFailure.arguments("give either --snapshot-file or directories");
         }
         if (file.isPresent() && once) {
@@ -195,7 +198,8 @@ final class BackupRestore implements Callable<Integer> {
             throw SnapshotFailure.because(reason);
         });
         try {
-            return file.isPresent() ? toFile(replay, provider) : toDirectory(replay, provider);
+            return file.isPresent()
+                    ? restoreToFile(replay, provider) : restoreToDirectory(replay, provider);
         } catch (IOException | RuntimeException failed) {
             space.explain(failed).ifPresent(reason -> {
                 throw SnapshotFailure.because(reason);
@@ -204,13 +208,13 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private String toFile(BackupReplay replay, StorageProvider provider) throws IOException {
+    private String restoreToFile(BackupReplay replay, StorageProvider provider) throws IOException {
         Path path = file.orElseThrow();
         PrivateFile.requireRegular(path);
         Path work = Files.createTempDirectory(
                 path.toAbsolutePath().getParent(), path.getFileName() + ".work");
         try (StorageEngine engine = provider.open(work, source.settings().options())) {
-            replay.into(engine, bump());
+            replay.restoreInto(engine, revisionBump());
             SnapshotWriter.write(engine, path, err);
         } finally {
             DiskFiles.INSTANCE.deleteTree(work);
@@ -218,24 +222,25 @@ final class BackupRestore implements Callable<Integer> {
         return "Snapshot saved at " + path;
     }
 
-    private String toDirectory(BackupReplay replay, StorageProvider provider) {
-        Restore.Plan plan = member.plan(Path.of(""), true, bump(), source.settings(), providers);
+    private String restoreToDirectory(BackupReplay replay, StorageProvider provider) {
+        Restore.Plan plan =
+                member.plan(Path.of(""), true, revisionBump(), source.settings(), providers);
         new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan).run(replay)
                 .forEach(warning -> err.println("warning: " + warning));
         return member.howToStart();
     }
 
-    private void report(History history, BackupReplay.Reached reached, long used) {
-        long bumped = reached.revision() + bump();
-        if (bump() > 0 && bumped <= used) {
+    private void report(BackupHistory history, BackupReplay.Reached reached, long used) {
+        long bumped = reached.revision() + revisionBump();
+        if (revisionBump() > 0 && bumped <= used) {
             err.println("warning: the backup has revisions up to " + used + ", which clients may"
                     + " remember. Unless another member was restored with these flags, restore"
                     + " again with a larger --bump-revision.");
         }
         out.println("restored index " + reached.index() + ", revision " + reached.revision()
-                + (bump() > 0 ? ", bumped to " + bumped : ""));
+                + (revisionBump() > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
-                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump()
-                + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : ""));
+                + RestorePoint.flags(history, reached.index()) + " --bump-revision "
+                + revisionBump() + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : ""));
     }
 }

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
 import kv.daemon.backup.progress.ProgressLines;
-import kv.member.backup.archive.Ancestry;
-import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupExpiry;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.DamagedPiece;
-import kv.member.backup.archive.EntryChain;
-import kv.member.backup.archive.Expiry;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.EntryChainReader;
+import kv.member.backup.archive.HistoryAncestry;
 import kv.member.backup.archive.HistorySuccession;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Piece;
 import kv.net.FileThreads;
 import kv.store.wal.EncodedEntry;
 import picocli.CommandLine.Command;
@@ -29,13 +29,13 @@ import picocli.CommandLine.Mixin;
 final class BackupVerify implements Callable<Integer> {
 
     /// The exit code if the backup target cannot be read, so that damage is unknown.
-    private static final int UNREACHABLE = 2;
+    private static final int UNREACHABLE_EXIT_CODE = 2;
 
     private final Providers providers;
     private final PrintStream out;
     private final PrintStream err;
     private final ProgressLines progress;
-    private boolean damaged;
+    private boolean foundDamage;
 
     @Mixin
     private final TargetOptions source = new TargetOptions();
@@ -50,29 +50,30 @@ final class BackupVerify implements Callable<Integer> {
     @Override
     public Integer call() {
         try (BackupTarget target = source.open(providers, err)) {
-            Archive archive = new Archive(target);
-            List<History> all = archive.histories();
+            BackupArchive archive = new BackupArchive(target);
+            List<BackupHistory> all = archive.histories();
             var succession = HistorySuccession.read(archive, source.select(all));
-            List<History> histories = succession.oldestFirst();
-            for (History history : histories) {
+            List<BackupHistory> histories = succession.oldestFirst();
+            for (BackupHistory history : histories) {
                 out.println("history " + history.id());
                 if (history.snapshots().isEmpty()) {
                     out.println("  cannot be restored: its snapshot is missing or not complete");
-                    damaged |= hasLostSnapshot(new Ancestry(archive, all), history)
+                    foundDamage |= hasLostSnapshot(new HistoryAncestry(archive, all), history)
                             || history == histories.getLast()
-                                    && !Goal.abandoned(history, succession);
+                                    && !RestoreGoal.isAbandoned(history, succession);
                 }
-                long reached = check(archive, history);
-                if (history.withdrawn().stream().anyMatch(one -> one.last() > reached)) {
+                long reached = checkHistory(archive, history);
+                if (history.withdrawnSnapshots().stream()
+                        .anyMatch(one -> one.lastIndex() > reached)) {
                     out.println("  its end cannot be restored without a withdrawn snapshot");
-                    damaged |= history == histories.getLast();
+                    foundDamage |= history == histories.getLast();
                 }
             }
         } catch (IOException failed) {
-            throw SnapshotFailure.of(damaged ? 1 : UNREACHABLE, CommandErrors.text(failed)
-                    + ". Next: verify again when the target works.");
+            throw SnapshotFailure.of(foundDamage ? 1 : UNREACHABLE_EXIT_CODE,
+                    CommandErrors.text(failed) + ". Next: verify again when the target works.");
         }
-        if (damaged) {
+        if (foundDamage) {
             throw SnapshotFailure.because("only the moments marked ok can be restored. Next: if"
                     + " the cluster still runs, order a snapshot with kvsh snapshot order.");
         }
@@ -81,9 +82,11 @@ final class BackupVerify implements Callable<Integer> {
 
     /// Whether a history without snapshots has lost one. It has not if its leader failed while
     /// writing the first snapshot, or if the history has expired and is being deleted.
-    private static boolean hasLostSnapshot(Ancestry ancestry, History history) throws IOException {
+    private static boolean hasLostSnapshot(HistoryAncestry ancestry, BackupHistory history)
+            throws IOException {
         return ancestry.hadSnapshot(history)
-                && !new Expiry(ancestry.archive()).isDue(history, ancestry.histories());
+                && !new BackupExpiry(ancestry.archive())
+                        .mayBeDeleted(history, ancestry.histories());
     }
 
     /// Checks all snapshots of a history, and the log after each intact snapshot that the log
@@ -91,23 +94,23 @@ final class BackupVerify implements Callable<Integer> {
     ///
     /// @return the last index that can be restored without a withdrawn snapshot; -1 if there is
     ///     none
-    private long check(Archive archive, History history) throws IOException {
-        for (Piece snapshot : history.snapshots()) {
+    private long checkHistory(BackupArchive archive, BackupHistory history) throws IOException {
+        for (BackupPiece snapshot : history.snapshots()) {
             out.println("  " + BackupList.describe(archive, history, snapshot));
         }
         long reached = -1;
-        for (Piece snapshot : history.snapshots()) {
-            if (!intact(archive, history, snapshot) || snapshot.last() <= reached) {
+        for (BackupPiece snapshot : history.snapshots()) {
+            if (!checkSnapshot(archive, history, snapshot) || snapshot.lastIndex() <= reached) {
                 continue;
             }
-            if (history.withdrawn().contains(snapshot)) {
+            if (history.withdrawnSnapshots().contains(snapshot)) {
                 checkLogAfterWithdrawn(archive, history, snapshot);
             } else {
-                reached = follow(archive, history, snapshot).index();
+                reached = checkLogAfter(archive, history, snapshot).index();
             }
         }
         try {
-            archive.requireOneLog(history, reached);
+            archive.requireSameLog(history, reached);
         } catch (DamagedPiece damage) {
             report(damage, false);
         }
@@ -116,42 +119,46 @@ final class BackupVerify implements Callable<Integer> {
 
     /// Checks the log after a withdrawn snapshot, because `--allow-withdrawn` can restore these
     /// moments. They are not reported as ok.
-    private void checkLogAfterWithdrawn(Archive archive, History history, Piece snapshot)
-            throws IOException {
-        long nextSnapshot = history.snapshots().stream().mapToLong(Piece::last)
-                .filter(index -> index > snapshot.last()).min().orElse(Long.MAX_VALUE);
-        EntryChain chain = entriesAfter(archive, history, snapshot);
+    private void checkLogAfterWithdrawn(BackupArchive archive, BackupHistory history,
+            BackupPiece snapshot) throws IOException {
+        long nextSnapshot = history.snapshots().stream().mapToLong(BackupPiece::lastIndex)
+                .filter(index -> index > snapshot.lastIndex()).min().orElse(Long.MAX_VALUE);
+        EntryChainReader chain = entriesAfter(archive, history, snapshot);
         report(read(chain, nextSnapshot), archive, history, chain);
     }
 
-    private boolean intact(Archive archive, History history, Piece snapshot) throws IOException {
+    private boolean checkSnapshot(BackupArchive archive, BackupHistory history,
+            BackupPiece snapshot) throws IOException {
         try {
             archive.readSnapshot(snapshot, progress.counting(OutputStream.nullOutputStream()));
             return true;
         } catch (DamagedPiece damage) {
-            report(damage, new Expiry(archive).hasTaken(history, snapshot.last()));
+            report(damage,
+                    new BackupExpiry(archive).hasExpiredSince(history, snapshot.lastIndex()));
             return false;
         }
     }
 
-    private Moment follow(Archive archive, History history, Piece snapshot) throws IOException {
-        EntryChain chain = entriesAfter(archive, history, snapshot);
+    private BackupMoment checkLogAfter(BackupArchive archive, BackupHistory history,
+            BackupPiece snapshot) throws IOException {
+        EntryChainReader chain = entriesAfter(archive, history, snapshot);
         Optional<DamagedPiece> damage = read(chain, Long.MAX_VALUE);
-        out.println("  ok from " + snapshot.end());
-        out.println("     to   " + chain.reached());
+        out.println("  ok from " + snapshot.endMoment());
+        out.println("     to   " + chain.reachedMoment());
         report(damage, archive, history, chain);
-        return chain.reached();
+        return chain.reachedMoment();
     }
 
-    private static EntryChain entriesAfter(Archive archive, History history, Piece snapshot) {
+    private static EntryChainReader entriesAfter(BackupArchive archive, BackupHistory history,
+            BackupPiece snapshot) {
         return archive.entriesAfter(
                 history, snapshot, Optional.of(FileThreads.parallel("kvd-read")));
     }
 
     /// Reads the log up to `lastIndex` or to its end, and returns any damage that stops the read.
-    private Optional<DamagedPiece> read(EntryChain chain, long lastIndex) throws IOException {
+    private Optional<DamagedPiece> read(EntryChainReader chain, long lastIndex) throws IOException {
         try {
-            while (chain.reached().index() < lastIndex) {
+            while (chain.reachedMoment().index() < lastIndex) {
                 Optional<LogPiece> piece = chain.next();
                 if (piece.isEmpty()) {
                     break;
@@ -165,16 +172,16 @@ final class BackupVerify implements Callable<Integer> {
         }
     }
 
-    private void report(Optional<DamagedPiece> damage, Archive archive, History history,
-            EntryChain chain) throws IOException {
+    private void report(Optional<DamagedPiece> damage, BackupArchive archive, BackupHistory history,
+            EntryChainReader chain) throws IOException {
         if (damage.isPresent()) {
-            long next = chain.reached().index() + 1;
-            report(damage.get(), new Expiry(archive).hasTaken(history, next));
+            long next = chain.reachedMoment().index() + 1;
+            report(damage.get(), new BackupExpiry(archive).hasExpiredSince(history, next));
         }
     }
 
     private void report(DamagedPiece damage, boolean expired) {
-        damaged |= !expired;
+        foundDamage |= !expired;
         out.println((expired ? "  expired meanwhile: " : "  error: ") + damage.getMessage());
     }
 }

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import kv.api.KvException;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.StorageException;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.config.RefusedStart;
@@ -46,7 +46,8 @@ public final class CommandErrors {
             case BoltDamage damage -> damage.getMessage();
             case StoreRefusal refused -> refused.getMessage();
             case StorageException engine -> engine.getMessage()
-                    + Shortage.in(engine).map(lack -> ". Next: " + lack.nextStep()).orElse("");
+                    + ResourceShortage.in(engine).map(lack -> ". Next: " + lack.nextStep())
+                            .orElse("");
             case KvException refusal -> refusal.getMessage();
             default -> throw failure;
         });
@@ -59,7 +60,7 @@ public final class CommandErrors {
                     "open " + missing.getFile() + ": no such file or directory";
             case AccessDeniedException denied -> "open " + denied.getFile() + ": permission denied";
             case DamagedPiece damaged -> damaged.getMessage();
-            default -> failure + Shortage.in(failure).filter(Shortage.SPACE::equals)
+            default -> failure + ResourceShortage.in(failure).filter(ResourceShortage.SPACE::equals)
                     .map(lack -> ". Next: " + lack.nextStep()).orElse("");
         };
     }

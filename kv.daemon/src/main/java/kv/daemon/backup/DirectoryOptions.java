@@ -30,7 +30,7 @@ final class DirectoryOptions {
     private Optional<Path> walDirectory = Optional.empty();
 
     /// Whether `--data-dir` or `--wal-dir` is set.
-    boolean given() {
+    boolean namesDirectory() {
         return dataDirectory.isPresent() || walDirectory.isPresent();
     }
 
@@ -49,12 +49,12 @@ final class DirectoryOptions {
     /// Checks the flags of the cluster, and plans the restore of a file.
     Restore.Plan plan(Path file, boolean skipHashCheck, long revisionBump, EngineOptions settings,
             Providers providers) {
-        return new Restore.Plan(file, directory(), walDirectory, founding(settings, providers),
-                skipHashCheck, revisionBump);
+        return new Restore.Plan(file, directory(), walDirectory,
+                clusterBootstrap(settings, providers), skipHashCheck, revisionBump);
     }
 
     /// Checks the flags of the cluster, and derives its ids.
-    ClusterBootstrap founding(EngineOptions settings, Providers providers) {
+    ClusterBootstrap clusterBootstrap(EngineOptions settings, Providers providers) {
         return cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins()));
     }
 

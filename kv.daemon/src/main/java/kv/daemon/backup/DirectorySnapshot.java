@@ -3,16 +3,16 @@ package kv.daemon.backup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.EmptyEngine;
 import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import kv.member.storage.ReadOnlyEngine;
-import kv.store.file.WaysOut;
+import kv.store.file.RecoveryAdvice;
 import kv.store.schema.ClusterRows;
 import kv.store.schema.MetaRows;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalPosition;
 
 /// Saves the state of a stopped member as a snapshot file: from its engine and its log, or from
@@ -28,29 +28,30 @@ record DirectorySnapshot(
     String save(Path dataDirectory, Path target) throws IOException {
         try (StoppedDirectory member = StoppedDirectory.open(dataDirectory, state.walDirectory())) {
             if (member.directory().engine().isEmpty()) {
-                if (member.ofEtcd()) {
+                if (member.isEtcdDirectory()) {
                     throw SnapshotFailure.because(dataDirectory + " is a data directory of etcd."
                             + " Next: copy " + member.database()
                             + " and restore it with --skip-hash-check.");
                 }
-                return fromLog(member, "the file member/storage-engine is missing", target);
+                return saveFromLog(member, "the file member/storage-engine is missing", target);
             }
             try (ReadOnlyEngine stored = member.engine(engine, providers)) {
                 return write(state.read(stored.engine(), member.log(), err), target);
             } catch (StorageException failed) {
                 // `--allow-damage` also covers engines that do not mark their failures as damage.
-                if (Shortage.in(failed).isPresent()
-                        || !WaysOut.isDamagedEngine(failed) && !state.allowsDamage()) {
+                if (ResourceShortage.in(failed).isPresent()
+                        || !RecoveryAdvice.isDamagedEngine(failed) && !state.allowsDamage()) {
                     throw failed;
                 }
-                return fromLog(member, failed.getMessage(), target);
+                return saveFromLog(member, failed.getMessage(), target);
             }
         }
     }
 
-    private String fromLog(StoppedDirectory member, String damage, Path target) throws IOException {
+    private String saveFromLog(StoppedDirectory member, String damage, Path target)
+            throws IOException {
         err.println("warning: the storage engine cannot be read: " + damage);
-        if (ReadableLog.read(member.log(), WalPosition.START).tail().entries().isEmpty()) {
+        if (SalvagedLog.read(member.log(), WalPosition.START).tail().entries().isEmpty()) {
             throw SnapshotFailure.because("the log cannot replace the storage engine, because it"
                     + " does not begin at entry 1. Next: use another member, or a backup.");
         }
@@ -61,8 +62,8 @@ record DirectorySnapshot(
         return write(state.read(new EmptyEngine(), member.log(), err), target);
     }
 
-    private String write(StoppedState reached, Path target) throws IOException {
-        long index = reached.applied().index();
+    private String write(StoppedMemberState reached, Path target) throws IOException {
+        long index = reached.appliedPosition().index();
         if (index == 0) {
             throw SnapshotFailure.because("neither the storage engine nor the log has readable"
                     + " data. Next: use another member, or a backup.");

@@ -60,10 +60,10 @@ final class LoginOptions {
                 : environment.getOrDefault("ETCDCTL_PASSWORD", ""));
         String[] parts = secret.isEmpty() ? given.split(":", 2) : new String[] {given, secret};
         return Optional.of(AuthenticateRequest.newBuilder().setName(parts[0])
-                .setPassword(parts.length == 2 ? parts[1] : ask()).build());
+                .setPassword(parts.length == 2 ? parts[1] : promptForPassword()).build());
     }
 
-    private static String ask() {
+    private static String promptForPassword() {
         Console terminal = System.console();
         char[] typed = terminal == null ? null : terminal.readPassword("Password: ");
         if (typed == null) {

@@ -61,7 +61,7 @@ final class RestoreCommand implements Callable<Integer> {
                 + ", storage engine " + provider.name());
         try {
             new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan)
-                    .run(new ProgressLines(err, "loaded")::reached)
+                    .run(new ProgressLines(err, "loaded")::onProgress)
                     .forEach(warning -> err.println("warning: " + warning));
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());

@@ -96,7 +96,7 @@ final class SaveCommand implements Callable<Integer> {
             return SnapshotFile.save(
                     session.services().find(MaintenanceService.class).orElseThrow(),
                     ClientCall.unlimited().with(token), target,
-                    new ProgressLines(err, "saved")::reached);
+                    new ProgressLines(err, "saved")::onProgress);
         } catch (SnapshotFile.NotSaved e) {
             // Unlike etcdctl, kvd's releases exit with the general code after a failed write.
             throw e.writeFailed() ? SnapshotFailure.because(e.getMessage())

@@ -41,7 +41,7 @@ final class SnapshotWriter {
             int read = database.read(block, 0, block.length);
             digest.update(block, 0, read);
             out.write(block, 0, read);
-            progress.reached(file.position(), database.sizeBytes());
+            progress.onProgress(file.position(), database.sizeBytes());
         }
         out.write(digest.digest());
         return file.position();

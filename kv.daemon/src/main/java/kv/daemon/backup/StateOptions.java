@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageEngine;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Option;
 
@@ -35,21 +35,21 @@ public final class StateOptions {
     /// Applies the log to an engine, and warns of entries that are missing from the result.
     ///
     /// @throws SnapshotFailure if entries are missing and the flags do not allow that
-    public StoppedState read(StorageEngine engine, WalDirectory log, PrintStream err) {
-        StoppedState state = StoppedState.read(engine, log, uncommitted);
+    public StoppedMemberState read(StorageEngine engine, WalDirectory log, PrintStream err) {
+        StoppedMemberState state = StoppedMemberState.read(engine, log, uncommitted);
         state.log().damage().forEach(damage -> err.println("warning: " + damage));
-        long index = state.applied().index();
-        if (state.loss().isPresent() && !allowDamage) {
-            throw SnapshotFailure.because(state.loss().get() + ". Next: "
+        long index = state.appliedPosition().index();
+        if (state.describeLostEntries().isPresent() && !allowDamage) {
+            throw SnapshotFailure.because(state.describeLostEntries().get() + ". Next: "
                     + (log.holdsLog() ? "" : "name the log with --wal-dir, ")
                     + "use another member, or add --allow-damage for the data up to entry "
                     + index + ".");
         }
         if (!state.log().damage().isEmpty()) {
-            err.println(state.loss().map(loss -> "warning: " + loss)
+            err.println(state.describeLostEntries().map(loss -> "warning: " + loss)
                     .orElse("nothing is missing: the storage engine has the damaged entries"));
         }
-        int unknown = state.undecided().size();
+        int unknown = state.undecidedEntries().size();
         if (unknown > 0) {
             err.println("warning: left out " + unknown + (unknown == 1 ? " entry" : " entries")
                     + " of unknown outcome after entry " + index + ", which clients may have seen"

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
-import kv.member.offline.takeover.MixedDirectory;
+import kv.member.offline.takeover.MixedDirectoryCheck;
 import kv.member.offline.takeover.ReturnInPlace;
 import kv.member.offline.takeover.StrayDatabase;
 import kv.member.storage.ReadOnlyEngine;
@@ -14,7 +14,7 @@ import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalDirectory;
 
 /// The data directory and the log of a stopped member of kvd or etcd, opened for reading. Nothing
@@ -37,7 +37,7 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
         try {
             WalDirectory log =
                     WalDirectory.of(FILES, walDirectory.orElseGet(directory::walDirectory));
-            ReadableLog.requireUnused(log);
+            SalvagedLog.requireUnused(log);
             return new StoppedDirectory(directory, log);
         } catch (RuntimeException | Error failed) {
             directory.close();
@@ -53,8 +53,8 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
     /// Whether etcd, and not kvd, was the last to write the directory. Once kvd has run in it,
     /// `member/snap/db` counts as etcd's only if it is not kvd's guard and has data, because
     /// `etcdctl defrag` of 3.4 creates an empty database.
-    public boolean ofEtcd() throws IOException {
-        return directory.engine().isEmpty() ? EtcdGuard.databaseIn(FILES, directory.root())
+    public boolean isEtcdDirectory() throws IOException {
+        return directory.engine().isEmpty() ? EtcdGuard.hasEtcdDatabase(FILES, directory.root())
                 : StrayDatabase.hasData(FILES, directory.root());
     }
 
@@ -65,9 +65,10 @@ public record StoppedDirectory(DataDirectory directory, WalDirectory log) implem
         Optional<StorageProvider> provider =
                 directory.engine().map(engine -> options.provider(engine, providers));
         if (provider.isPresent()) {
-            new MixedDirectory(FILES, directory, log, provider.get(), options.options()).refuse();
+            new MixedDirectoryCheck(FILES, directory, log, provider.get(), options.options())
+                    .requireUnmixed();
         }
-        if (ofEtcd()) {
+        if (isEtcdDirectory()) {
             throw new StoreRefusal(directory.root(), "is a data directory of etcd",
                     "use etcdutl, or start kvd on it once, which takes it over.");
         }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
-import kv.daemon.backup.progress.PatientTarget;
-import kv.member.backup.archive.History;
+import kv.daemon.backup.progress.RetryingBackupTarget;
+import kv.member.backup.archive.BackupHistory;
 import kv.member.loop.Clock;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,19 +39,19 @@ final class TargetOptions {
 
     /// @param err receives warnings while the target fails
     BackupTarget open(Providers providers, PrintStream err) {
-        return new PatientTarget(
+        return new RetryingBackupTarget(
                 providers.backupTarget(url, keyFile, settings.plugins()), Clock.SYSTEM, err);
     }
 
     /// Returns the history that `--history` names, or all histories without that flag.
     ///
     /// @throws SnapshotFailure if no history matches
-    List<History> select(List<History> all) {
+    List<BackupHistory> select(List<BackupHistory> all) {
         if (all.isEmpty()) {
             throw SnapshotFailure.because("there is no backup at this URL. Next: compare it with"
                     + " the --backup-url of the members.");
         }
-        List<History> selected = all.stream()
+        List<BackupHistory> selected = all.stream()
                 .filter(one -> history.map(one.id()::equals).orElse(true)).toList();
         if (selected.isEmpty()) {
             throw SnapshotFailure.because("there is no history " + history.orElseThrow()

@@ -24,33 +24,33 @@ import kv.transport.tls.file.TlsIdentity;
 /// The folder of certificates and configuration files that `kvd init` writes. A private key is only
 /// ever created, never replaced or deleted.
 ///
-/// @param until the expiry time of the member and user certificates that this run signs
-record ClusterFolder(Path root, Instant until) {
+/// @param certificateExpiry the expiry time of the member and user certificates that this run signs
+record ClusterFolder(Path root, Instant certificateExpiry) {
 
-    private static final Duration AUTHORITY_LIFE = Duration.ofDays(3_650);
-    private static final Duration JOIN_LIFE = Duration.ofDays(7);
+    private static final Duration CA_VALIDITY = Duration.ofDays(3_650);
+    private static final Duration JOIN_CERT_VALIDITY = Duration.ofDays(7);
     private static final String CLIENT_CA = "ca";
     private static final String PEER_CA = "peer-ca";
-    private static final String SECRET = "rw-------";
-    private static final String PUBLIC = "rw-r--r--";
-    private static final String SCRIPT = "rwxr-xr-x";
+    private static final String SECRET_MODE = "rw-------";
+    private static final String PUBLIC_MODE = "rw-r--r--";
+    private static final String SCRIPT_MODE = "rwxr-xr-x";
 
     /// A certificate to issue for a member or a user. Its private key is stored beside it.
     ///
     /// @param hosts the subject alternative names; empty in a user's certificate
-    private record Leaf(Path file, X500Principal subject, List<String> hosts,
-            CertificateAuthority signer, Instant until) {
+    private record LeafCertificate(Path file, X500Principal subject, List<String> hosts,
+            CertificateAuthority signer, Instant expiry) {
     }
 
-    Path authorities() {
+    Path authoritiesFolder() {
         return root.resolve("authorities");
     }
 
-    Path member(String name) {
+    Path memberFolder(String name) {
         return root.resolve("members").resolve(name);
     }
 
-    Path user(String name) {
+    Path userFolder(String name) {
         return name.equals("root") ? root.resolve("admin") : root.resolve("users").resolve(name);
     }
 
@@ -67,29 +67,30 @@ record ClusterFolder(Path root, Instant until) {
             throw new InitRefusal(root + " is not empty. kvd init member, user and renew add to a"
                     + " cluster; --dir names another folder");
         }
-        newFolder(authorities());
+        createPrivateFolder(authoritiesFolder());
         for (String name : List.of(CLIENT_CA, PEER_CA)) {
             var authority = CertificateAuthority.create(
                     new X500Principal("CN=" + name + " " + cluster.token() + ",O=kvd"),
-                    Instant.now().plus(AUTHORITY_LIFE));
-            Path file = authorities().resolve(name + ".pem");
-            create(keyOf(file), CertificateAuthority.pem(authority.key()), SECRET);
-            create(file, CertificateAuthority.pem(authority.certificate()), PUBLIC);
+                    Instant.now().plus(CA_VALIDITY));
+            Path file = authoritiesFolder().resolve(name + ".pem");
+            create(keyOf(file), CertificateAuthority.pem(authority.key()), SECRET_MODE);
+            create(file, CertificateAuthority.pem(authority.certificate()), PUBLIC_MODE);
         }
         for (MemberAddress member : cluster.members()) {
-            writeMember(member, new ClusterTexts(cluster).founderConfig(member), false);
+            writeMember(member, new ClusterTemplates(cluster).founderConfig(member), false);
         }
-        replace(root.resolve("cluster.json"), cluster.json(), PUBLIC);
+        replace(root.resolve("cluster.json"), cluster.json(), PUBLIC_MODE);
         addUser("root");
-        create(user("root").resolve("enable-auth"), ClusterTexts.ENABLE_AUTH, SCRIPT);
+        create(userFolder("root").resolve("enable-auth"), ClusterTemplates.ENABLE_AUTH,
+                SCRIPT_MODE);
     }
 
     /// @param before the cluster's settings, without any member that the new one replaces
     void addMember(ClusterSettings before, MemberAddress member)
             throws IOException, GeneralSecurityException {
         ClusterSettings after = before.with(member);
-        writeMember(member, new ClusterTexts(before).joinerConfig(member), true);
-        replace(root.resolve("cluster.json"), after.json(), PUBLIC);
+        writeMember(member, new ClusterTemplates(before).joinerConfig(member), true);
+        replace(root.resolve("cluster.json"), after.json(), PUBLIC_MODE);
         for (String user : users()) {
             writeScript(user, after);
         }
@@ -97,60 +98,66 @@ record ClusterFolder(Path root, Instant until) {
 
     private void writeMember(MemberAddress member, String config, boolean joins)
             throws IOException, GeneralSecurityException {
-        Path folder = member(member.name());
-        issueAll(folder, leaves(member, joins));
+        Path folder = memberFolder(member.name());
+        issueAll(folder, memberCertificates(member, joins));
         for (String authority : List.of(CLIENT_CA + ".pem", PEER_CA + ".pem")) {
-            Files.copy(authorities().resolve(authority), folder.resolve(authority));
+            Files.copy(authoritiesFolder().resolve(authority), folder.resolve(authority));
         }
-        create(folder.resolve("kvd.yml"), config, PUBLIC);
+        create(folder.resolve("kvd.yml"), config, PUBLIC_MODE);
     }
 
     /// Lists the certificates of a member. Its server and peer certificates have no common name,
     /// because a common name would authenticate as a user.
-    private List<Leaf> leaves(MemberAddress member, boolean joins) throws IOException {
-        Path folder = member(member.name());
+    private List<LeafCertificate> memberCertificates(MemberAddress member, boolean joins)
+            throws IOException {
+        Path folder = memberFolder(member.name());
         var subject = new X500Principal("OU=" + member.name() + ",O=kvd");
         CertificateAuthority clients = authority(CLIENT_CA);
         return List.of(
-                new Leaf(folder.resolve("server.pem"), subject, member.hosts(), clients, until),
-                new Leaf(folder.resolve("peer.pem"), subject, member.peerHosts(),
-                        authority(PEER_CA), until),
-                new Leaf(folder.resolve("join.pem"), new X500Principal("CN=root"), List.of(),
-                        clients, Instant.now().plus(JOIN_LIFE))).subList(0, joins ? 3 : 2);
+                new LeafCertificate(folder.resolve("server.pem"), subject, member.hosts(), clients,
+                        certificateExpiry),
+                new LeafCertificate(folder.resolve("peer.pem"), subject, member.peerHosts(),
+                        authority(PEER_CA), certificateExpiry),
+                new LeafCertificate(folder.resolve("join.pem"), new X500Principal("CN=root"),
+                        List.of(), clients, Instant.now().plus(JOIN_CERT_VALIDITY)))
+                                .subList(0, joins ? 3 : 2);
     }
 
-    private Leaf leaf(String user) throws IOException {
+    private LeafCertificate userCertificate(String user) throws IOException {
         if (!user.matches("[A-Za-z0-9][A-Za-z0-9._@:-]{0,63}")) {
             throw new InitRefusal("the user's name \"" + user + "\" must have up to 64 letters,"
                     + " digits and . _ - @ :");
         }
-        return new Leaf(user(user).resolve("user.pem"), new X500Principal("CN=" + user), List.of(),
-                authority(CLIENT_CA), until);
+        return new LeafCertificate(userFolder(user).resolve("user.pem"),
+                new X500Principal("CN=" + user), List.of(),
+                authority(CLIENT_CA), certificateExpiry);
     }
 
     void addUser(String name) throws IOException, GeneralSecurityException {
         ClusterSettings cluster = settings();
-        Leaf leaf = leaf(name);
-        issueAll(user(name), List.of(leaf));
-        Files.copy(authorities().resolve(CLIENT_CA + ".pem"), user(name).resolve("ca.pem"));
+        LeafCertificate leaf = userCertificate(name);
+        issueAll(userFolder(name), List.of(leaf));
+        Files.copy(authoritiesFolder().resolve(CLIENT_CA + ".pem"),
+                userFolder(name).resolve("ca.pem"));
         writeScript(name, cluster);
     }
 
     private void writeScript(String user, ClusterSettings cluster) throws IOException {
-        replace(user(user).resolve("run"), new ClusterTexts(cluster).userScript(), SCRIPT);
+        replace(userFolder(user).resolve("run"), new ClusterTemplates(cluster).userScript(),
+                SCRIPT_MODE);
     }
 
-    private void issueAll(Path folder, List<Leaf> leaves)
+    private void issueAll(Path folder, List<LeafCertificate> leaves)
             throws IOException, GeneralSecurityException {
         if (Files.exists(folder)) {
             throw new InitRefusal(folder + " exists; kvd init renew renews its certificates");
         }
-        newFolder(folder);
-        for (Leaf leaf : leaves) {
+        createPrivateFolder(folder);
+        for (LeafCertificate leaf : leaves) {
             KeyPair keys = CertificateAuthority.newKeys();
-            create(keyOf(leaf.file()), CertificateAuthority.pem(keys.getPrivate()), SECRET);
+            create(keyOf(leaf.file()), CertificateAuthority.pem(keys.getPrivate()), SECRET_MODE);
             create(leaf.file(), CertificateAuthority.pem(leaf.signer().sign(
-                    leaf.subject(), keys.getPublic(), leaf.hosts(), leaf.until())), PUBLIC);
+                    leaf.subject(), keys.getPublic(), leaf.hosts(), leaf.expiry())), PUBLIC_MODE);
         }
     }
 
@@ -160,31 +167,31 @@ record ClusterFolder(Path root, Instant until) {
     /// @param names the members and users to renew; empty for all
     /// @return the renewed files
     List<Path> renew(List<String> names) throws IOException, GeneralSecurityException {
-        List<Leaf> leaves = new ArrayList<>();
+        List<LeafCertificate> leaves = new ArrayList<>();
         List<String> unknown = new ArrayList<>(names);
         for (MemberAddress member : settings().members()) {
             if (unknown.removeIf(member.name()::equals) || names.isEmpty()) {
-                leaves.addAll(leaves(member, false));
+                leaves.addAll(memberCertificates(member, false));
             }
         }
         for (String user : users()) {
             if (names.isEmpty() || names.contains(user)) {
                 unknown.removeIf(user::equals);
-                leaves.add(leaf(user));
+                leaves.add(userCertificate(user));
             }
         }
         if (!unknown.isEmpty()) {
             throw new InitRefusal(root + " has no member or user " + unknown.getFirst());
         }
         List<String> texts = new ArrayList<>();
-        for (Leaf leaf : leaves) {
+        for (LeafCertificate leaf : leaves) {
             texts.add(CertificateAuthority.pem(leaf.signer().sign(leaf.subject(),
-                    read(leaf.file()).getPublicKey(), leaf.hosts(), leaf.until())));
+                    read(leaf.file()).getPublicKey(), leaf.hosts(), leaf.expiry())));
         }
-        for (Leaf leaf : leaves) {
-            replace(leaf.file(), texts.removeFirst(), PUBLIC);
+        for (LeafCertificate leaf : leaves) {
+            replace(leaf.file(), texts.removeFirst(), PUBLIC_MODE);
         }
-        return leaves.stream().map(Leaf::file).toList();
+        return leaves.stream().map(LeafCertificate::file).toList();
     }
 
     /// The certificate files of the authorities, members and users, without the copies of the
@@ -193,7 +200,8 @@ record ClusterFolder(Path root, Instant until) {
         settings();
         try (Stream<Path> files = Files.walk(root, 3)) {
             return files.filter(file -> file.toString().endsWith(".pem")
-                    && (file.startsWith(authorities()) || !file.toString().endsWith("ca.pem")))
+                    && (file.startsWith(authoritiesFolder())
+                            || !file.toString().endsWith("ca.pem")))
                     .sorted().toList();
         }
     }
@@ -203,7 +211,7 @@ record ClusterFolder(Path root, Instant until) {
     }
 
     private CertificateAuthority authority(String name) throws IOException {
-        Path file = authorities().resolve(name + ".pem");
+        Path file = authoritiesFolder().resolve(name + ".pem");
         TlsIdentity own = TlsIdentity.read(
                 new TlsFile("the authority", file), new TlsFile("its key", keyOf(file)));
         Optional<String> fault = TlsIdentity.validity(own.chain().getFirst());
@@ -217,7 +225,7 @@ record ClusterFolder(Path root, Instant until) {
         Path others = root.resolve("users");
         return Stream.concat(Stream.of("root"), Files.exists(others)
                         ? entries(others).stream() : Stream.empty())
-                .filter(name -> Files.exists(user(name).resolve("user.pem"))).toList();
+                .filter(name -> Files.exists(userFolder(name).resolve("user.pem"))).toList();
     }
 
     private static List<String> entries(Path folder) throws IOException {
@@ -231,7 +239,7 @@ record ClusterFolder(Path root, Instant until) {
                 certificate.getFileName().toString().replace(".pem", ".key"));
     }
 
-    private static void newFolder(Path folder) throws IOException {
+    private static void createPrivateFolder(Path folder) throws IOException {
         Files.createDirectories(folder,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }

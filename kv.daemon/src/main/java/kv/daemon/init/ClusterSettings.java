@@ -55,32 +55,32 @@ record ClusterSettings(String token, int clientPort, int peerPort, int consolePo
                         + " on the host of a removed one needs --replaces");
             }
         }
-        return having(Stream.concat(members.stream(), Stream.of(added)));
+        return withMembers(Stream.concat(members.stream(), Stream.of(added)));
     }
 
     ClusterSettings without(String name) {
         if (members.size() < 2 || members.stream().noneMatch(one -> one.name().equals(name))) {
             throw new InitRefusal(name + " is no member that another can replace");
         }
-        return having(members.stream().filter(one -> !one.name().equals(name)));
+        return withMembers(members.stream().filter(one -> !one.name().equals(name)));
     }
 
-    private ClusterSettings having(Stream<MemberAddress> others) {
+    private ClusterSettings withMembers(Stream<MemberAddress> others) {
         return new ClusterSettings(
                 token, clientPort, peerPort, consolePort, configDir, dataDir, others.toList());
     }
 
     /// Maps each member to a text, and joins the texts with commas.
-    String list(Function<MemberAddress, String> text) {
+    String joinMembers(Function<MemberAddress, String> text) {
         return members.stream().map(text).collect(Collectors.joining(","));
     }
 
     String endpoints() {
-        return list(member -> member.url(clientPort));
+        return joinMembers(member -> member.url(clientPort));
     }
 
     /// Where the folder of a member is on its machine.
-    Path installed(MemberAddress member) {
+    Path installedFolder(MemberAddress member) {
         return Path.of(configDir, member.name());
     }
 }

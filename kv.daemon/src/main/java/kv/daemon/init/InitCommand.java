@@ -1,6 +1,6 @@
 package kv.daemon.init;
 
-import static kv.daemon.init.ClusterTexts.shell;
+import static kv.daemon.init.ClusterTemplates.quoteForShell;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -114,10 +114,12 @@ public final class InitCommand implements Callable<Integer> {
                      %s
 
                 3. Log in as root at %s, whose certificate %s has signed.
-                """.formatted(shell(root), shell(folder.authorities()), first.name(),
-                        new ClusterTexts(cluster).installation(first, folder.member(first.name())),
-                        shell(folder.user("root").resolve("enable-auth")), first.url(consolePort),
-                        shell(folder.user("root").resolve("ca.pem"))));
+                """.formatted(quoteForShell(root), quoteForShell(folder.authoritiesFolder()), first.name(),
+                        new ClusterTemplates(cluster)
+                                .installInstructions(first, folder.memberFolder(first.name())),
+                        quoteForShell(folder.userFolder("root").resolve("enable-auth")),
+                        first.url(consolePort),
+                        quoteForShell(folder.userFolder("root").resolve("ca.pem"))));
         return 0;
     }
 
@@ -131,7 +133,8 @@ public final class InitCommand implements Callable<Integer> {
         ClusterSettings cluster = folder.settings();
         folder.addMember(removed.map(cluster::without).orElse(cluster), member);
         out.print("Start " + member.name() + " within a week, and it joins the cluster.\n   "
-                + new ClusterTexts(cluster).installation(member, folder.member(member.name())));
+                + new ClusterTemplates(cluster)
+                        .installInstructions(member, folder.memberFolder(member.name())));
     }
 
     @Command(name = "user", description = "Writes a folder with the certificate of a user.")
@@ -142,7 +145,7 @@ public final class InitCommand implements Callable<Integer> {
         out.print("""
                 Wrote %s. The cluster must know the user too, and give it roles:
                   %s kvsh user add %s --no-password
-                """.formatted(shell(folder.user(name)), shell(folder.user("root").resolve("run")),
+                """.formatted(quoteForShell(folder.userFolder(name)), quoteForShell(folder.userFolder("root").resolve("run")),
                         name));
     }
 

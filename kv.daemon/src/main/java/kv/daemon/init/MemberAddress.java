@@ -11,7 +11,7 @@ import kv.net.IpAddresses;
 /// @param hosts IP addresses and host names; the member advertises the first
 record MemberAddress(String name, List<String> hosts) {
 
-    private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+    private static final String DNS_LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final int MAX_HOST_CHARS = 253;
 
     /// @throws InitRefusal if the text is not a valid `NAME=HOST[,HOST...]`
@@ -27,14 +27,15 @@ record MemberAddress(String name, List<String> hosts) {
                     + " letters, digits and . _ -, and must not be \"default\"");
         }
         return new MemberAddress(parts[0], Stream.of(parts[1].split(",", -1))
-                .map(host -> checked(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList());
+                .map(host -> requireValidHost(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList());
     }
 
-    private static String checked(String host) {
+    private static String requireValidHost(String host) {
         Optional<InetAddress> address = IpAddresses.parse(host);
         boolean valid = address.isPresent()
                 ? !address.get().isAnyLocalAddress() && !host.contains("%")
-                : host.length() <= MAX_HOST_CHARS && host.matches("(" + LABEL + "\\.)*" + LABEL)
+                : host.length() <= MAX_HOST_CHARS
+                && host.matches("(" + DNS_LABEL + "\\.)*" + DNS_LABEL)
                         && !host.matches("[0-9.]+");
         if (!valid) {
             throw new InitRefusal("\"" + host + "\" is no IP address or host name at which others"

@@ -2,6 +2,6 @@
 /// cluster. It only writes files, and never contacts a member.
 ///
 /// Read [InitCommand] first. [ClusterFolder] has the layout of the files, [ClusterSettings] the
-/// settings that are saved for later subcommands, and [ClusterTexts] the configuration files,
+/// settings that are saved for later subcommands, and [ClusterTemplates] the configuration files,
 /// scripts and instructions.
 package kv.daemon.init;

@@ -76,7 +76,7 @@ final class HashKvCommand implements Callable<Integer> {
             return hash(path);
         }
         try (StoppedDirectory member = StoppedDirectory.open(path, state.walDirectory())) {
-            if (member.ofEtcd()) {
+            if (member.isEtcdDirectory()) {
                 return hash(member.database());
             }
             try (ReadOnlyEngine stored = member.engine(engine, providers)) {

@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.Metadata;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,12 +39,12 @@ final class InspectCommand implements Callable<Integer> {
 
     @Option(names = {"-w", "--write-out"}, paramLabel = "FORMAT",
             description = "simple or json (default: simple)")
-    private Form form = Form.SIMPLE;
+    private OutputFormat form = OutputFormat.SIMPLE;
 
     @Mixin
     private final EngineOptions engine = new EngineOptions();
 
-    enum Form { SIMPLE, JSON }
+    enum OutputFormat { SIMPLE, JSON }
 
     InspectCommand(Providers providers, PrintStream out) {
         this.providers = providers;
@@ -55,7 +55,8 @@ final class InspectCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (StoppedDirectory member = StoppedDirectory.open(path, walDirectory)) {
             MemberReport report = MemberReport.of(member, engine, providers);
-            out.println(form == Form.JSON ? json(report) : String.join("\n", lines(report)));
+            out.println(form == OutputFormat.JSON
+                    ? json(report) : String.join("\n", lines(report)));
             return report.problems().isEmpty() ? 0 : 1;
         }
     }
@@ -65,7 +66,7 @@ final class InspectCommand implements Callable<Integer> {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("program", report.ofEtcd() ? "etcd" : "kvd");
         report.engine().ifPresent(name -> values.put("storageEngine", name));
-        Optional<Metadata> ids = StoppedState.ids(report.log());
+        Optional<Metadata> ids = StoppedMemberState.ids(report.log());
         ids.ifPresent(known -> {
             values.put("clusterId", Long.toHexString(known.getClusterID()));
             values.put("memberId", Long.toHexString(known.getNodeID()));
@@ -73,12 +74,12 @@ final class InspectCommand implements Callable<Integer> {
         report.data().ifPresent(data -> {
             values.put("clusterVersion", data.members().version());
             values.put("storageVersion", data.storageVersion());
-            data.stored().ifPresent(index -> values.put("appliedIndex", index));
+            data.storedIndex().ifPresent(index -> values.put("appliedIndex", index));
         });
-        if (ids.isPresent() || report.log().last().index() > 0) {
+        if (ids.isPresent() || report.log().lastPosition().index() > 0) {
             values.put("commitIndex", report.commitIndex());
-            values.put("lastIndex", report.log().last().index());
-            values.put("lastTerm", report.log().last().term());
+            values.put("lastIndex", report.log().lastPosition().index());
+            values.put("lastTerm", report.log().lastPosition().term());
             values.put("currentTerm", report.log().state().term());
         }
         values.values().removeIf(""::equals);

@@ -16,7 +16,7 @@ import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.member.cluster.UnlistedMember;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import kv.member.offline.takeover.EtcdFiles;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.bolt.BoltDamage;
@@ -28,7 +28,7 @@ import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
 import kv.store.schema.MemberRow;
 import kv.store.schema.MetaRows;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 
 /// What the files of a stopped member of kvd or etcd say about it, as far as they are readable.
 ///
@@ -36,14 +36,15 @@ import kv.store.wal.ReadableLog;
 /// @param data the stored state; empty if it cannot be read from engine, database or log
 /// @param log what is readable of the log
 /// @param problems why something is missing from the report
-record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> data, ReadableLog log,
+record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> data, SalvagedLog log,
         List<String> problems) {
 
-    /// @param stored the applied index in the engine or etcd's database; empty if the engine is
-    ///     damaged
-    /// @param committed index up to which the entries are known to be committed
+    /// @param storedIndex the applied index in the engine or etcd's database; empty if the engine
+    ///     is damaged
+    /// @param committedIndex index up to which the entries are known to be committed
     /// @param storageVersion empty before 3.6
-    record State(Optional<Long> stored, long committed, Membership members, String storageVersion) {
+    record State(Optional<Long> storedIndex, long committedIndex, Membership members,
+            String storageVersion) {
 
         static State of(
                 TableRows tables, Optional<Long> stored, long committed, Membership members) {
@@ -56,7 +57,7 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> dat
     /// Builds the report from the files of a stopped member.
     static MemberReport of(StoppedDirectory member, EngineOptions options, Providers providers)
             throws IOException {
-        if (member.ofEtcd()) {
+        if (member.isEtcdDirectory()) {
             return ofEtcd(member);
         }
         List<String> problems = new ArrayList<>();
@@ -71,29 +72,30 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> dat
             return ofKvd(member, Optional.empty(), problems);
         } catch (StoreRefusal | UnlistedMember again) {
             return new MemberReport(false, member.directory().engine(), Optional.empty(),
-                    ReadableLog.read(member.log()), problems);
+                    SalvagedLog.read(member.log()), problems);
         }
     }
 
     private static MemberReport ofKvd(
             StoppedDirectory member, Optional<StorageEngine> engine, List<String> problems) {
-        StoppedState state =
-                StoppedState.read(engine.orElseGet(EmptyEngine::new), member.log(), false);
+        StoppedMemberState state =
+                StoppedMemberState.read(engine.orElseGet(EmptyEngine::new), member.log(), false);
         TableRows tables = TableRows.load(state.rows());
-        State data = State.of(tables, engine.map(_ -> state.stored().index()),
-                state.applied().index(), new Cluster(tables, new LearnerLimit(1)).membership());
+        State data = State.of(tables, engine.map(_ -> state.enginePosition().index()),
+                state.appliedPosition().index(),
+                new Cluster(tables, new LearnerLimit(1)).membership());
         // Without a readable engine, read the log alone: a mismatch is not the log's fault.
-        ReadableLog log = engine.isPresent() ? state.log() : ReadableLog.read(member.log());
+        SalvagedLog log = engine.isPresent() ? state.log() : SalvagedLog.read(member.log());
         problems.addAll(log.damage());
         if (engine.isPresent()) {
-            state.loss().ifPresent(problems::add);
+            state.describeLostEntries().ifPresent(problems::add);
         }
         return new MemberReport(
                 false, member.directory().engine(), Optional.of(data), log, problems);
     }
 
     private static MemberReport ofEtcd(StoppedDirectory member) throws IOException {
-        ReadableLog log = ReadableLog.read(member.log());
+        SalvagedLog log = SalvagedLog.read(member.log());
         List<String> problems = new ArrayList<>(log.damage());
         Optional<State> data = Optional.empty();
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, member.database())) {
@@ -116,13 +118,13 @@ record MemberReport(boolean ofEtcd, Optional<String> engine, Optional<State> dat
         } catch (StoreRefusal refused) {
             problems.add("the members are those in the database, which may be outdated, because "
                     + refused.finding());
-            return MemberTables.listed(tables);
+            return MemberTables.listedMembers(tables);
         }
     }
 
     /// The highest index that is known to be committed.
     long commitIndex() {
-        return Math.max(log.state().commit(), data.map(State::committed).orElse(0L));
+        return Math.max(log.state().commit(), data.map(State::committedIndex).orElse(0L));
     }
 
     /// The members by ascending id; none if they are unknown.

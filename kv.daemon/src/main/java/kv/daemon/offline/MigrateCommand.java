@@ -82,7 +82,7 @@ final class MigrateCommand implements Callable<Integer> {
     }
 
     private FileAccess ownedFiles() throws IOException {
-        return OwnedFiles.like(dataDirectory.resolve("member"));
+        return FixedOwnerFiles.withOwnerOf(dataDirectory.resolve("member"));
     }
 
     private void export(Path created, Optional<PeerVersion> wanted) throws IOException {
@@ -108,7 +108,7 @@ final class MigrateCommand implements Callable<Integer> {
     private void returnInPlace(Optional<PeerVersion> wanted) throws IOException {
         FileAccess files = ownedFiles();
         String etcd = "etcd";
-        if (!ReturnInPlace.unfinished(files, dataDirectory) && !returned(files)) {
+        if (!ReturnInPlace.isUnfinished(files, dataDirectory) && !returned(files)) {
             etcd += " " + begin(files, wanted);
         }
         try (DataDirectory directory = DataDirectory.open(files, dataDirectory)) {
@@ -122,7 +122,7 @@ final class MigrateCommand implements Callable<Integer> {
 
     private boolean returned(FileAccess files) throws IOException {
         try (DataDirectory directory = DataDirectory.openReadOnly(files, dataDirectory)) {
-            return directory.engine().isEmpty() && EtcdGuard.databaseIn(files, dataDirectory);
+            return directory.engine().isEmpty() && EtcdGuard.hasEtcdDatabase(files, dataDirectory);
         }
     }
 

@@ -9,7 +9,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -22,9 +22,9 @@ final class StoppedMember implements AutoCloseable {
 
     private final StoppedDirectory files;
     private final ReadOnlyEngine engine;
-    private final StoppedState state;
+    private final StoppedMemberState state;
 
-    private StoppedMember(StoppedDirectory files, ReadOnlyEngine engine, StoppedState state) {
+    private StoppedMember(StoppedDirectory files, ReadOnlyEngine engine, StoppedMemberState state) {
         this.files = files;
         this.engine = engine;
         this.state = state;
@@ -41,8 +41,8 @@ final class StoppedMember implements AutoCloseable {
         ReadOnlyEngine engine = null;
         try {
             engine = files.engine(options, providers);
-            StoppedState state = StoppedState.read(engine.engine(), files.log(), false);
-            if (state.loss().isPresent()) {
+            StoppedMemberState state = StoppedMemberState.read(engine.engine(), files.log(), false);
+            if (state.describeLostEntries().isPresent()) {
                 throw new StoreRefusal(files.log().path(), "is incomplete: "
                         + String.join("; ", state.log().damage()), "check --wal-dir, or get the"
                         + " readable data with kvd snapshot save FILE --data-dir " + path + ".");

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `kvd verify`, which runs a [Verification].
+/// The command `kvd verify`, which runs a [OfflineVerifier].
 @Command(name = "verify", description = "Checks every checksum of a stopped member of kvd or etcd,"
         + " or of a snapshot file. The exit code is 1 if it finds damage.")
 final class VerifyCommand implements Callable<Integer> {
@@ -43,28 +43,28 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Verification verification = new Verification(out, err);
+        OfflineVerifier verification = new OfflineVerifier(out, err);
         if (Files.isDirectory(path)) {
             verifyMember(verification);
         } else {
-            verification.snapshot(path);
+            verification.verifySnapshot(path);
         }
         if (verification.foundDamage()) {
             err.println("Error: " + path + " is damaged. Next: " + (Files.isDirectory(path)
                     ? "see docs/recovery.md for the damaged part." : "use another backup."));
         }
-        verification.obstacle().ifPresent(failure -> err.println("Error: " + path
-                + " was not checked completely. Next: " + Shortage.in(failure)
-                        .map(Shortage::nextStep).orElse("correct what the error names.")));
-        return verification.foundDamage() || verification.obstacle().isPresent() ? 1 : 0;
+        verification.checkFailure().ifPresent(failure -> err.println("Error: " + path
+                + " was not checked completely. Next: " + ResourceShortage.in(failure)
+                        .map(ResourceShortage::nextStep).orElse("correct what the error names.")));
+        return verification.foundDamage() || verification.checkFailure().isPresent() ? 1 : 0;
     }
 
-    private void verifyMember(Verification verification) throws IOException {
+    private void verifyMember(OfflineVerifier verification) throws IOException {
         try (StoppedDirectory member = StoppedDirectory.open(path, walDirectory)) {
-            if (member.ofEtcd()) {
-                verification.etcd(member);
+            if (member.isEtcdDirectory()) {
+                verification.verifyEtcdMember(member);
             } else {
-                verification.kvd(member, engine, providers);
+                verification.verifyKvdMember(member, engine, providers);
             }
         }
     }

@@ -20,59 +20,62 @@ import java.util.function.LongSupplier;
 public final class HeapShrinker {
 
     /// Without this option, `System.gc()` would stop all threads until it has compacted the heap.
-    private static final String CONCURRENT = "-XX:+ExplicitGCInvokesConcurrent";
-    private static final long LOOK_SECONDS = 10;
-    private static final int QUIET_LOOKS = 2;
+    private static final String CONCURRENT_GC_OPTION = "-XX:+ExplicitGCInvokesConcurrent";
+    private static final long POLL_INTERVAL_SECONDS = 10;
+    private static final int IDLE_POLLS_BEFORE_SHRINK = 2;
     /// Limits how often a busy heap is shrunk, because a heavy load makes it grow again.
-    private static final int LOOKS_BETWEEN_SHRINKS = 6;
+    private static final int POLLS_BETWEEN_SHRINKS = 6;
     /// The maximum size of the young generation, plus space for its survivors.
     private static final long YOUNG_BYTES = 80L << 20;
     private static final String OLD_POOL = "G1 Old Gen";
 
-    private final LongSupplier collections;
+    private final LongSupplier collectionCount;
     private final BooleanSupplier oversized;
     private final Runnable shrink;
-    private long seen;
-    private long quietLooks;
-    private long looksSinceShrink;
+    private long lastCollectionCount;
+    private long idlePollCount;
+    private long pollsSinceShrink;
 
-    /// @param collections returns the number of garbage collections so far
+    /// @param collectionCount returns the number of garbage collections so far
     /// @param oversized tells whether the heap is mostly unused
     /// @param shrink triggers a collection, and returns when that has finished
-    HeapShrinker(LongSupplier collections, BooleanSupplier oversized, Runnable shrink) {
-        this.collections = collections;
+    HeapShrinker(LongSupplier collectionCount, BooleanSupplier oversized, Runnable shrink) {
+        this.collectionCount = collectionCount;
         this.oversized = oversized;
         this.shrink = shrink;
     }
 
     /// Starts polling the garbage collector, if the JVM has the options of `g1.jvm`.
-    public static void watch() {
-        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(CONCURRENT)) {
+    public static void start() {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments()
+                .contains(CONCURRENT_GC_OPTION)) {
             var shrinker = new HeapShrinker(
-                    HeapShrinker::collections, HeapShrinker::oversized, HeapShrinker::shrink);
+                    HeapShrinker::totalCollectionCount, HeapShrinker::isHeapOversized,
+                    HeapShrinker::shrink);
             Executors.newSingleThreadScheduledExecutor(
                             Thread.ofPlatform().name("kvd-heap").daemon().factory())
-                    .scheduleWithFixedDelay(shrinker::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+                    .scheduleWithFixedDelay(shrinker::poll, 0, POLL_INTERVAL_SECONDS,
+                            TimeUnit.SECONDS);
         }
     }
 
-    void look() {
-        quietLooks = collections.getAsLong() == seen ? quietLooks + 1 : 0;
-        looksSinceShrink++;
-        if (quietLooks == QUIET_LOOKS || quietLooks == 0
-                && looksSinceShrink >= LOOKS_BETWEEN_SHRINKS && oversized.getAsBoolean()) {
+    void poll() {
+        idlePollCount = collectionCount.getAsLong() == lastCollectionCount ? idlePollCount + 1 : 0;
+        pollsSinceShrink++;
+        if (idlePollCount == IDLE_POLLS_BEFORE_SHRINK || idlePollCount == 0
+                && pollsSinceShrink >= POLLS_BETWEEN_SHRINKS && oversized.getAsBoolean()) {
             shrink.run();
-            looksSinceShrink = 0;
+            pollsSinceShrink = 0;
         }
-        seen = collections.getAsLong();
+        lastCollectionCount = collectionCount.getAsLong();
     }
 
-    private static long collections() {
+    private static long totalCollectionCount() {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .mapToLong(GarbageCollectorMXBean::getCollectionCount).sum();
     }
 
-    private static boolean oversized() {
+    private static boolean isHeapOversized() {
         long oldBytes = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(OLD_POOL))
                 .mapToLong(pool -> pool.getUsage().getUsed()).sum();

@@ -1,7 +1,7 @@
 package kv.daemon.process;
 
 import java.util.Map;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 
 /// Limits the connections of the JDK's HTTP server, which serves the metrics ports without TLS.
 /// That server takes its limits only from system properties, so they belong to the process, and
@@ -10,9 +10,9 @@ public final class JdkHttpLimits {
 
     private static final int MIN_CONNECTIONS = 4;
     private static final int MAX_CONNECTIONS = 256;
-    private static final int REQUEST_SECONDS = 5;
+    private static final int REQUEST_TIMEOUT_SECONDS = 5;
     private static final int CHECK_INTERVAL_MS = 1000;
-    private static final int HEADER_BYTES = 64 << 10;
+    private static final int MAX_HEADER_BYTES = 64 << 10;
 
     private JdkHttpLimits() {
     }
@@ -20,13 +20,14 @@ public final class JdkHttpLimits {
     /// Sets the limits that the operator has not set. Call it before the first server is created.
     public static void install() {
         int connections = Math.clamp(
-                OpenFiles.ofProcess().forEachPort(), MIN_CONNECTIONS, MAX_CONNECTIONS);
+                OpenFileLimit.ofProcess().minConnectionsPerPort(), MIN_CONNECTIONS,
+                MAX_CONNECTIONS);
         Map.of("jdk.httpserver.maxConnections", connections,
                 // A scraper that leaks connections must not lock out health probes.
                 "sun.net.httpserver.maxIdleConnections", connections / 2,
-                "sun.net.httpserver.maxReqTime", REQUEST_SECONDS,
+                "sun.net.httpserver.maxReqTime", REQUEST_TIMEOUT_SECONDS,
                 "sun.net.httpserver.clockTick", CHECK_INTERVAL_MS,
-                "sun.net.httpserver.maxReqHeaderSize", HEADER_BYTES)
+                "sun.net.httpserver.maxReqHeaderSize", MAX_HEADER_BYTES)
                 .forEach((name, value) ->
                         System.getProperties().putIfAbsent(name, value.toString()));
     }

@@ -29,7 +29,7 @@ public final class ThreadShortage {
     public static final int EXIT_CODE = 3;
 
     private static final Log LOG = Log.of(ThreadShortage.class);
-    private static final CompletableFuture<Void> NOTICED = new CompletableFuture<>();
+    private static final CompletableFuture<Void> THREAD_START_FAILED = new CompletableFuture<>();
 
     // From jni.h and jvmti.h: indexes in the tables of functions, and constants.
     private static final int GET_ENV = 6;
@@ -45,11 +45,11 @@ public final class ThreadShortage {
 
     /// Calls any native function with up to four integer or pointer arguments. A function with
     /// fewer parameters ignores the extra arguments.
-    private final MethodHandle caller;
+    private final MethodHandle nativeCall;
 
     @SuppressWarnings("restricted")
     private ThreadShortage() {
-        caller = Linker.nativeLinker().downcallHandle(
+        nativeCall = Linker.nativeLinker().downcallHandle(
                 FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
     }
 
@@ -65,7 +65,7 @@ public final class ThreadShortage {
                 LOG.warn("a lack of threads may go unnoticed", "error", e);
                 return;
             }
-            NOTICED.join();
+            THREAD_START_FAILED.join();
             exit(exitCode.getAsInt());
         });
     }
@@ -87,7 +87,7 @@ public final class ThreadShortage {
         MemorySegment result = arena.allocate(JAVA_LONG);
         Path jvm = Path.of(System.getProperty("java.home"), "lib", "server",
                 System.mapLibraryName("jvm"));
-        require((int) caller.invokeExact(SymbolLookup.libraryLookup(jvm, Arena.global())
+        requireSuccess((int) nativeCall.invokeExact(SymbolLookup.libraryLookup(jvm, Arena.global())
                 .findOrThrow("JNI_GetCreatedJavaVMs"), result.address(), 1L, 0L, 0L));
         call(result.get(JAVA_LONG, 0), GET_ENV, result.address(), JVMTI_VERSION_1_2);
         long jvmti = result.get(JAVA_LONG, 0);
@@ -108,7 +108,7 @@ public final class ThreadShortage {
     /// Calls a function of a JNI or JVMTI interface by its index in the function table.
     private void call(long self, int function, long first, long second) throws Throwable {
         long table = read(self);
-        require((int) caller.invokeExact(MemorySegment.ofAddress(
+        requireSuccess((int) nativeCall.invokeExact(MemorySegment.ofAddress(
                 read(table + function * ADDRESS.byteSize())), self, first, second, 0L));
     }
 
@@ -117,7 +117,7 @@ public final class ThreadShortage {
         return MemorySegment.ofAddress(address).reinterpret(Long.BYTES).get(JAVA_LONG, 0);
     }
 
-    private static void require(int status) {
+    private static void requireSuccess(int status) {
         if (status != 0) {
             throw new IllegalStateException("the JVM Tool Interface has returned " + status);
         }
@@ -127,7 +127,7 @@ public final class ThreadShortage {
     /// lock. So it only wakes the thread that ends the process.
     private static void onExhausted(long jvmti, long jni, int flags) {
         if ((flags & RESOURCE_EXHAUSTED_THREADS) != 0) {
-            NOTICED.complete(null);
+            THREAD_START_FAILED.complete(null);
         }
     }
 }

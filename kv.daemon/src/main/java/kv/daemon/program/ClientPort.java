@@ -37,10 +37,10 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         var assembler = new PortAssembler(
                 plugins.catalog(), loops, registry, (_, _, part) -> host.add(part));
         Listener listener = bind(port, assembler);
-        ClientMemory memory = MemberMemory.ofProcess().clients();
+        ClientMemory memory = MemberMemory.ofProcess().clientMemory();
         plugins.catalog().facilities().offer(registry);
         plugins.catalog().facilities().offer(services, services, memory);
-        listener.serve(assembler.withPlugins(port.limits(), () ->
+        listener.serve(assembler.clientProtocols(port.limits(), () ->
                 new HttpProtocol(HttpConfig.standard(AccessControl.none()), pages, registry)));
         host.add(listener::stopAccepting); // again, because the host closes the last part first
         return listener.url();

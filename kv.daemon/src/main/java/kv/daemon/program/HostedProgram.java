@@ -128,7 +128,7 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
 
     private synchronized EventLoops loops() {
         if (loops == null) {
-            loops = add(EventLoops.open(MemoryPlan.ofProcess().threads()));
+            loops = add(EventLoops.open(MemoryPlan.ofProcess().threadCount()));
         }
         return loops;
     }

@@ -54,7 +54,7 @@ final class ProgramLine {
         String name = equals < 0 ? text : text.substring(0, equals);
         ProgramFlag flag = known.get(name);
         if (flag == null) {
-            String suggestion = NameSuggestion.to(name, known.keySet())
+            String suggestion = NameSuggestion.closest(name, known.keySet())
                     .map(near -> "\nDid you mean --" + near + "?").orElse("");
             throw new BadProgramLine("unknown flag: --" + name + suggestion);
         }

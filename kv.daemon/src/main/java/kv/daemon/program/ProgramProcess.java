@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
-import kv.api.text.Secrets;
-import kv.api.text.Terminal;
+import kv.api.text.SecretRedactor;
+import kv.api.text.TerminalDetector;
 import kv.daemon.process.ServiceNotifier;
 import kv.daemon.process.SignalExit;
 import kv.daemon.process.SystemdWatchdog;
@@ -73,8 +73,8 @@ public final class ProgramProcess {
     }
 
     private int serve(ProgramValues values, List<String> arguments) {
-        Logging.installForServer(LOGGING, Terminal.onStandardError());
-        LOG.info("Running: ", "args", Secrets.inArguments(arguments));
+        Logging.installForServer(LOGGING, TerminalDetector.isStderrTerminal());
+        LOG.info("Running: ", "args", SecretRedactor.redactArguments(arguments));
         ThreadShortage.watch(() -> ThreadShortage.EXIT_CODE);
         var notifier = new ServiceNotifier(environment);
         var host = new HostedProgram(plugins);

@@ -1,6 +1,6 @@
 package kv.daemon.backup;
 
-import static kv.daemon.backup.WrittenHistory.PLUGINS;
+import static kv.daemon.backup.HistoryFixture.PLUGINS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,14 +24,14 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
-import kv.daemon.Fixtures;
-import kv.member.backup.archive.Lineage;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Notes;
-import kv.member.backup.archive.Piece;
+import kv.daemon.ToolFixtures;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.HistoryLineage;
 import kv.member.backup.archive.RestoreMark;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.config.PluginConfig;
-import kv.member.offline.StoppedState;
+import kv.member.offline.StoppedMemberState;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
@@ -39,7 +39,7 @@ import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.schema.LeaseRow;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class BackupProgramTest {
     @TempDir
     Path temp;
 
-    private WrittenHistory history;
+    private HistoryFixture history;
     private Path oldSnapshot;
     private Path newSnapshot;
     private Path middleLog;
@@ -65,14 +65,14 @@ class BackupProgramTest {
 
     @BeforeEach
     void write() throws IOException {
-        history = new WrittenHistory(Files.createDirectory(temp.resolve("backup")), "a", BEGIN_MS);
-        oldSnapshot = history.snapshot(5);
-        history.log(6, 10);
-        middleLog = history.log(11, 20);
-        history.log(21, 30);
-        newSnapshot = history.snapshot(25);
-        laterLog = history.log(31, 35);
-        history.log(36, 40);
+        history = new HistoryFixture(Files.createDirectory(temp.resolve("backup")), "a", BEGIN_MS);
+        oldSnapshot = history.writeSnapshot(5);
+        history.writeLog(6, 10);
+        middleLog = history.writeLog(11, 20);
+        history.writeLog(21, 30);
+        newSnapshot = history.writeSnapshot(25);
+        laterLog = history.writeLog(31, 35);
+        history.writeLog(36, 40);
     }
 
     private String run(int exitCode, String command, String... flags) {
@@ -92,7 +92,7 @@ class BackupProgramTest {
                 Stream.of(flags)).toArray(String[]::new));
     }
 
-    private String assertRestores(WrittenHistory from, long index, String... flags)
+    private String assertRestores(HistoryFixture from, long index, String... flags)
             throws IOException {
         String output = restoreFile(0, flags);
         assertHas(output, "--history " + from.id() + " --to-index " + index + " ");
@@ -131,20 +131,21 @@ class BackupProgramTest {
 
     @Test
     void aDirectoryGetsTheBumpAndTheRecordedSettings() throws IOException {
-        history.log(41, WrittenHistory.GRANT);
+        history.writeLog(41, HistoryFixture.LEASE_GRANT_INDEX);
         Path data = temp.resolve("data");
         assertHas(run(0, "restore", "--data-dir", data.toString()),
                 "restored index 100, revision 100, bumped to 1000000100");
         assertEquals(Optional.of(new RestoreMark("a", 100)),
                 RestoreMark.read(DiskFiles.INSTANCE, data));
         assertEquals(List.of("member"), names(data));
-        try (StorageEngine engine = Fixtures.engine("rocksdb")
+        try (StorageEngine engine = ToolFixtures.engine("rocksdb")
                 .open(data.resolve("member/rocksdb"), StorageOptions.small())) {
             KvHash hash = StateSnapshot.hashKv(engine, 0);
             assertEquals(1_000_000_100, hash.revision());
             assertEquals(1_000_000_100, hash.compactRevision());
-            assertEquals(WrittenHistory.MIN_TTL_SECONDS, LeaseRow.decode(
-                    engine.get(Table.LEASE, LeaseRow.key(WrittenHistory.GRANT))).ttlSeconds());
+            assertEquals(HistoryFixture.MIN_TTL_SECONDS, LeaseRow.decode(
+                    engine.get(Table.LEASE, LeaseRow.key(HistoryFixture.LEASE_GRANT_INDEX)))
+                            .ttlSeconds());
         }
         assertHas(run(1, "restore", "--data-dir", data.toString()), "not empty");
         assertEquals(List.of("member"), names(data));
@@ -160,8 +161,8 @@ class BackupProgramTest {
     /// History b is that of a cluster which was restored from index 10, with the default bump.
     @Test
     void refusesTheDefaultBumpIfItIsUsedUp() throws IOException {
-        Path piece = history.directory().resolve(Piece.snapshot(
-                "b", new Moment(9, 1_000_000_016, BEGIN_MS + 60_000), 1).name());
+        Path piece = history.directory().resolve(BackupPiece.snapshot(
+                "b", new BackupMoment(9, 1_000_000_016, BEGIN_MS + 60_000), 1).name());
         Files.createDirectories(piece.getParent());
         Files.createFile(piece);
         String file = "--snapshot-file=" + temp.resolve("out.db");
@@ -178,7 +179,7 @@ class BackupProgramTest {
     /// history a.
     @Test
     void passesOverAnAbandonedHistory() throws IOException {
-        new WrittenHistory(history.directory(), "b", BEGIN_MS + 10_000).log(3, 8);
+        new HistoryFixture(history.directory(), "b", BEGIN_MS + 10_000).writeLog(3, 8);
 
         assertRestores(history, 40);
         assertHas(assertRestores(history, 33, "--to-time", "2026-01-31T09:00:33.5Z"),
@@ -189,9 +190,9 @@ class BackupProgramTest {
     /// The leader that began history b had a clock that was an hour behind.
     @Test
     void warnsOfAnEarlierHistoryWithLaterRevisions() throws IOException {
-        WrittenHistory next = new WrittenHistory(history.directory(), "b", BEGIN_MS - 3_600_000);
-        next.snapshot(41);
-        next.log(42, 50);
+        HistoryFixture next = new HistoryFixture(history.directory(), "b", BEGIN_MS - 3_600_000);
+        next.writeSnapshot(41);
+        next.writeLog(42, 50);
 
         assertHas(assertRestores(history, 40), "warning: history b", next.moment(50).toString());
     }
@@ -249,73 +250,74 @@ class BackupProgramTest {
 
     @Test
     void takesTheNewestHistoryUnlessTwoOverlap() throws IOException {
-        WrittenHistory next = new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000);
-        next.log(3, 8);
+        HistoryFixture next = new HistoryFixture(history.directory(), "b", BEGIN_MS + 60_000);
+        next.writeLog(3, 8);
         assertHas(restoreFile(1), "snapshot of history b is missing", "--history a --to-index 40");
         assertHas(run(1, "verify"), "cannot be restored");
-        next.snapshot(2);
+        next.writeSnapshot(2);
         assertRestores(next, 8);
         assertRestores(history, 7, "--to-time", "2026-01-31T09:00:07Z");
         assertHas(restoreFile(1, "--to-revision", "7"), "several histories have revision 7: a, b");
 
-        history.log(41, 70);
+        history.writeLog(41, 70);
         assertHas(restoreFile(1), "several histories", "--history");
         assertRestores(history, 70, "--history", "a");
     }
 
     /// Writes a history with a snapshot and the log up to index 8. It begins `minutes` after
     /// history a.
-    private WrittenHistory later(String id, int minutes, Lineage.Kind kind, String parent)
+    private HistoryFixture later(String id, int minutes, HistoryLineage.Kind kind, String parent)
             throws IOException {
         long beginMs = BEGIN_MS + minutes * 60_000L;
-        var next = new WrittenHistory(history.directory(), id, beginMs,
-                new Notes(new Lineage(kind, parent, 40, beginMs),
-                        Optional.of(Piece.snapshot(id, new Moment(2, 3, beginMs), 1)), 0, 0));
-        next.snapshot(2);
-        next.log(3, 8);
+        var next = new HistoryFixture(history.directory(), id, beginMs,
+                new WriterNotes(new HistoryLineage(kind, parent, 40, beginMs),
+                        Optional.of(BackupPiece.snapshot(id, new BackupMoment(2, 3, beginMs), 1)),
+                        0, 0));
+        next.writeSnapshot(2);
+        next.writeLog(3, 8);
         return next;
     }
 
     @Test
     void asksAfterAnEmptyStartUntilAHistoryIsRestored() throws IOException {
-        later("b", 1, Lineage.Kind.FOUNDED, "");
-        Files.write(later("c", 2, Lineage.Kind.GAP, "b").log(9, 8), new byte[3]);
+        later("b", 1, HistoryLineage.Kind.FOUNDED, "");
+        Files.write(later("c", 2, HistoryLineage.Kind.GAP, "b").writeLog(9, 8), new byte[3]);
         assertHas(restoreFile(1), "a, of unknown origin, ends at " + history.moment(40),
                 "c, begun after a gap in history b", "--history");
         assertEquals(List.of("backup"), names(temp));
-        assertRestores(later("d", 3, Lineage.Kind.RESTORED, "a"), 8);
+        assertRestores(later("d", 3, HistoryLineage.Kind.RESTORED, "a"), 8);
         assertHas(run(0, "list"), "founded empty", "restored from history a at index 40");
     }
 
     @Test
     void asksAlsoWhenTheHistoryOfTheEmptyStartHasExpired() throws IOException {
-        later("c", 2, Lineage.Kind.GAP, "b");
+        later("c", 2, HistoryLineage.Kind.GAP, "b");
         assertHas(restoreFile(1), "a, of unknown origin", "c, begun after a gap in history b");
     }
 
     @Test
     void asksAlsoWhenTheHistoryOfTheEmptyStartCannotBeRead() throws IOException {
-        WrittenHistory founded = later("b", 1, Lineage.Kind.FOUNDED, "");
-        try (Stream<Path> files = Files.list(founded.snapshot(2).getParent())) {
+        HistoryFixture founded = later("b", 1, HistoryLineage.Kind.FOUNDED, "");
+        try (Stream<Path> files = Files.list(founded.writeSnapshot(2).getParent())) {
             for (Path file : files.toList()) {
                 Files.write(file, new byte[3]);
             }
         }
-        Files.write(founded.log(9, 8), new byte[3]);
-        later("c", 2, Lineage.Kind.GAP, "b");
+        Files.write(founded.writeLog(9, 8), new byte[3]);
+        later("c", 2, HistoryLineage.Kind.GAP, "b");
         assertHas(restoreFile(1), "a, of unknown origin", "c, begun after a gap in history b");
     }
 
     @Test
     void namesTheFlagThatAvoidsAHistoryWithoutSnapshots() throws IOException {
-        Files.delete(later("0", 1, Lineage.Kind.FOUNDED, "").snapshot(2));
+        Files.delete(later("0", 1, HistoryLineage.Kind.FOUNDED, "").writeSnapshot(2));
         assertHas(restoreFile(1), "history 0 is missing", "choose with --history");
     }
 
     @Test
     void verifyFindsTheLostSnapshotOfAnEarlierHistory() throws IOException {
-        Files.delete(later("b", 1, Lineage.Kind.GAP, "a").snapshot(2));
-        later("c", 2, Lineage.Kind.GAP, "b");
+        Files.delete(later("b", 1, HistoryLineage.Kind.GAP, "a").writeSnapshot(2));
+        later("c", 2, HistoryLineage.Kind.GAP, "b");
         assertHas(run(1, "verify"), "cannot be restored");
     }
 
@@ -327,8 +329,8 @@ class BackupProgramTest {
 
     @Test
     void advisesNoEntryThatIsDamagedOrMayBeBeyondTheGoal() throws IOException {
-        Path full = history.log(41, 47, List.of(history.moment(40), history.moment(43)));
-        Path later = history.log(51, 55);
+        Path full = history.writeLog(41, 47, List.of(history.moment(40), history.moment(43)));
+        Path later = history.writeLog(51, 55);
         String time = "--to-time=2026-01-31T09:00:44Z";
         assertHas(restoreFile(1, time), "entries 48 to 50", "--to-index 43.");
         assertHas(restoreFile(1, "--to-revision=45"), "--to-index 43.");
@@ -343,15 +345,16 @@ class BackupProgramTest {
     @Test
     void advisesNoEntryBeyondAGapThoughItHasTheSameTime() throws IOException {
         long timeMs = history.moment(40).timeMs();
-        history.log(51, List.of(new Moment(50, 51, timeMs), new Moment(55, 56, timeMs)));
+        history.writeLog(51,
+                List.of(new BackupMoment(50, 51, timeMs), new BackupMoment(55, 56, timeMs)));
         assertHas(restoreFile(1, "--to-revision=45"), "entries 41 to 50", "--to-index 40.");
     }
 
     @Test
     void namesBothBoundsOfWritesWithoutATime() throws IOException {
-        Moment known = history.moment(40);
-        Moment next = new Moment(50, 51, history.moment(50).timeMs(), known.timeMs());
-        history.log(41, List.of(known, next));
+        BackupMoment known = history.moment(40);
+        BackupMoment next = new BackupMoment(50, 51, history.moment(50).timeMs(), known.timeMs());
+        history.writeLog(41, List.of(known, next));
         assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:45Z"), known + " and " + next);
         assertEquals(List.of("backup"), names(temp));
     }
@@ -359,34 +362,37 @@ class BackupProgramTest {
     @ParameterizedTest
     @CsvSource({"GAP, 1, --history b --to-index 50.",
         "RESTORED, 0, the backup has nothing between"})
-    void aTimeInAGapIsRefusedButOneBeforeARestoreIsNot(Lineage.Kind kind, int code, String text)
-            throws IOException {
-        var notes = new Notes(new Lineage(kind, "a", 40, BEGIN_MS), Optional.empty(), 0, 0);
-        new WrittenHistory(history.directory(), "b", BEGIN_MS, notes).snapshot(50);
+    void aTimeInAGapIsRefusedButOneBeforeARestoreIsNot(HistoryLineage.Kind kind, int code,
+            String text) throws IOException {
+        var notes = new WriterNotes(new HistoryLineage(kind, "a", 40, BEGIN_MS),
+                Optional.empty(), 0, 0);
+        new HistoryFixture(history.directory(), "b", BEGIN_MS, notes).writeSnapshot(50);
         assertHas(restoreFile(code, "--to-time=2026-01-31T09:00:45Z"), text,
                 "--history a --to-index 40");
     }
 
     @Test
     void refusesAReplayThatReachesAnotherRevision() throws IOException {
-        history.log(41, List.of(history.moment(40), new Moment(45, 47, BEGIN_MS + 45_000)));
+        history.writeLog(41,
+                List.of(history.moment(40), new BackupMoment(45, 47, BEGIN_MS + 45_000)));
         assertHas(restoreFile(1), "reaches revision 46", "revision 47, index 45");
         assertRestores(history, 45, "--skip-revision-check");
     }
 
     @Test
     void stopsAtACopyThatHasStayedBehindTheSnapshot() throws IOException {
-        Piece copy = new Piece("a", Piece.Kind.FIRST_LOG_OF_HOUR, 11, 13, 14, BEGIN_MS + 50_000, 7);
+        BackupPiece copy = new BackupPiece("a", BackupPiece.Kind.FIRST_LOG_OF_HOUR, 11, 13, 14,
+                BEGIN_MS + 50_000, 7);
         Files.createFile(history.directory().resolve(copy.name()));
         assertHas(restoreFile(1), "copies of one cluster", "--to-index 40");
     }
 
     @Test
     void damageBeforeTheSnapshotIsNotTakenForACopy() throws IOException {
-        history.log(41, List.of(new Moment(40, 41, BEGIN_MS + 40_500)));
-        damage(history.log(36, 40));
-        history.snapshot(40);
-        history.log(41, 42);
+        history.writeLog(41, List.of(new BackupMoment(40, 41, BEGIN_MS + 40_500)));
+        damage(history.writeLog(36, 40));
+        history.writeSnapshot(40);
+        history.writeLog(41, 42);
         assertRestores(history, 42);
     }
 
@@ -412,7 +418,8 @@ class BackupProgramTest {
     void prunesAnHourWhoseFirstPieceIsGone() throws IOException {
         run(0, "prune", "--history=a", "--yes");
         Path piece = history.directory().resolve(
-                new Piece("a", Piece.Kind.LOG, 41, 42, 43, BEGIN_MS + 42_000, 7).name());
+                new BackupPiece("a", BackupPiece.Kind.LOG, 41, 42, 43, BEGIN_MS + 42_000, 7)
+                        .name());
         Files.createDirectories(piece.getParent());
         Files.createFile(piece);
         assertHas(run(0, "prune", "--history=a", "--yes"), "pieces of the log: 1");
@@ -427,8 +434,8 @@ class BackupProgramTest {
 
     @Test
     void anOlderSnapshotReplacesAWithdrawnOneUnlessTheOperatorInsists() throws IOException {
-        WrittenHistory wrong = history.by(WrittenHistory.WRONG);
-        final Path withdrawal = withdraw(wrong.snapshot(25));
+        HistoryFixture wrong = history.writtenBy(HistoryFixture.CORRUPT_MEMBER_ID);
+        final Path withdrawal = withdraw(wrong.writeSnapshot(25));
         String named = "withdrawn snapshot of " + history.moment(25) + ", written by member bad";
 
         assertHas(assertRestores(history, 40), "warning: a majority has contradicted", named,
@@ -447,7 +454,7 @@ class BackupProgramTest {
         withdraw(newSnapshot);
         Files.delete(middleLog);
         assertHas(restoreFile(1), "No other snapshot", "--allow-withdrawn");
-        history.log(11, 20);
+        history.writeLog(11, 20);
         withdraw(oldSnapshot);
         assertHas(restoreFile(1), "No other snapshot", "--allow-withdrawn");
         assertEquals(List.of("backup"), names(temp));
@@ -470,17 +477,19 @@ class BackupProgramTest {
     void verifyAcceptsAnEarlierHistoryWhoseSnapshotsAreAllWithdrawn() throws IOException {
         withdraw(oldSnapshot);
         withdraw(newSnapshot);
-        later("b", 1, Lineage.Kind.GAP, "a");
+        later("b", 1, HistoryLineage.Kind.GAP, "a");
         assertHas(run(0, "verify"), "its end cannot be restored");
     }
 
     @Test
     void theRevisionsThatAContradictedMemberHasRecordedAreNotChecked() throws IOException {
-        WrittenHistory wrong = history.by(WrittenHistory.WRONG);
-        withdraw(wrong.snapshot(25));
-        wrong.log(41, List.of(history.moment(40), new Moment(45, 47, BEGIN_MS + 45_000)));
+        HistoryFixture wrong = history.writtenBy(HistoryFixture.CORRUPT_MEMBER_ID);
+        withdraw(wrong.writeSnapshot(25));
+        wrong.writeLog(41,
+                List.of(history.moment(40), new BackupMoment(45, 47, BEGIN_MS + 45_000)));
         assertRestores(history, 45);
-        history.log(46, List.of(history.moment(45), new Moment(50, 52, BEGIN_MS + 50_000)));
+        history.writeLog(46,
+                List.of(history.moment(45), new BackupMoment(50, 52, BEGIN_MS + 50_000)));
         assertHas(restoreFile(1), "reaches revision 51");
     }
 
@@ -508,25 +517,29 @@ class BackupProgramTest {
 
     /// Writes the first piece of a history that follows entry 40 of history a, when the clock of
     /// the leader has been set back. Its id is therefore the lower one.
-    private WrittenHistory afterClockStep(long stepMs, Lineage.Kind kind) throws IOException {
+    private HistoryFixture afterClockStep(long stepMs, HistoryLineage.Kind kind)
+            throws IOException {
         long beginMs = BEGIN_MS - stepMs;
-        var next = new WrittenHistory(history.directory(), "0", beginMs,
-                new Notes(new Lineage(kind, "a", 40, beginMs), Optional.empty(), 0, 0));
-        next.log(41, 40);
+        var next = new HistoryFixture(history.directory(), "0", beginMs,
+                new WriterNotes(new HistoryLineage(kind, "a", 40, beginMs),
+                        Optional.empty(), 0, 0));
+        next.writeLog(41, 40);
         return next;
     }
 
     @ParameterizedTest
     @CsvSource({"7200000, GAP", "20000, GAP", "7200000, RESTORED", "7200000, FORCED"})
-    void theRecordedSuccessionOutranksTheClocks(long stepMs, Lineage.Kind kind) throws IOException {
-        var founded = new Notes(
-                new Lineage(Lineage.Kind.FOUNDED, "", 0, BEGIN_MS), Optional.empty(), 0, 0);
-        new WrittenHistory(history.directory(), "a", BEGIN_MS, founded).log(36, 40);
-        WrittenHistory next = afterClockStep(stepMs, kind);
+    void theRecordedSuccessionOutranksTheClocks(long stepMs, HistoryLineage.Kind kind)
+            throws IOException {
+        var founded = new WriterNotes(
+                new HistoryLineage(HistoryLineage.Kind.FOUNDED, "", 0, BEGIN_MS),
+                Optional.empty(), 0, 0);
+        new HistoryFixture(history.directory(), "a", BEGIN_MS, founded).writeLog(36, 40);
+        HistoryFixture next = afterClockStep(stepMs, kind);
         assertHas(restoreFile(1), "snapshot of history 0 is missing", "--history a --to-index 40");
         assertHas(run(1, "verify"), "cannot be restored");
-        next.snapshot(40);
-        next.log(41, 50);
+        next.writeSnapshot(40);
+        next.writeLog(41, 50);
 
         assertFalse(assertRestores(next, 50).contains("warning"));
         assertRestores(history, 7, "--to-time=2026-01-31T09:00:07Z");
@@ -538,20 +551,21 @@ class BackupProgramTest {
     /// The backup does not record which of the two leaders' clocks was right.
     @Test
     void aTimeThatAHistoryAndItsSuccessorBothHaveIsAmbiguous() throws IOException {
-        WrittenHistory next = afterClockStep(20_000, Lineage.Kind.GAP);
-        next.snapshot(40);
-        next.log(41, 70);
+        HistoryFixture next = afterClockStep(20_000, HistoryLineage.Kind.GAP);
+        next.writeSnapshot(40);
+        next.writeLog(41, 70);
         assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:40Z"), "several histories");
         assertRestores(next, 61, "--to-time=2026-01-31T09:00:41Z");
     }
 
     @ParameterizedTest
     @CsvSource({"GAP", "RESTORED"})
-    void theClocksDecideIfAHistoryGoesOnBesideItsSuccessor(Lineage.Kind kind) throws IOException {
-        WrittenHistory next = afterClockStep(20_000, kind);
-        next.snapshot(40);
-        next.log(41, 50);
-        history.log(41, 41);
+    void theClocksDecideIfAHistoryGoesOnBesideItsSuccessor(HistoryLineage.Kind kind)
+            throws IOException {
+        HistoryFixture next = afterClockStep(20_000, kind);
+        next.writeSnapshot(40);
+        next.writeLog(41, 50);
+        history.writeLog(41, 41);
         assertHas(restoreFile(1), "several histories");
     }
 
@@ -577,10 +591,11 @@ class BackupProgramTest {
     void onceFillsNoDirectoryAfterTheNewClusterHasWritten() throws IOException {
         String moment = "--to-time=2026-01-31T09:00:40Z";
         assertHas(restoreOnce(0, "first", moment), "restored index 40");
-        long cluster = StoppedState.ids(ReadableLog.read(WalDirectory.of(DiskFiles.INSTANCE,
+        long cluster = StoppedMemberState.ids(SalvagedLog.read(WalDirectory.of(DiskFiles.INSTANCE,
                 temp.resolve("first/member/wal")))).orElseThrow().getClusterID();
-        new WrittenHistory(history.directory(), "b", BEGIN_MS + 60_000, Notes.NONE, cluster, 1)
-                .log(2, 3);
+        new HistoryFixture(history.directory(), "b", BEGIN_MS + 60_000, WriterNotes.NONE,
+                cluster, 1)
+                .writeLog(2, 3);
         assertHas(restoreOnce(0, "late", moment), "has already written history b");
         run(0, "prune", "--history=a", "--yes");
         assertHas(restoreOnce(0, "late", moment), "has already written history b");

@@ -29,16 +29,16 @@ import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
-import kv.daemon.Fixtures;
+import kv.daemon.ToolFixtures;
 import kv.daemon.backup.disk.RestoreSpace;
-import kv.member.backup.archive.ApplyInputs;
-import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.ApplySettings;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.EngineSize;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Notes;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.config.PluginConfig;
 import kv.store.bolt.BoltStream;
 import kv.store.bolt.EngineLoader;
@@ -77,25 +77,26 @@ class RestoreSpaceTest implements Providers {
         backup = Files.createDirectory(temp.resolve("backup"));
     }
 
-    private static Origin origin(EngineSize size) {
-        return new Origin(1, 1, "test", 1, new ApplyInputs(2, 1, ""), Notes.NONE, size);
+    private static PieceOrigin origin(EngineSize size) {
+        return new PieceOrigin(1, 1, "test", 1, new ApplySettings(2, 1, ""),
+                WriterNotes.NONE, size);
     }
 
     private void store(ArchiveStep step) throws IOException {
         try (BackupTarget target = backupTarget(
                 backup.toUri(), Optional.empty(), PluginConfig.STANDARD)) {
-            step.run(new Archive(target));
+            step.run(new BackupArchive(target));
         }
     }
 
     private interface ArchiveStep {
-        void run(Archive archive) throws IOException;
+        void run(BackupArchive archive) throws IOException;
     }
 
     /// Writes a snapshot with compressible values, an old member, a removed member, and a lease
     /// with a checkpoint.
     private void writeSnapshot(int values, EngineSize size) throws IOException {
-        try (StorageEngine state = Fixtures.engine("heap").open(temp, StorageOptions.small())) {
+        try (StorageEngine state = ToolFixtures.engine("heap").open(temp, StorageOptions.small())) {
             var loader = new EngineLoader(state);
             for (int revision = 2; revision < values + 2; revision++) {
                 loader.row(Table.KEY, RevisionKey.of(revision, 0), KeyValueCodec.encode(
@@ -109,7 +110,7 @@ class RestoreSpaceTest implements Providers {
             loader.row(Table.META, MetaRows.key(MetaRows.CONSISTENT_INDEX), MetaRows.number(5));
             loader.finish(new EngineLoader.Contents(Set.of(), List.of(), 5));
             store(archive -> archive.writeSnapshot(
-                    Piece.snapshot("a", new Moment(5, values + 1, 5), 0), origin(size),
+                    BackupPiece.snapshot("a", new BackupMoment(5, values + 1, 5), 0), origin(size),
                     BoltStream.of(state, () -> false).orElseThrow(), () -> { }));
         }
     }
@@ -117,8 +118,8 @@ class RestoreSpaceTest implements Providers {
     /// Writes a log piece with one empty entry, to follow a snapshot with one value.
     private void writeLog(long index, EngineSize size) throws IOException {
         store(archive -> archive.writeLog(new LogPiece(
-                new Piece("a", Piece.Kind.FIRST_LOG_OF_HOUR, index, index, 2, index, 0),
-                origin(size), List.of(new Moment(index, 2, index)), 0,
+                new BackupPiece("a", BackupPiece.Kind.FIRST_LOG_OF_HOUR, index, index, 2, index, 0),
+                origin(size), List.of(new BackupMoment(index, 2, index)), 0,
                 List.of(EncodedEntry.empty(index, 1)))));
     }
 
@@ -166,7 +167,7 @@ class RestoreSpaceTest implements Providers {
     }
 
     private List<String> rows(String directory, String name) {
-        try (StorageEngine engine = Fixtures.engine(name).open(
+        try (StorageEngine engine = ToolFixtures.engine(name).open(
                 disk.resolve(directory + "/member/" + name), StorageOptions.small())) {
             List<String> rows = new ArrayList<>(
                     List.of("index " + engine.lastCommit().consistentIndex()));
@@ -196,7 +197,7 @@ class RestoreSpaceTest implements Providers {
     void estimatesFromTheSnapshotIfNothingIsRecordedAndAddsAFile() throws IOException {
         writeSnapshot(100, EngineSize.UNKNOWN);
         store(archive -> {
-            Piece snapshot = archive.catalog().getFirst().snapshots().getFirst();
+            BackupPiece snapshot = archive.catalog().getFirst().snapshots().getFirst();
             long storedBytes = Files.size(backup.resolve(snapshot.name()));
             assertEquals(storedBytes, RestoreSpace.of(archive,
                     new RestoreSpace.Plan(snapshot, snapshot, "rocksdb", false), disk)
@@ -239,7 +240,7 @@ class RestoreSpaceTest implements Providers {
 
     @Override
     public StorageProvider storage(String engine, PluginConfig plugins) {
-        return intercept(StorageProvider.class, Fixtures.engine(engine));
+        return intercept(StorageProvider.class, ToolFixtures.engine(engine));
     }
 
     private <T> T intercept(Class<T> type, T real) {

@@ -24,7 +24,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
-import kv.daemon.Fixtures;
+import kv.daemon.ToolFixtures;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
 import kv.member.consensus.RecoveredLog;
@@ -57,7 +57,7 @@ class RestoreTest {
 
     private static final Path GOLDEN =
             Path.of(System.getProperty("kvd.root"), "tests", "golden", "disk");
-    private static final StorageProvider ENGINE = Fixtures.engine("rocksdb");
+    private static final StorageProvider ENGINE = ToolFixtures.engine("rocksdb");
     private static final ClusterBootstrap THREE = ClusterBootstrap.of("b", Flags.cluster(
             "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3", "token",
             "http://127.0.0.1:2"));
@@ -99,7 +99,7 @@ class RestoreTest {
         Path directory = own.resolve("data");
         new Restore(DiskFiles.INSTANCE, ENGINE, new Restore.Plan(unpack("snapshots/" + name),
                 directory, Optional.empty(), THREE, false, 0)).run(bytes -> { });
-        assertTrue(EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(directory)));
+        assertTrue(EtcdGuard.isGuard(DiskFiles.INSTANCE, EtcdGuard.path(directory)));
         try (StorageEngine engine = open(directory); StateSnapshot state = snapshot(engine)) {
             int compared = 0;
             for (JsonElement each : listing.getAsJsonArray("restored").get(0).getAsJsonObject()

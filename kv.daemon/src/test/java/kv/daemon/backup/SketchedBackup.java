@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.api.spi.storage.EmptyEngine;
-import kv.member.backup.archive.ApplyInputs;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.Fingerprint;
-import kv.member.backup.archive.Lineage;
+import kv.member.backup.archive.ApplySettings;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.LogFingerprint;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Notes;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.backup.archive.WriterNotes;
 import kv.store.bolt.BoltStream;
 import kv.store.wal.EncodedEntry;
 
@@ -44,10 +44,10 @@ import kv.store.wal.EncodedEntry;
 final class SketchedBackup implements BackupTarget {
 
     private final NavigableMap<String, byte[]> objects = new TreeMap<>();
-    private final Archive archive = new Archive(this);
+    private final BackupArchive archive = new BackupArchive(this);
     private String id = "";
-    private Lineage lineage = Lineage.UNKNOWN;
-    private Optional<Piece> checked = Optional.empty();
+    private HistoryLineage lineage = HistoryLineage.UNKNOWN;
+    private Optional<BackupPiece> checkedSnapshot = Optional.empty();
     private long addedMs;
     private long addedRevisions;
     private boolean damaged;
@@ -55,7 +55,7 @@ final class SketchedBackup implements BackupTarget {
     private SketchedBackup() {
     }
 
-    static Archive of(String text) throws IOException {
+    static BackupArchive of(String text) throws IOException {
         var all = new SketchedBackup();
         for (String history : text.split("; ")) {
             var one = new SketchedBackup();
@@ -74,46 +74,48 @@ final class SketchedBackup implements BackupTarget {
                 .mapToLong(Long::parseLong).toArray();
         String[] parts = word.split(":");
         switch (word.charAt(0)) {
-            case 'S' -> snapshot(numbers[0]);
-            case 'W' -> archive.withdraw(snapshot(numbers[0]));
-            case 'L' -> log(numbers[0], numbers[1], numbers[numbers.length - 1], word);
+            case 'S' -> writeSnapshot(numbers[0]);
+            case 'W' -> archive.withdraw(writeSnapshot(numbers[0]));
+            case 'L' -> writeLog(numbers[0], numbers[1], numbers[numbers.length - 1], word);
             case 't' -> addedMs = numbers[0];
             case 'r' -> addedRevisions = numbers[0];
-            case 'c' -> checked = Optional.of(Piece.snapshot(id, moment(1), 0));
+            case 'c' -> checkedSnapshot = Optional.of(BackupPiece.snapshot(id, moment(1), 0));
             case 'd' -> damaged = true;
-            default -> lineage = new Lineage(Lineage.Kind.valueOf(parts[0]),
+            default -> lineage = new HistoryLineage(HistoryLineage.Kind.valueOf(parts[0]),
                     parts.length > 1 ? parts[1] : "", parts.length > 1 ? numbers[0] : 0, 0);
         }
     }
 
-    private Moment moment(long index) {
-        return new Moment(index, index + addedRevisions, index + addedMs);
+    private BackupMoment moment(long index) {
+        return new BackupMoment(index, index + addedRevisions, index + addedMs);
     }
 
-    private Origin origin() {
-        return new Origin(1, 1, "test", 1, new ApplyInputs(2, 1, ""))
-                .with(1, new Notes(lineage, checked, 0, 0));
+    private PieceOrigin origin() {
+        return new PieceOrigin(1, 1, "test", 1, new ApplySettings(2, 1, ""))
+                .with(1, new WriterNotes(lineage, checkedSnapshot, 0, 0));
     }
 
-    private Piece snapshot(long index) throws IOException {
-        Piece piece = Piece.snapshot(id, moment(index), Fingerprint.UNKNOWN);
+    private BackupPiece writeSnapshot(long index) throws IOException {
+        BackupPiece piece = BackupPiece.snapshot(id, moment(index), LogFingerprint.UNKNOWN);
         archive.writeSnapshot(piece, origin(),
                 BoltStream.of(new EmptyEngine(), () -> false).orElseThrow(), () -> { });
         return piece;
     }
 
-    private void log(long first, long last, long lastMoment, String word) throws IOException {
-        Moment before = moment(first - 1);
-        Moment end = moment(lastMoment);
-        List<Moment> moments = word.endsWith("?")
-                ? List.of(before, new Moment(last, end.revision(), end.timeMs(), before.timeMs()))
+    private void writeLog(long first, long last, long lastMoment, String word) throws IOException {
+        BackupMoment before = moment(first - 1);
+        BackupMoment end = moment(lastMoment);
+        List<BackupMoment> moments = word.endsWith("?")
+                ? List.of(before,
+                        new BackupMoment(last, end.revision(), end.timeMs(), before.timeMs()))
                 : LongStream.rangeClosed(first - 1, lastMoment).mapToObj(this::moment).toList();
         byte[] command = {(byte) (word.endsWith("!") ? 1 : 0)};
         List<EncodedEntry> entries = LongStream.rangeClosed(first, last)
                 .mapToObj(index -> EncodedEntry.of(index, 1, 0, command)).toList();
-        Piece piece = new Piece(id, Piece.Kind.FIRST_LOG_OF_HOUR, first, last, end.revision(),
-                end.timeMs(), Fingerprint.after(Fingerprint.UNKNOWN, entries));
-        archive.writeLog(new LogPiece(piece, origin(), moments, Fingerprint.UNKNOWN, entries));
+        BackupPiece piece =
+                new BackupPiece(id, BackupPiece.Kind.FIRST_LOG_OF_HOUR, first, last, end.revision(),
+                        end.timeMs(), LogFingerprint.after(LogFingerprint.UNKNOWN, entries));
+        archive.writeLog(new LogPiece(piece, origin(), moments, LogFingerprint.UNKNOWN, entries));
     }
 
     @Override

@@ -34,7 +34,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.ReplyStream;
 import kv.api.service.WatchService;
 import kv.api.spi.storage.StorageException;
-import kv.daemon.damage.Past.Written;
+import kv.daemon.damage.DirectoryOrigin.WrittenDirectory;
 import kv.server.Kvd;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +53,7 @@ class DamageWhileRunningTest {
 
     /// A restored data directory. Its log has no entries for the keys, so a new member needs a
     /// snapshot.
-    private static Written restored;
+    private static WrittenDirectory restored;
 
     @TempDir
     Path temp;
@@ -63,16 +63,16 @@ class DamageWhileRunningTest {
 
     @BeforeAll
     static void restore(@TempDir Path place) throws IOException {
-        restored = Past.RESTORED.write(place, ENGINE);
+        restored = DirectoryOrigin.RESTORED.write(place, ENGINE);
     }
 
     private void startAndDamage(String... flags) throws IOException {
-        Path directory = Directories.copy(restored.directory(), temp.resolve("data"));
+        Path directory = DataDirectories.copy(restored.directory(), temp.resolve("data"));
         peer = freeUrl();
         server = new LocalServer(LocalServer.flags(directory, ENGINE)
                 .flag("listen-peer-urls", peer).arguments(List.of(flags)));
         table = RefusedStartTest.largest(directory, ".sst");
-        Directories.flip(table, Files.size(table) / 2, 0);
+        DataDirectories.flipBit(table, Files.size(table) / 2, 0);
     }
 
     private static String freeUrl() throws IOException {
@@ -86,7 +86,7 @@ class DamageWhileRunningTest {
         server.close();
     }
 
-    private void assertTold() {
+    private void assertDamageReported() {
         LocalServer.Failure failure = server.failure();
         assertInstanceOf(StorageException.class, failure.cause());
         assertTrue(failure.cause().getMessage().contains(table.toString()), failure.toString());
@@ -98,7 +98,7 @@ class DamageWhileRunningTest {
     void aRange() throws IOException {
         startAndDamage();
         assertThrows(KvException.class, server::keys);
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
@@ -106,18 +106,18 @@ class DamageWhileRunningTest {
         startAndDamage();
         assertEquals(StatusCode.DATA_LOSS, assertThrows(
                 KvException.class, () -> server.backUp(temp.resolve("backup"))).status());
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
     void aWatchThatCatchesUp() throws IOException {
         startAndDamage();
         server.service(WatchService.class)
-                .watch(ClientCall.unlimited(), new Ignored())
+                .watch(ClientCall.unlimited(), new DiscardingStream())
                 .next(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("a"))
                         .setRangeEnd(ByteString.copyFromUtf8("c")).setStartRevision(2)).build());
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
@@ -125,13 +125,13 @@ class DamageWhileRunningTest {
         startAndDamage();
         server.service(MaintenanceService.class).hashKv(
                 ClientCall.unlimited(), HashKVRequest.getDefaultInstance(), new AwaitedReply<>());
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
     void theVerification() throws IOException {
         startAndDamage("--verify-files-interval=1s");
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
@@ -140,21 +140,21 @@ class DamageWhileRunningTest {
         server.service(KvService.class).compact(ClientCall.unlimited(),
                 CompactionRequest.newBuilder().setRevision(restored.keys().size()).build(),
                 new AwaitedReply<>());
-        assertTold();
+        assertDamageReported();
     }
 
     /// RocksDB only rewrites files that overlap, so this uses MapDB. It checks a page when it first
     /// reads it, which a start with a saved key index has not done.
     @Test
     void aDefragmentation() throws IOException {
-        Path directory = Past.STOPPED.write(temp, "mapdb").directory();
+        Path directory = DirectoryOrigin.STOPPED.write(temp, "mapdb").directory();
         new LocalServer(directory, "mapdb").close(); // empties the journal
         table = RefusedStartTest.largest(directory, "pages-");
-        Directories.flip(table, Directories.usedBytes(table) / 2, 0);
+        DataDirectories.flipBit(table, DataDirectories.usedBytes(table) / 2, 0);
         server = new LocalServer(directory, "mapdb");
         server.service(MaintenanceService.class).defragment(ClientCall.unlimited(),
                 DefragmentRequest.getDefaultInstance(), new AwaitedReply<>());
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
@@ -173,14 +173,14 @@ class DamageWhileRunningTest {
                 .flag("listen-peer-urls", joining).flag("initial-advertise-peer-urls", joining)
                 .flag("initial-cluster", "default=" + peer + ",new=" + joining)
                 .flag("initial-cluster-state", "existing").start()) {
-            assertTold();
+            assertDamageReported();
         }
         // RocksDB's own compaction meets the damage too, but only later.
         assertTrue(Arrays.stream(server.failure().cause().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().contains("SnapshotSender")));
     }
 
-    private static final class Ignored implements ReplyStream<WatchResponse> {
+    private static final class DiscardingStream implements ReplyStream<WatchResponse> {
 
         @Override
         public boolean ready() {

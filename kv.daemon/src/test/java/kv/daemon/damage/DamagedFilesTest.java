@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.spi.storage.StorageException;
-import kv.daemon.damage.Past.Written;
+import kv.daemon.damage.DirectoryOrigin.WrittenDirectory;
 import kv.server.StartException;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
@@ -38,9 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dkvd.seed` repeats a run.
 class DamagedFilesTest {
 
-    private static final int SAMPLE = 1;
+    private static final int SAMPLE_SIZE = 1;
     /// The Maven profile `long` sets `kvd.damages` so high that every damage is tried.
-    private static final int LONG_SAMPLE = 20;
+    private static final int LONG_SAMPLE_SIZE = 20;
     private static final int FEW_BYTES = 20;
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
@@ -53,34 +53,34 @@ class DamagedFilesTest {
 
     private record Damage(Path file, Kind kind, long offset, int bit) {
 
-        void doTo(Path directory) throws IOException {
+        void applyTo(Path directory) throws IOException {
             switch (kind) {
                 case REMOVE -> Files.delete(directory.resolve(file));
-                case CUT -> Directories.cut(directory.resolve(file), offset);
-                case FLIP -> Directories.flip(directory.resolve(file), offset, bit);
+                case CUT -> DataDirectories.truncate(directory.resolve(file), offset);
+                case FLIP -> DataDirectories.flipBit(directory.resolve(file), offset, bit);
             }
         }
     }
 
     @TestFactory
     Stream<DynamicTest> aSample() throws IOException {
-        return tests(SAMPLE);
+        return tests(SAMPLE_SIZE);
     }
 
     @Tag("slow")
     @TestFactory
     Stream<DynamicTest> eachFile() throws IOException {
-        return tests(Integer.getInteger("kvd.damages", LONG_SAMPLE));
+        return tests(Integer.getInteger("kvd.damages", LONG_SAMPLE_SIZE));
     }
 
-    /// @param limit the number of tests for each engine and each [Past]
+    /// @param limit the number of tests for each engine and each [DirectoryOrigin]
     private Stream<DynamicTest> tests(int limit) throws IOException {
         Random random = new Random(seed);
         List<DynamicTest> tests = new ArrayList<>();
         for (String engine : List.of("rocksdb", "mapdb")) {
-            for (Past past : Past.values()) {
-                Written written = past.write(temp.resolve(engine + past), engine);
-                assertEquals(past == Past.STOPPED,
+            for (DirectoryOrigin past : DirectoryOrigin.values()) {
+                WrittenDirectory written = past.write(temp.resolve(engine + past), engine);
+                assertEquals(past == DirectoryOrigin.STOPPED,
                         Files.exists(DataDirectory.savedIndex(written.directory())));
                 damages(written.directory(), random).stream().limit(limit).forEach(damage ->
                         tests.add(DynamicTest.dynamicTest(
@@ -94,9 +94,9 @@ class DamagedFilesTest {
 
     private static List<Damage> damages(Path directory, Random random) throws IOException {
         List<Damage> damages = new ArrayList<>();
-        for (Path file : Directories.files(directory)) {
+        for (Path file : DataDirectories.files(directory)) {
             damages.add(new Damage(file, Kind.REMOVE, 0, 0));
-            long used = Directories.usedBytes(directory.resolve(file));
+            long used = DataDirectories.usedBytes(directory.resolve(file));
             if (used > 0) {
                 Stream.of(0L, random.nextLong(used), Math.max(0, used - FEW_BYTES)).distinct()
                         .forEach(at -> damages.add(new Damage(file, Kind.CUT, at, 0)));
@@ -108,23 +108,24 @@ class DamagedFilesTest {
         return damages;
     }
 
-    private void check(Written written, String engine, Past past, Damage damage)
+    private void check(WrittenDirectory written, String engine, DirectoryOrigin past, Damage damage)
             throws IOException {
         Path place = Files.createTempDirectory(temp, "damaged");
-        damage.doTo(Directories.copy(written.directory(), place));
-        Map<Path, String> before = Directories.state(place);
+        damage.applyTo(DataDirectories.copy(written.directory(), place));
+        Map<Path, String> before = DataDirectories.checksums(place);
         try {
             List<String> served = serve(place, engine, past);
-            boolean lostEnd = past == Past.KILLED && damage.kind() == Kind.CUT
+            boolean lostEnd = past == DirectoryOrigin.KILLED && damage.kind() == Kind.CUT
                     && damage.file().toString().endsWith(".wal");
-            int due = lostEnd ? Math.max(Past.SYNCED_KEYS, served.size()) : written.keys().size();
+            int due = lostEnd
+                    ? Math.max(DirectoryOrigin.SYNCED_KEYS, served.size()) : written.keys().size();
             assertEquals(written.keys().subList(0, due), served);
         } catch (StartException refusal) {
             assertRefusedCleanly(refusal, before, place);
         } catch (KvException unread) {
-            Map<Path, String> stopped = Directories.state(place);
+            Map<Path, String> stopped = DataDirectories.checksums(place);
             assertTrue(stopped.containsKey(damage.file()));
-            if (past == Past.STOPPED) {
+            if (past == DirectoryOrigin.STOPPED) {
                 assertRefusedCleanly(assertThrows(StartException.class,
                         () -> new LocalServer(place, engine).close()), stopped, place);
             }
@@ -133,13 +134,14 @@ class DamagedFilesTest {
     }
 
     /// @throws KvException if the read has met damage, and the member has stopped
-    private static List<String> serve(Path directory, String engine, Past past) {
+    private static List<String> serve(Path directory, String engine, DirectoryOrigin past) {
         try (LocalServer server = new LocalServer(directory, engine)) {
             try {
                 return server.keys();
             } catch (KvException unread) {
                 // A start reads no free page of MapDB, to which the replayed entries may go.
-                assertTrue(past == Past.STOPPED || past == Past.KILLED && engine.equals("mapdb"),
+                assertTrue(past == DirectoryOrigin.STOPPED
+                        || past == DirectoryOrigin.KILLED && engine.equals("mapdb"),
                         () -> server.failure().cause().toString());
                 assertInstanceOf(StorageException.class, server.failure().cause());
                 throw unread;
@@ -151,6 +153,6 @@ class DamagedFilesTest {
             StartException refusal, Map<Path, String> before, Path directory) throws IOException {
         assertTrue(refusal.nextStep().isPresent(), refusal.getMessage());
         assertTrue(refusal.reason().contains(directory.toString()), refusal.getMessage());
-        assertEquals(before, Directories.state(directory), refusal.getMessage());
+        assertEquals(before, DataDirectories.checksums(directory), refusal.getMessage());
     }
 }

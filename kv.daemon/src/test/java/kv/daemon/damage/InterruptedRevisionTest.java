@@ -18,8 +18,8 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
-import kv.daemon.Fixtures;
-import kv.member.offline.StoppedState;
+import kv.daemon.ToolFixtures;
+import kv.member.offline.StoppedMemberState;
 import kv.store.engine.StateHash;
 import kv.store.file.DiskFiles;
 import kv.store.mvcc.Headers;
@@ -104,7 +104,7 @@ class InterruptedRevisionTest {
             MvccStore store = MvccStore.open(engine, IN_PARTS, Headers.REVISION_ONLY);
             List<Object> whole = expected.get((int) store.appliedIndex());
             assertEquals(whole, state(store));
-            assertEquals(whole.getFirst(), StateHash.hash(StoppedState.read(engine,
+            assertEquals(whole.getFirst(), StateHash.hash(StoppedMemberState.read(engine,
                     new WalDirectory(DiskFiles.INSTANCE, temp.resolve("no-log"), 1 << 20), false)
                     .rows()));
             assertEquals(UnfinishedRevision.isIn(engine), refusedByEarlierReleases(engine));
@@ -161,6 +161,6 @@ class InterruptedRevisionTest {
     }
 
     private static StorageEngine open(String name, Path directory) {
-        return Fixtures.engine(name).open(directory, StorageOptions.small());
+        return ToolFixtures.engine(name).open(directory, StorageOptions.small());
     }
 }

@@ -115,13 +115,13 @@ final class LocalServer implements AutoCloseable {
         private volatile Supplier<CompletableFuture<Void>> probe;
 
         @Override
-        public void serving(
+        public void onServing(
                 URI client, Optional<URI> console, Supplier<CompletableFuture<Void>> read) {
             probe = read;
         }
 
         @Override
-        public void failed(Throwable cause) {
+        public void onFailure(Throwable cause) {
             if (probe == null) {
                 failure.complete(new Failure(cause, false, ""));
                 return;

@@ -20,8 +20,8 @@ import kv.api.service.MaintenanceService;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
-import kv.daemon.Fixtures;
-import kv.daemon.damage.Past.Written;
+import kv.daemon.ToolFixtures;
+import kv.daemon.damage.DirectoryOrigin.WrittenDirectory;
 import kv.member.cluster.ConfStates;
 import kv.member.cluster.MemberTables;
 import kv.member.consensus.RecoveredLog;
@@ -52,16 +52,16 @@ class RefusedStartTest {
 
     /// The file with the most data among those whose path contains `part`.
     static Path largest(Path directory, String part) throws IOException {
-        return Directories.files(directory).stream().filter(file -> file.toString().contains(part))
-                .map(directory::resolve)
+        return DataDirectories.files(directory).stream()
+                .filter(file -> file.toString().contains(part)).map(directory::resolve)
                 .max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
     }
 
     private static StartException refusedWithoutChange(Path directory, Kvd.Builder flags)
             throws IOException {
-        Map<Path, String> before = Directories.state(directory);
+        Map<Path, String> before = DataDirectories.checksums(directory);
         StartException refusal = assertThrows(StartException.class, () -> flags.start().close());
-        assertEquals(before, Directories.state(directory));
+        assertEquals(before, DataDirectories.checksums(directory));
         return refusal;
     }
 
@@ -71,7 +71,7 @@ class RefusedStartTest {
     }
 
     private static CommitPoint lastCommit(Path engineDirectory) {
-        try (StorageEngine engine = Fixtures.engine(ENGINE)
+        try (StorageEngine engine = ToolFixtures.engine(ENGINE)
                 .openReadOnly(engineDirectory, StorageOptions.small()).orElseThrow()) {
             return engine.lastCommit();
         }
@@ -79,10 +79,10 @@ class RefusedStartTest {
 
     /// Leaves the directory as an earlier release did after a wrong member list of etcd: with a
     /// voter that the log does not know, and without the guard.
-    private static void storeAStranger(Path path) throws IOException {
+    private static void storeUnknownVoter(Path path) throws IOException {
         var stranger = new MemberRow(9, List.of("http://127.0.0.1:9"), false, "", List.of());
         try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, path);
-                StorageEngine engine = Fixtures.engine(ENGINE)
+                StorageEngine engine = ToolFixtures.engine(ENGINE)
                         .open(directory.engineDirectory(ENGINE), StorageOptions.small())) {
             RecoveredLog log = RecoveredLog.open(
                     WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()), engine, null);
@@ -93,7 +93,7 @@ class RefusedStartTest {
             log.wal().close();
             var batch = new PendingBatch(1);
             batch.begin(at.index(), at.term());
-            MemberTables.rows(MemberTables.listed(TableRows.load(engine)).with(stranger))
+            MemberTables.rows(MemberTables.listedMembers(TableRows.load(engine)).with(stranger))
                     .forEach(row -> batch.change(row.table(), row.key(), row.value()));
             engine.commit(EngineBatch.of(batch, engine.lastCommit()));
             engine.sync();
@@ -107,7 +107,7 @@ class RefusedStartTest {
         try (LocalServer server = new LocalServer(directory, ENGINE)) {
             server.put("k", new byte[1]);
         }
-        storeAStranger(directory);
+        storeUnknownVoter(directory);
         assertTrue(nextStep(directory).contains("--force-new-cluster"));
 
         try (var forced = new LocalServer(
@@ -121,23 +121,23 @@ class RefusedStartTest {
 
     @Test
     void keepsTheTableFilesThatACutManifestNoLongerLists() throws IOException {
-        Path directory = Past.RESTORED.write(temp, ENGINE).directory();
+        Path directory = DirectoryOrigin.RESTORED.write(temp, ENGINE).directory();
         Path manifest = largest(directory, "MANIFEST");
         // The last record may only move a file to another level, and its loss does no harm.
         while (lastCommit(manifest.getParent()).consistentIndex() > 0) {
-            Directories.cut(manifest, Files.size(manifest) - 20);
+            DataDirectories.truncate(manifest, Files.size(manifest) - 20);
         }
         assertTrue(nextStep(directory).contains("kvd snapshot save FILE --data-dir DIR"));
     }
 
     @Test
     void doesNotRepairTheLogOfADamagedEngineWhichTheLogCanReplace() throws IOException {
-        Written written = Past.KILLED.write(temp, ENGINE);
+        WrittenDirectory written = DirectoryOrigin.KILLED.write(temp, ENGINE);
         Path directory = written.directory();
         Path log = largest(directory, ".wal");
-        Directories.cut(log, Directories.usedBytes(log) - 20);
+        DataDirectories.truncate(log, DataDirectories.usedBytes(log) - 20);
         Path table = largest(directory, ".sst");
-        Directories.flip(table, Files.size(table) / 2, 0);
+        DataDirectories.flipBit(table, Files.size(table) / 2, 0);
 
         assertTrue(nextStep(directory).contains("move the engine's directory"));
         refusedWithoutChange(
@@ -152,7 +152,7 @@ class RefusedStartTest {
 
     @Test
     void changesNothingIfThePortForMetricsIsInUse() throws IOException {
-        Path directory = Past.KILLED.write(temp, ENGINE).directory();
+        Path directory = DirectoryOrigin.KILLED.write(temp, ENGINE).directory();
         try (ServerSocket used = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE)
                     .flag("listen-metrics-urls", "http://127.0.0.1:" + used.getLocalPort()));
@@ -163,7 +163,7 @@ class RefusedStartTest {
     void removesNoMemberIfAForcedStartIsRefused() throws IOException {
         Path directory = temp.resolve("data");
         new LocalServer(directory, ENGINE).close();
-        storeAStranger(directory);
+        storeUnknownVoter(directory);
         refusedWithoutChange(directory, LocalServer.flags(directory, ENGINE)
                 .flag("force-new-cluster", true)
                 .flag("auth-token", "jwt,sign-method=RS256,priv-key=" + temp.resolve("missing")));
@@ -184,7 +184,7 @@ class RefusedStartTest {
                 LocalServer.<HashKVResponse>await(reply -> server.service(MaintenanceService.class)
                         .hashKv(ClientCall.unlimited(), HashKVRequest.getDefaultInstance(), reply));
             }
-            Directories.copyAsKilled(temp.resolve("data"), killed);
+            DataDirectories.copyAsKilled(temp.resolve("data"), killed);
         }
         Files.delete(largest(killed, ".wal"));
         assertTrue(nextStep(killed).contains("--wal-dir"));

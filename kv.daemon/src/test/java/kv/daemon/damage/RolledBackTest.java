@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageProvider;
-import kv.daemon.Fixtures;
+import kv.daemon.ToolFixtures;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
 import kv.daemon.offline.OfflineProgram;
@@ -57,7 +57,7 @@ class RolledBackTest {
 
         @Override
         public StorageProvider storage(String engine, PluginConfig plugins) {
-            return Fixtures.engine(engine);
+            return ToolFixtures.engine(engine);
         }
 
         @Override
@@ -77,7 +77,7 @@ class RolledBackTest {
 
     private void takeOver(String member, int puts) throws IOException {
         data = temp.resolve("data");
-        Fixtures.unpack(member, data);
+        ToolFixtures.unpack(member, data);
         keysOfKvd = serve(data, "undone", puts);
     }
 
@@ -85,7 +85,7 @@ class RolledBackTest {
     private void rollBack(String member, int undone, int later) throws IOException {
         takeOver(member, undone);
         Path etcd = temp.resolve("etcd");
-        Fixtures.unpack(member, etcd);
+        ToolFixtures.unpack(member, etcd);
         keysOfEtcd = serve(etcd, "later", Math.max(0, later));
         Path backup = DataDirectory.etcdOriginal(etcd);
         copyOver(backup, "member");
@@ -95,17 +95,17 @@ class RolledBackTest {
     }
 
     private void copyOver(Path from, String part) throws IOException {
-        for (Path file : Directories.files(from.resolve(part))) {
+        for (Path file : DataDirectories.files(from.resolve(part))) {
             Files.deleteIfExists(data.resolve(part).resolve(file));
         }
-        Directories.copy(from.resolve(part), data.resolve(part));
+        DataDirectories.copy(from.resolve(part), data.resolve(part));
     }
 
     private String refusedStart() throws IOException {
-        Map<Path, String> before = Directories.state(data);
+        Map<Path, String> before = DataDirectories.checksums(data);
         StartException refusal = assertThrows(StartException.class,
                 () -> LocalServer.flags(data, ENGINE).start().close());
-        assertEquals(before, Directories.state(data));
+        assertEquals(before, DataDirectories.checksums(data));
         return refusal.nextStep().orElseThrow();
     }
 
@@ -179,14 +179,14 @@ class RolledBackTest {
         Files.delete(EtcdGuard.path(data));
         assertTrue(refusedStart().contains("put it back"));
 
-        Map<Path, String> before = Directories.state(data);
+        Map<Path, String> before = DataDirectories.checksums(data);
         for (String output : List.of(run(1, "verify", data), run(1, "inspect", data),
                 run(1, "hashkv", data), run(1, "defrag", "--data-dir", data),
                 run(1, "snapshot", "save", temp.resolve("mixed.db"), "--data-dir", data),
                 run(1, "migrate", "--in-place", "--data-dir", data))) {
             assertTrue(output.contains("another history"), output);
         }
-        assertEquals(before, Directories.state(data));
+        assertEquals(before, DataDirectories.checksums(data));
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageProvider;
-import kv.daemon.Fixtures;
+import kv.daemon.ToolFixtures;
 import kv.daemon.backup.Providers;
 import kv.member.cluster.Membership;
 import kv.member.config.PluginConfig;
@@ -47,7 +47,7 @@ class OfflineProgramTest {
     @BeforeEach
     void takeOver() throws IOException {
         kvd = temp.resolve("kvd");
-        Fixtures.unpack("v3.4.23-full-kill9", kvd);
+        ToolFixtures.unpack("v3.4.23-full-kill9", kvd);
         takeOver(kvd);
     }
 
@@ -55,7 +55,7 @@ class OfflineProgramTest {
         try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, path)) {
             EtcdTakeover.run(DiskFiles.INSTANCE, directory,
                     WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()),
-                    Fixtures.engine("rocksdb"), () -> { });
+                    ToolFixtures.engine("rocksdb"), () -> { });
         }
     }
 
@@ -63,7 +63,7 @@ class OfflineProgramTest {
 
         @Override
         public StorageProvider storage(String engine, PluginConfig plugins) {
-            return Fixtures.engine(engine);
+            return ToolFixtures.engine(engine);
         }
 
         @Override
@@ -116,13 +116,13 @@ class OfflineProgramTest {
         Path log = Files.move(kvd.resolve("member/wal"), temp.resolve("log"));
         int self = (int) Files.getAttribute(kvd, "unix:uid");
         int owner = self == 0 ? 65_534 : self;
-        for (String name : Fixtures.tree(temp).keySet()) {
+        for (String name : ToolFixtures.fileHashes(temp).keySet()) {
             Files.setAttribute(temp.resolve(name), "unix:uid", owner);
         }
 
         run(0, "migrate", "--data-dir", kvd, "--wal-dir", log, "--in-place");
 
-        for (String name : Fixtures.tree(temp).keySet()) {
+        for (String name : ToolFixtures.fileHashes(temp).keySet()) {
             assertEquals(owner, Files.getAttribute(temp.resolve(name), "unix:uid"), name);
         }
         assertEquals(List.of("snap"), DiskFiles.INSTANCE.list(kvd.resolve("member")));
@@ -133,11 +133,11 @@ class OfflineProgramTest {
 
     @Test
     void aRefusedReturnInPlaceKeepsTheMember() throws IOException {
-        Map<String, Integer> before = Fixtures.tree(kvd);
+        Map<String, Integer> before = ToolFixtures.fileHashes(kvd);
         assertTrue(run(1, "migrate", "--data-dir", kvd).contains("either --in-place or"));
         assertTrue(run(1, "migrate", "--data-dir", kvd, "--in-place", "--wal-dir", temp)
                 .contains("--wal-dir"));
-        assertEquals(before, Fixtures.tree(kvd));
+        assertEquals(before, ToolFixtures.fileHashes(kvd));
     }
 
     @Test
@@ -162,7 +162,7 @@ class OfflineProgramTest {
     void guardsTheOldDirectoryOfAnEarlierRelease() throws IOException {
         Files.delete(EtcdGuard.path(kvd));
         run(0, "migrate", "--data-dir", kvd, "--to-etcd", temp.resolve("etcd"));
-        assertTrue(EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(kvd)));
+        assertTrue(EtcdGuard.isGuard(DiskFiles.INSTANCE, EtcdGuard.path(kvd)));
     }
 
     @Test
@@ -203,7 +203,7 @@ class OfflineProgramTest {
     void namesTheNextStepForOtherDirectories() throws IOException {
         assertTrue(run(1, "defrag", "--data-dir", temp.resolve("missing"))
                 .contains("no such file or directory"));
-        Fixtures.unpack("v3.7.1-full-kill9", temp.resolve("of-etcd"));
+        ToolFixtures.unpack("v3.7.1-full-kill9", temp.resolve("of-etcd"));
         assertTrue(run(1, "defrag", "--data-dir", temp.resolve("of-etcd"))
                 .contains("use etcdutl"));
     }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageProvider;
-import kv.daemon.Fixtures;
+import kv.daemon.ToolFixtures;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.SnapshotProgram;
 import kv.member.config.PluginConfig;
@@ -52,7 +52,7 @@ class RecoveryToolsTest {
 
         @Override
         public StorageProvider storage(String engine, PluginConfig plugins) {
-            return Fixtures.engine(engine);
+            return ToolFixtures.engine(engine);
         }
 
         @Override
@@ -68,11 +68,11 @@ class RecoveryToolsTest {
     }
 
     private void takeOver() throws IOException {
-        Fixtures.unpack("v3.4.23-full-kill9", kvd);
+        ToolFixtures.unpack("v3.4.23-full-kill9", kvd);
         try (DataDirectory directory = DataDirectory.open(DiskFiles.INSTANCE, kvd)) {
             EtcdTakeover.run(DiskFiles.INSTANCE, directory,
                     WalDirectory.of(DiskFiles.INSTANCE, directory.walDirectory()),
-                    Fixtures.engine("rocksdb"), () -> { });
+                    ToolFixtures.engine("rocksdb"), () -> { });
         }
     }
 
@@ -88,7 +88,7 @@ class RecoveryToolsTest {
         return text;
     }
 
-    private static void says(String expected, String output) {
+    private static void assertContains(String expected, String output) {
         assertTrue(output.contains(expected), output);
     }
 
@@ -102,7 +102,8 @@ class RecoveryToolsTest {
     void aWrongOptionIsNoDamage() throws IOException {
         takeOver();
         String verified = run(1, "verify", kvd, "--storage-option", "colour=red");
-        says("storage engine: not checked: storage engine rocksdb has no setting", verified);
+        assertContains("storage engine: not checked: storage engine rocksdb has no setting",
+                verified);
         assertFalse(verified.contains(" damaged"), verified);
         assertFalse(save(1, "--storage-option", "colour=red").contains("--allow-damage"));
     }
@@ -145,16 +146,16 @@ class RecoveryToolsTest {
     void commandsThatReadSeeTheLogAndChangeNothing() throws IOException {
         takeOver();
         Files.delete(kvd.resolve("lock"));
-        final Map<String, Integer> before = Fixtures.tree(kvd);
+        final Map<String, Integer> before = ToolFixtures.fileHashes(kvd);
 
         assertEquals(HASH, run(0, "hashkv", kvd));
-        says("log: ok, entries up to 143", run(0, "verify", kvd));
+        assertContains("log: ok, entries up to 143", run(0, "verify", kvd));
         JsonObject report = inspect(0, kvd);
         assertEquals(143, report.get("commitIndex").getAsLong());
         assertTrue(report.get("appliedIndex").getAsLong() < 143);
-        says("all entries up to 143", save(0));
+        assertContains("all entries up to 143", save(0));
 
-        assertEquals(before, Fixtures.tree(kvd));
+        assertEquals(before, ToolFixtures.fileHashes(kvd));
         assertEquals(HASH, run(0, "hashkv", saved));
     }
 
@@ -163,10 +164,10 @@ class RecoveryToolsTest {
         takeOver();
         try (DataDirectory _ = DataDirectory.open(DiskFiles.INSTANCE, kvd)) {
             for (String command : List.of("hashkv", "verify", "inspect")) {
-                says("is used by another process", run(1, command, kvd));
+                assertContains("is used by another process", run(1, command, kvd));
             }
-            says("is used by another process", run(1, "defrag", "--data-dir", kvd));
-            says("is used by another process", save(1));
+            assertContains("is used by another process", run(1, "defrag", "--data-dir", kvd));
+            assertContains("is used by another process", save(1));
         }
     }
 
@@ -174,9 +175,9 @@ class RecoveryToolsTest {
     void damageOfAnAppliedEntryCostsNothing() throws IOException {
         takeOver();
         damageEntry(100);
-        says(".wal at offset ", run(1, "verify", kvd));
+        assertContains(".wal at offset ", run(1, "verify", kvd));
         assertEquals(143, inspect(1, kvd).get("lastIndex").getAsLong());
-        says("nothing is missing", save(0));
+        assertContains("nothing is missing", save(0));
         assertEquals(HASH, run(0, "hashkv", saved));
     }
 
@@ -186,10 +187,10 @@ class RecoveryToolsTest {
         long first = inspect(0, kvd).get("appliedIndex").getAsLong() + 1;
         damageEntry(first);
         String loss = "entries " + first + " to 143 are missing";
-        says(loss, save(1));
-        says(loss, run(1, "hashkv", kvd));
+        assertContains(loss, save(1));
+        assertContains(loss, run(1, "hashkv", kvd));
         assertFalse(Files.exists(saved));
-        says(loss, save(0, "--allow-damage"));
+        assertContains(loss, save(0, "--allow-damage"));
         assertEquals(STORED_HASH, run(0, "hashkv", saved));
     }
 
@@ -197,10 +198,10 @@ class RecoveryToolsTest {
     void withoutTheLogTheEngineIsSaved() throws IOException {
         takeOver();
         Path moved = Files.move(kvd.resolve("member/wal"), temp.resolve("wal"));
-        says("--wal-dir", save(1));
-        says("--wal-dir", run(1, "verify", kvd));
-        says("--wal-dir", run(1, "inspect", kvd));
-        says("are missing, if there were any", save(0, "--allow-damage"));
+        assertContains("--wal-dir", save(1));
+        assertContains("--wal-dir", run(1, "verify", kvd));
+        assertContains("--wal-dir", run(1, "inspect", kvd));
+        assertContains("are missing, if there were any", save(0, "--allow-damage"));
         assertEquals(STORED_HASH, run(0, "hashkv", saved));
         assertEquals(HASH, run(0, "hashkv", kvd, "--wal-dir", moved));
     }
@@ -209,9 +210,9 @@ class RecoveryToolsTest {
     void aLogFromEntryOneReplacesADamagedEngine() throws IOException {
         takeOver();
         damageEngine();
-        says("storage engine: damaged", run(1, "verify", kvd));
+        assertContains("storage engine: damaged", run(1, "verify", kvd));
         assertEquals(1, inspect(1, kvd).getAsJsonArray("members").size());
-        says("--allow-damage", save(1));
+        assertContains("--allow-damage", save(1));
         save(0, "--allow-damage");
         assertEquals(HASH, run(0, "hashkv", saved));
     }
@@ -223,8 +224,8 @@ class RecoveryToolsTest {
             for (Path table : files.filter(file -> file.toString().endsWith(".sst")).toList()) {
                 flip(table, 20);
                 String found = run(1, "verify", kvd);
-                says("storage engine: damaged", found);
-                says("log: ok", found);
+                assertContains("storage engine: damaged", found);
+                assertContains("log: ok", found);
                 flip(table, 20);
             }
         }
@@ -233,11 +234,11 @@ class RecoveryToolsTest {
     @Test
     void theLogOfARestoredMemberDoesNotReplaceItsEngine() throws IOException {
         Path etcd = temp.resolve("etcd");
-        Fixtures.unpack("v3.7.1-full-kill9", etcd);
+        ToolFixtures.unpack("v3.7.1-full-kill9", etcd);
         run(0, "snapshot", "restore", etcd.resolve("member/snap/db"), "--skip-hash-check",
                 "--data-dir", kvd);
         damageEngine();
-        says("does not begin at entry 1", save(1, "--allow-damage"));
+        assertContains("does not begin at entry 1", save(1, "--allow-damage"));
     }
 
     @Test
@@ -245,9 +246,9 @@ class RecoveryToolsTest {
         takeOver();
         Files.copy(kvd.resolve("etcd-original/member/snap/db"), kvd.resolve("member/snap/db"),
                 StandardCopyOption.REPLACE_EXISTING);
-        Map<String, Integer> before = Fixtures.tree(kvd);
-        says("etcd was started on this directory", run(1, "defrag", "--data-dir", kvd));
-        assertEquals(before, Fixtures.tree(kvd));
+        Map<String, Integer> before = ToolFixtures.fileHashes(kvd);
+        assertContains("etcd was started on this directory", run(1, "defrag", "--data-dir", kvd));
+        assertEquals(before, ToolFixtures.fileHashes(kvd));
 
         Files.write(kvd.resolve("member/snap/db"), new byte[0]);
         assertEquals(HASH, run(0, "hashkv", kvd));
@@ -262,7 +263,8 @@ class RecoveryToolsTest {
         Files.createDirectories(kvd.resolve("fixtures/peer")); // of --peer-auto-tls
         try (DataDirectory _ = DataDirectory.open(DiskFiles.INSTANCE, kvd)) {
             DiskFiles.INSTANCE.deleteTree(kvd.resolve("member"));
-            says("is used by another", run(1, "snapshot", "restore", saved, "--data-dir", kvd));
+            assertContains("is used by another",
+                    run(1, "snapshot", "restore", saved, "--data-dir", kvd));
         }
         run(0, "snapshot", "restore", saved, "--data-dir", kvd);
         assertEquals(HASH, run(0, "hashkv", kvd));
@@ -275,7 +277,7 @@ class RecoveryToolsTest {
         Path old = Files.move(kvd.resolve("member/wal"), temp.resolve("wal"));
         Files.move(kvd.resolve("member"), temp.resolve("aside"));
         run(0, "snapshot", "restore", saved, "--data-dir", kvd);
-        says("is not the log of the restored member",
+        assertContains("is not the log of the restored member",
                 run(1, "defrag", "--data-dir", kvd, "--wal-dir", old));
 
         Path own = kvd.resolve("member/wal");
@@ -291,10 +293,10 @@ class RecoveryToolsTest {
         takeOver();
         save(0);
         run(0, "snapshot", "status", saved);
-        says("SHA-256: ok", run(0, "verify", saved));
+        assertContains("SHA-256: ok", run(0, "verify", saved));
         flip(saved, Files.size(saved) - 1);
-        says("expected sha256", run(1, "snapshot", "status", saved));
-        says("SHA-256: damaged", run(1, "verify", saved));
+        assertContains("expected sha256", run(1, "snapshot", "status", saved));
+        assertContains("SHA-256: damaged", run(1, "verify", saved));
     }
 
     @Test
@@ -302,9 +304,9 @@ class RecoveryToolsTest {
         takeOver();
         Path index = DataDirectory.savedIndex(kvd);
         new CheckedFile(DiskFiles.INSTANCE, index).write(out -> out.writeLong(1));
-        says("saved index: ok", run(0, "verify", kvd));
+        assertContains("saved index: ok", run(0, "verify", kvd));
         flip(index, 0);
-        says("saved index: damaged", run(1, "verify", kvd));
+        assertContains("saved index: damaged", run(1, "verify", kvd));
     }
 
     @Test
@@ -312,8 +314,8 @@ class RecoveryToolsTest {
         for (String name : List.of("v3.4.23-full-kill9", "v3.4.23-joined-by-snapshot-clean",
                 "v3.4.23-restored", "v3.7.1-full-kill9", "v3.7.1-restored")) {
             Path etcd = temp.resolve(name);
-            Fixtures.unpack(name, etcd);
-            final Map<String, Integer> before = Fixtures.tree(etcd);
+            ToolFixtures.unpack(name, etcd);
+            final Map<String, Integer> before = ToolFixtures.fileHashes(etcd);
             JsonObject recorded = JsonParser.parseString(Files.readString(Path.of(
                     System.getProperty("kvd.root"), "tests/golden/disk/members", name + ".json")))
                     .getAsJsonObject();
@@ -322,19 +324,19 @@ class RecoveryToolsTest {
             assertEquals(recorded.get("cluster"), report.get("clusterId"), name);
             assertEquals(recorded.get("lastIndex"), report.get("lastIndex"), name);
             run(0, "verify", etcd);
-            assertEquals(before, Fixtures.tree(etcd));
+            assertEquals(before, ToolFixtures.fileHashes(etcd));
         }
     }
 
     @Test
     void findsDamageInEachFileOfEtcd() throws IOException {
-        Fixtures.unpack("v3.7.1-full-kill9", kvd);
+        ToolFixtures.unpack("v3.7.1-full-kill9", kvd);
         damageEntry(100);
         flip(kvd.resolve("member/snap/db"), 4096 + 40);
         flip(kvd.resolve("member/snap/0000000000000002-000000000000007e.snap"), 40);
         String found = run(1, "verify", kvd);
-        says("db is damaged at offset 4096", found);
-        says("7e.snap has a wrong checksum", found);
-        says(".wal at offset ", found);
+        assertContains("db is damaged at offset 4096", found);
+        assertContains("7e.snap has a wrong checksum", found);
+        assertContains(".wal at offset ", found);
     }
 }

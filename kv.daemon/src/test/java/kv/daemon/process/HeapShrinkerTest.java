@@ -6,46 +6,47 @@ import org.junit.jupiter.api.Test;
 
 class HeapShrinkerTest {
 
-    private long collections;
-    private int shrinks;
+    private long collectionCount;
+    private int shrinkCount;
     private boolean oversized;
-    private final HeapShrinker heap = new HeapShrinker(() -> collections, () -> oversized, () -> {
-        shrinks++;
-        collections += 3;
+    private final HeapShrinker heap =
+            new HeapShrinker(() -> collectionCount, () -> oversized, () -> {
+        shrinkCount++;
+        collectionCount += 3;
     });
 
-    private void looks(int count, int collectionsBetween) {
+    private void pollRepeatedly(int count, int collectionsBetween) {
         for (int i = 0; i < count; i++) {
-            collections += collectionsBetween;
-            heap.look();
+            collectionCount += collectionsBetween;
+            heap.poll();
         }
     }
 
     @Test
     void shrinksOnceAfterEachLoad() {
         for (int load = 1; load <= 3; load++) {
-            looks(10, 5);
-            assertEquals(load - 1, shrinks);
-            looks(100, 0);
-            assertEquals(load, shrinks);
+            pollRepeatedly(10, 5);
+            assertEquals(load - 1, shrinkCount);
+            pollRepeatedly(100, 0);
+            assertEquals(load, shrinkCount);
         }
     }
 
     @Test
     void shrinksAnOversizedHeapOnceAMinuteButNotAgainAndAgainWhenIdle() {
         oversized = true;
-        looks(60, 5);
-        assertEquals(10, shrinks);
-        looks(100, 0);
-        assertEquals(11, shrinks);
+        pollRepeatedly(60, 5);
+        assertEquals(10, shrinkCount);
+        pollRepeatedly(100, 0);
+        assertEquals(11, shrinkCount);
     }
 
     @Test
     void leavesAShortPauseAlone() {
         for (int i = 0; i < 10; i++) {
-            looks(1, 1);
-            looks(1, 0);
+            pollRepeatedly(1, 1);
+            pollRepeatedly(1, 0);
         }
-        assertEquals(0, shrinks);
+        assertEquals(0, shrinkCount);
     }
 }

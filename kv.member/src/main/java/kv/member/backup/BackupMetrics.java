@@ -19,19 +19,19 @@ public final class BackupMetrics {
     private final long maxLagMs;
     private final long snapshotIntervalMs;
     /// The activities that were tried since the election, each with its error if it still fails.
-    private final Map<String, Optional<String>> outcomes = new ConcurrentSkipListMap<>();
+    private final Map<String, Optional<String>> errorsByActivity = new ConcurrentSkipListMap<>();
     private volatile boolean writing;
     private volatile boolean ageKnown;
-    private volatile boolean differs;
-    private volatile long restorableMs;
+    private volatile boolean dataDiffers;
+    private volatile long restorableTimeMs;
     private volatile long revision;
-    private volatile Check check = new Check(0, 0);
-    private volatile long failures;
-    private volatile long gaps;
+    private volatile ReadBackTimes lastReadBack = new ReadBackTimes(0, 0);
+    private volatile long failureCount;
+    private volatile long gapCount;
 
     /// The times of the newest intact snapshot and of the last complete read-back; 0 if there is
     /// none.
-    private record Check(long snapshotMs, long passMs) {
+    private record ReadBackTimes(long snapshotTimeMs, long passTimeMs) {
     }
 
     BackupMetrics(Clock clock, BackupConfig config) {
@@ -40,7 +40,7 @@ public final class BackupMetrics {
         snapshotIntervalMs = config.snapshotIntervalMs();
     }
 
-    void bind(MetricRegistry registry, CountedTarget target) {
+    void bind(MetricRegistry registry, ByteCountingTarget target) {
         registry.gauge("kvd_backup_writing", "1 if this member writes the backup.", Map.of(),
                 () -> writing ? 1 : 0);
         registry.gauge("kvd_backup_age_seconds",
@@ -51,55 +51,55 @@ public final class BackupMetrics {
         registry.gauge("kvd_backup_revision",
                 "The newest restorable revision; 0 without a snapshot, or if this member does not"
                         + " write.", Map.of(), this::revision);
-        bindChecks(registry);
+        bindReadBackMetrics(registry);
         registry.counter("kvd_backup_failures_total", "Steps of the backup that have failed.",
-                Map.of(), this::failures);
+                Map.of(), this::failureCount);
         registry.counter("kvd_backup_gaps_total",
                 "Histories that could not be continued, and losses of stored pieces.", Map.of(),
-                this::gaps);
+                this::gapCount);
         registry.counter("kvd_backup_written_bytes_total",
                 "Compressed bytes of the stored pieces.", Map.of(), target::writtenBytes);
     }
 
-    private void bindChecks(MetricRegistry registry) {
+    private void bindReadBackMetrics(MetricRegistry registry) {
         registry.gauge("kvd_backup_snapshot_interval_seconds",
                 "The value of --backup-snapshot-interval.", Map.of(),
                 () -> snapshotIntervalMs / MS_PER_SECOND);
         registry.gauge("kvd_backup_snapshot_timestamp_seconds",
                 "The time of the newest snapshot that was read back; 0 without one, or if this"
                         + " member does not write.", Map.of(),
-                () -> check().snapshotMs() / MS_PER_SECOND);
+                () -> lastReadBack().snapshotTimeMs() / MS_PER_SECOND);
         registry.gauge("kvd_backup_checked_timestamp_seconds",
                 "When the newest snapshot and the log after it were last read back; 0 if never, or"
                         + " if this member does not write.", Map.of(),
-                () -> check().passMs() / MS_PER_SECOND);
+                () -> lastReadBack().passTimeMs() / MS_PER_SECOND);
     }
 
-    private Check check() {
-        return writing ? check : new Check(0, 0);
+    private ReadBackTimes lastReadBack() {
+        return writing ? lastReadBack : new ReadBackTimes(0, 0);
     }
 
     /// The response to the call `/kvd/backup`. It includes the error of a backup step that still
     /// fails.
     public BackupReport report() {
-        return new BackupReport(writing, ageMs(), ageUnknown(), writing && differs, maxLagMs,
-                revision(), check().snapshotMs(), check().passMs(),
+        return new BackupReport(writing, ageMs(), isAgeUnknown(), writing && dataDiffers, maxLagMs,
+                revision(), lastReadBack().snapshotTimeMs(), lastReadBack().passTimeMs(),
                 writing ? error().orElse("") : "");
     }
 
     /// The age of the newest restorable moment; 0 if this member does not write. While the age is
     /// unknown, it is the time since the election.
     public long ageMs() {
-        return writing ? Math.max(0, clock.unixMs() - restorableMs) : 0;
+        return writing ? Math.max(0, clock.unixMs() - restorableTimeMs) : 0;
     }
 
     /// The age of the newest restorable moment, for the metric: infinite while it is unknown, so
     /// that every alert fires.
     public double ageSeconds() {
-        return ageUnknown() ? Double.POSITIVE_INFINITY : ageMs() / MS_PER_SECOND;
+        return isAgeUnknown() ? Double.POSITIVE_INFINITY : ageMs() / MS_PER_SECOND;
     }
 
-    private boolean ageUnknown() {
+    private boolean isAgeUnknown() {
         return writing && !ageKnown;
     }
 
@@ -112,39 +112,40 @@ public final class BackupMetrics {
     /// election, has either had a failure, or both stored its log and maintained its snapshots.
     public Optional<Boolean> failing() {
         return Optional.of(error().isPresent()).filter(fails -> writing && (fails
-                || outcomes.keySet().containsAll(Set.of(LogShipping.ACTIVITY, Upkeep.ACTIVITY))));
+                || errorsByActivity.keySet()
+                        .containsAll(Set.of(LogShipping.ACTIVITY, HistoryMaintenance.ACTIVITY))));
     }
 
     private Optional<String> error() {
-        return outcomes.values().stream().flatMap(Optional::stream).findFirst();
+        return errorsByActivity.values().stream().flatMap(Optional::stream).findFirst();
     }
 
     /// The number of backup steps that have failed.
-    public long failures() {
-        return failures;
+    public long failureCount() {
+        return failureCount;
     }
 
     /// How often this member could not continue a history, or has found its pieces lost.
-    public long gaps() {
-        return gaps;
+    public long gapCount() {
+        return gapCount;
     }
 
     /// Sets whether this member leads. A new leader resets the values, because only the target
     /// knows how far earlier leaders have written.
-    void leads(boolean leads) {
+    void setLeading(boolean leads) {
         if (leads && !writing) {
-            restorableMs = clock.unixMs();
+            restorableTimeMs = clock.unixMs();
             revision = 0;
             ageKnown = false;
-            differs = false;
-            checked(0, 0);
-            outcomes.clear();
+            dataDiffers = false;
+            setReadBackTimes(0, 0);
+            errorsByActivity.clear();
         }
         writing = leads;
     }
 
-    void restorable(long timeMs, long newest) {
-        restorableMs = timeMs;
+    void setRestorable(long timeMs, long newest) {
+        restorableTimeMs = timeMs;
         revision = newest;
         ageKnown = true;
     }
@@ -154,28 +155,28 @@ public final class BackupMetrics {
     ///
     /// @param sinceMs the time of that moment according to the target; ignored if this leader
     ///     already knows the age
-    void noSnapshot(long sinceMs) {
-        restorable(ageKnown ? restorableMs : sinceMs, 0);
+    void markUnrestorable(long sinceMs) {
+        setRestorable(ageKnown ? restorableTimeMs : sinceMs, 0);
     }
 
-    void checked(long snapshotMs, long passMs) {
-        check = new Check(snapshotMs, passMs);
+    void setReadBackTimes(long snapshotMs, long passMs) {
+        lastReadBack = new ReadBackTimes(snapshotMs, passMs);
     }
 
-    void differs(boolean fromOthers) {
-        differs = fromOthers;
+    void setDataDiffers(boolean fromOthers) {
+        dataDiffers = fromOthers;
     }
 
-    void failed(String activity, String error) {
-        failures = failures + 1;
-        outcomes.put(activity, Optional.of(String.valueOf(error)));
+    void onFailure(String activity, String error) {
+        failureCount = failureCount + 1;
+        errorsByActivity.put(activity, Optional.of(String.valueOf(error)));
     }
 
-    void works(String activity) {
-        outcomes.put(activity, Optional.empty());
+    void onSuccess(String activity) {
+        errorsByActivity.put(activity, Optional.empty());
     }
 
-    void gap() {
-        gaps = gaps + 1;
+    void countGap() {
+        gapCount = gapCount + 1;
     }
 }

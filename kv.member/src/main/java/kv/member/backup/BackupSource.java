@@ -2,8 +2,8 @@ package kv.member.backup;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kv.member.backup.archive.Origin;
-import kv.member.upkeep.KnownVerdicts;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.upkeep.KnownDataVerdicts;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.wal.EncodedEntry;
@@ -22,7 +22,7 @@ public interface BackupSource {
     long durableIndex();
 
     /// This member's identity and settings, for the headers of pieces.
-    Origin origin();
+    PieceOrigin origin();
 
     /// Completes when the view has all entries that were committed before the call.
     CompletableFuture<Void> catchUp();
@@ -31,14 +31,14 @@ public interface BackupSource {
     /// `from`.
     ///
     /// @param to the index after the last entry to read
-    CompletableFuture<List<EncodedEntry>> read(long from, long to, long maxBytes);
+    CompletableFuture<List<EncodedEntry>> readEntries(long from, long to, long maxBytes);
 
     /// Asks the other members whether the local data differs from that of most of them. If there is
     /// nothing to compare, an earlier contradiction still counts.
-    CompletableFuture<Boolean> differs();
+    CompletableFuture<Boolean> checkDataDiffers();
 
     /// Which members are contradicted or trusted, as of the latest comparison of their data.
-    KnownVerdicts verdicts();
+    KnownDataVerdicts verdicts();
 
     /// Whether the cluster has a member with this id.
     boolean isMember(long memberId);

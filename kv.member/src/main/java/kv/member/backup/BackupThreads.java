@@ -22,7 +22,7 @@ public final class BackupThreads implements AutoCloseable {
     /// calls left over from an earlier term.
     private static final int TARGET_THREADS = 6;
     /// How long a stopping member waits for the target to store the remaining entries.
-    private static final long FLUSH_MS = 3_000;
+    private static final long FLUSH_TIMEOUT_MS = 3_000;
 
     private final LoopThread thread;
     private final BackupWriter writer;
@@ -58,7 +58,8 @@ public final class BackupThreads implements AutoCloseable {
 
     private boolean flush() {
         boolean stored =
-                writer.flush().completeOnTimeout(false, FLUSH_MS, TimeUnit.MILLISECONDS).join();
+                writer.flush().completeOnTimeout(false, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .join();
         if (!stored) {
             LOG.warn("stopping before the backup has all entries; the next leader stores them");
         }

@@ -1,16 +1,17 @@
 package kv.member.backup;
 
 import java.util.concurrent.TimeUnit;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Piece;
 
 /// The stored end of a backup history, where its next piece begins.
 ///
 /// @param index the last stored entry
 /// @param moment the newest moment up to that entry
-/// @param hour the hour of the last piece; [#NO_HOUR] if nothing is stored yet
-record HistoryEnd(String history, long index, long fingerprint, Moment moment, long hour) {
+/// @param epochHour the hour of the last piece; [#NO_HOUR] if nothing is stored yet
+record HistoryEnd(String historyId, long index, long fingerprint, BackupMoment moment,
+        long epochHour) {
 
     static final long NO_HOUR = -1;
 
@@ -18,9 +19,10 @@ record HistoryEnd(String history, long index, long fingerprint, Moment moment, l
     /// repeating that time.
     private static final long MAX_CLOCK_LAG_MS = TimeUnit.MINUTES.toMillis(1);
 
-    static HistoryEnd after(Piece piece, Moment moment) {
+    static HistoryEnd after(BackupPiece piece, BackupMoment moment) {
         return new HistoryEnd(
-                piece.history(), piece.last(), piece.fingerprint(), moment, piece.hour());
+                piece.historyId(), piece.lastIndex(), piece.fingerprint(), moment,
+                piece.epochHour());
     }
 
     static HistoryEnd after(LogPiece log) {
@@ -28,7 +30,7 @@ record HistoryEnd(String history, long index, long fingerprint, Moment moment, l
     }
 
     boolean isNew() {
-        return hour == NO_HOUR;
+        return epochHour == NO_HOUR;
     }
 
     /// Whether the history's last time is so far ahead of `nowMs` that this member cannot continue

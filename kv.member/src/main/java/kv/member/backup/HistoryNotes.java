@@ -3,63 +3,65 @@ package kv.member.backup;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import kv.member.backup.archive.Lineage;
-import kv.member.backup.archive.Notes;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.log.Log;
 
-/// The [Notes] of the history that this member writes. Each piece carries them to the next leader.
-/// Confined to the writer's loop.
+/// The [WriterNotes] of the history that this member writes. Each piece carries them to the next
+/// leader. Confined to the writer's loop.
 final class HistoryNotes {
 
     private static final Log LOG = Log.of(HistoryNotes.class);
     /// The delay before a shortened retention applies, so that an operator can undo a mistake.
-    private static final long SHORTER_DELAY_MS = TimeUnit.DAYS.toMillis(1);
+    private static final long RETENTION_CUT_DELAY_MS = TimeUnit.DAYS.toMillis(1);
 
-    private final Parts parts;
-    private final Lineage lineage;
+    private final BackupDependencies dependencies;
+    private final HistoryLineage lineage;
     private final long earlierRetentionMs;
-    private final long shorterSinceMs;
-    private Optional<Piece> checked;
+    private final long retentionCutSinceMs;
+    private Optional<BackupPiece> checkedSnapshot;
     private long checkedMs;
 
     /// @param earlier the writer of the history's last piece, or this member for a new history
-    HistoryNotes(Parts parts, Origin earlier) {
-        this.parts = parts;
-        Notes notes = earlier.notes();
+    HistoryNotes(BackupDependencies dependencies, PieceOrigin earlier) {
+        this.dependencies = dependencies;
+        WriterNotes notes = earlier.notes();
         lineage = notes.lineage();
-        checked = notes.checked();
+        checkedSnapshot = notes.checkedSnapshot();
         checkedMs = notes.checkedMs();
         earlierRetentionMs = earlier.retentionMs();
-        shorterSinceMs = notes.shorterSinceMs() > 0 ? notes.shorterSinceMs() : parts.nowMs();
-        if (keepsLonger()) {
+        retentionCutSinceMs = notes.retentionCutSinceMs() > 0
+                ? notes.retentionCutSinceMs() : dependencies.nowMs();
+        if (keepsEarlierRetention()) {
             LOG.warn("--backup-retention is shorter than that of the earlier leader",
-                    "applies-at", Instant.ofEpochMilli(shorterAtMs()),
+                    "applies-at", Instant.ofEpochMilli(retentionCutAppliesAtMs()),
                     "next-step", "give all members the same value");
         }
     }
 
-    private long shorterAtMs() {
-        return shorterSinceMs + Math.min(SHORTER_DELAY_MS, earlierRetentionMs);
+    private long retentionCutAppliesAtMs() {
+        return retentionCutSinceMs + Math.min(RETENTION_CUT_DELAY_MS, earlierRetentionMs);
     }
 
-    private boolean keepsLonger() {
-        return parts.settings().config().retentionMs() < earlierRetentionMs
-                && parts.nowMs() < shorterAtMs();
+    private boolean keepsEarlierRetention() {
+        return dependencies.settings().config().retentionMs() < earlierRetentionMs
+                && dependencies.nowMs() < retentionCutAppliesAtMs();
     }
 
     /// This member as the writer of a piece, with the retention that applies now.
-    Origin origin() {
-        Origin own = parts.source().origin();
-        boolean longer = keepsLonger();
+    PieceOrigin origin() {
+        PieceOrigin own = dependencies.source().origin();
+        boolean longer = keepsEarlierRetention();
         return own.with(longer ? earlierRetentionMs : own.retentionMs(),
-                new Notes(lineage, checked, checkedMs, longer ? shorterSinceMs : 0));
+                new WriterNotes(lineage, checkedSnapshot, checkedMs,
+                        longer ? retentionCutSinceMs : 0));
     }
 
     /// The newest snapshot that was read back intact.
-    Optional<Piece> checked() {
-        return checked;
+    Optional<BackupPiece> checkedSnapshot() {
+        return checkedSnapshot;
     }
 
     /// When the checked snapshot and the log after it were last read back; 0 if a read-back is due
@@ -69,12 +71,13 @@ final class HistoryNotes {
     }
 
     /// Whether the end of the history is known not to be restorable from this snapshot.
-    boolean isBroken(Piece snapshot) {
-        return checkedMs == Notes.BROKEN && checked.filter(snapshot::equals).isPresent();
+    boolean isBroken(BackupPiece snapshot) {
+        return checkedMs == WriterNotes.BROKEN
+                && checkedSnapshot.filter(snapshot::equals).isPresent();
     }
 
-    void setChecked(Piece snapshot, long timeMs) {
-        checked = Optional.of(snapshot);
+    void setChecked(BackupPiece snapshot, long timeMs) {
+        checkedSnapshot = Optional.of(snapshot);
         checkedMs = timeMs;
     }
 }

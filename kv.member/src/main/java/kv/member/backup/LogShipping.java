@@ -3,10 +3,10 @@ package kv.member.backup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import kv.member.backup.archive.Fingerprint;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.LogFingerprint;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Piece;
 import kv.store.wal.EncodedEntry;
 
 /// Appends log entries to one backup history, one piece at a time, so that a crash leaves no gap.
@@ -17,20 +17,21 @@ final class LogShipping {
     /// The name of this activity in log messages and in [BackupMetrics].
     static final String ACTIVITY = "log";
 
-    private final Parts parts;
+    private final BackupDependencies dependencies;
     private final HistoryNotes notes;
-    private final Moments moments;
-    private final Retries retries;
+    private final PendingMoments moments;
+    private final RetryBackoff retries;
     private HistoryEnd end;
-    private boolean busy;
-    private boolean over;
-    private boolean urgent = true;
-    private long nextNs;
+    private boolean storing;
+    private boolean stopped;
+    private boolean nextPieceDue = true;
+    private long nextPieceNs;
     private long awaitedIndex;
-    private CompletableFuture<Void> awaited = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> awaitedStored = CompletableFuture.completedFuture(null);
 
-    LogShipping(Parts parts, HistoryEnd end, HistoryNotes notes, Moments moments, Retries retries) {
-        this.parts = parts;
+    LogShipping(BackupDependencies dependencies, HistoryEnd end, HistoryNotes notes,
+            PendingMoments moments, RetryBackoff retries) {
+        this.dependencies = dependencies;
         this.notes = notes;
         this.end = end;
         this.moments = moments;
@@ -42,71 +43,76 @@ final class LogShipping {
     }
 
     /// Whether the entries of all moments recorded so far are stored at the target.
-    boolean complete() {
+    boolean isCaughtUp() {
         return !end.isNew() && end.index() >= moments.newestIndex();
     }
 
     /// Whether shipping to this history has stopped, so that a history must be selected again.
-    boolean over() {
-        return over;
+    boolean isStopped() {
+        return stopped;
     }
 
     void stop() {
-        over = true;
-        awaited.completeExceptionally(new IllegalStateException("the history is not continued"));
+        stopped = true;
+        awaitedStored.completeExceptionally(
+                new IllegalStateException("the history is not continued"));
     }
 
     /// Has the next piece stored without waiting for the usual interval.
-    void hurry() {
-        urgent = true;
+    void makeNextPieceDue() {
+        nextPieceDue = true;
     }
 
     /// Completes when the entries up to an index are stored, and fails if a piece fails.
-    CompletableFuture<Void> reach(long index) {
+    CompletableFuture<Void> whenStored(long index) {
         awaitedIndex = index;
-        awaited = new CompletableFuture<>();
-        if (over) {
+        awaitedStored = new CompletableFuture<>();
+        if (stopped) {
             stop();
         }
-        return awaited;
+        return awaitedStored;
     }
 
     /// @param leads whether this member still leads, and so can know that the cluster is idle
     void turn(long nowNs, boolean leads) {
         if (end.index() >= awaitedIndex) {
-            awaited.complete(null);
+            awaitedStored.complete(null);
         }
-        if (busy || over || !retries.allowed(nowNs)) {
+        if (storing || stopped || !retries.mayAttempt(nowNs)) {
             return;
         }
-        long last = Math.min(moments.newestIndex(), parts.source().durableIndex());
-        if (end.isAheadOf(parts.nowMs())) {
+        long last = Math.min(moments.newestIndex(), dependencies.source().durableIndex());
+        if (end.isAheadOf(dependencies.nowMs())) {
             stop();
-        } else if (end.isNew() || leads && complete() && needsSignOfLife()) {
+        } else if (end.isNew() || leads && isCaughtUp() && needsIdlePiece()) {
             ship(CompletableFuture.completedFuture(idlePiece()));
-        } else if (last > end.index() && (urgent || nowNs - nextNs >= 0 || !awaited.isDone())) {
-            urgent = false;
+        } else if (last > end.index()
+                && (nextPieceDue || nowNs - nextPieceNs >= 0 || !awaitedStored.isDone())) {
+            nextPieceDue = false;
             // The rest of the allowed lag is left for storing the piece, or for an election.
-            nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
-                    parts.settings().config().maxLagMs() * 2 / 5);
-            ship(parts.log().read(end.index() + 1, last, parts.settings().pieceBytes())
+            nextPieceNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
+                    dependencies.settings().config().maxLagMs() * 2 / 5);
+            ship(dependencies.log()
+                    .read(end.index() + 1, last, dependencies.settings().maxPieceBytes())
                     .thenApply(entries -> piece(entries, last)));
-        } else if (complete()) {
-            retries.succeeded(); // the piece of a failed write may have arrived
+        } else if (isCaughtUp()) {
+            retries.onSuccess(); // the piece of a failed write may have arrived
         }
     }
 
     /// Whether an empty piece is due. An idle cluster stores one each hour, which tests the target
     /// and shows other writers that the history is in use.
-    private boolean needsSignOfLife() {
-        return parts.nowMs() / Piece.HOUR_MS > end.hour()
-                && parts.source().view().appliedIndex() == end.moment().index();
+    private boolean needsIdlePiece() {
+        return dependencies.nowMs() / BackupPiece.HOUR_MS > end.epochHour()
+                && dependencies.source().view().appliedIndex() == end.moment().index();
     }
 
     private LogPiece idlePiece() {
-        Moment stored = end.moment();
-        return describe(List.of(), end.isNew() ? List.of(stored) : List.of(stored, new Moment(
-                stored.index(), stored.revision(), Math.max(parts.nowMs(), stored.timeMs()))));
+        BackupMoment stored = end.moment();
+        return buildPiece(List.of(),
+                end.isNew() ? List.of(stored) : List.of(stored, new BackupMoment(
+                        stored.index(), stored.revision(),
+                        Math.max(dependencies.nowMs(), stored.timeMs()))));
     }
 
     private LogPiece piece(List<EncodedEntry> entries, long wanted) {
@@ -117,41 +123,42 @@ final class LogShipping {
         }
         long last = entries.getLast().index();
         if (last < wanted) {
-            hurry();
+            makeNextPieceDue();
         }
-        return describe(entries, moments.between(end.moment(), last));
+        return buildPiece(entries, moments.between(end.moment(), last));
     }
 
-    private LogPiece describe(List<EncodedEntry> entries, List<Moment> among) {
-        Moment newest = among.getLast();
-        Piece.Kind kind = newest.timeMs() / Piece.HOUR_MS == end.hour()
-                ? Piece.Kind.LOG : Piece.Kind.FIRST_LOG_OF_HOUR;
-        Piece piece = new Piece(end.history(), kind, end.index() + 1, end.index() + entries.size(),
-                newest.revision(), newest.timeMs(), Fingerprint.after(end.fingerprint(), entries));
+    private LogPiece buildPiece(List<EncodedEntry> entries, List<BackupMoment> among) {
+        BackupMoment newest = among.getLast();
+        BackupPiece.Kind kind = newest.timeMs() / BackupPiece.HOUR_MS == end.epochHour()
+                ? BackupPiece.Kind.LOG : BackupPiece.Kind.FIRST_LOG_OF_HOUR;
+        BackupPiece piece = new BackupPiece(end.historyId(), kind, end.index() + 1,
+                end.index() + entries.size(), newest.revision(), newest.timeMs(),
+                LogFingerprint.after(end.fingerprint(), entries));
         return new LogPiece(piece, notes.origin(), among, end.fingerprint(), entries);
     }
 
     private void ship(CompletableFuture<LogPiece> prepared) {
-        busy = true;
-        prepared.thenCompose(log -> parts.jobs().run(() -> {
-            parts.archive().writeLog(log);
+        storing = true;
+        prepared.thenCompose(log -> dependencies.jobs().run(() -> {
+            dependencies.archive().writeLog(log);
             return HistoryEnd.after(log);
         })).whenComplete((stored, failure) -> {
-            busy = false;
+            storing = false;
             if (failure == null) {
                 end = stored;
                 moments.forgetUpTo(stored.index());
-                retries.succeeded();
+                retries.onSuccess();
             } else {
-                failed(failure);
+                onFailure(failure);
             }
         });
     }
 
-    private void failed(Throwable failure) {
-        retries.failed(failure);
-        awaited.completeExceptionally(failure);
-        hurry();
+    private void onFailure(Throwable failure) {
+        retries.onFailure(failure);
+        awaitedStored.completeExceptionally(failure);
+        makeNextPieceDue();
         if (end.isNew()) {
             stop(); // the same outage may have hidden a history that can be continued
         }

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.PieceOrigin;
 import kv.member.storage.snapshot.SnapshotStreams;
 import kv.store.bolt.BoltStream;
 import kv.store.lease.RowsWithoutCheckpoints;
@@ -19,29 +19,30 @@ final class SnapshotUpload implements AutoCloseable {
 
     private static final long STALL_MS = TimeUnit.NANOSECONDS.toMillis(SnapshotStreams.STALL_NS);
 
-    private final Parts parts;
+    private final BackupDependencies dependencies;
     private final StateSnapshot snapshot;
     private final BooleanSupplier canceled;
-    private final Moment moment;
-    private final Origin origin;
-    private final AtomicBoolean moved = new AtomicBoolean();
+    private final BackupMoment moment;
+    private final PieceOrigin origin;
+    private final AtomicBoolean madeProgress = new AtomicBoolean();
     private volatile boolean closed;
 
     /// @param earliestMs the time of the history's end, which may be from a faster clock
-    SnapshotUpload(Parts parts, StateSnapshot snapshot, Origin origin, long earliestMs,
-            BooleanSupplier canceled) {
-        this.parts = parts;
+    SnapshotUpload(BackupDependencies dependencies, StateSnapshot snapshot, PieceOrigin origin,
+            long earliestMs, BooleanSupplier canceled) {
+        this.dependencies = dependencies;
         this.snapshot = snapshot;
         this.canceled = canceled;
         this.origin = origin;
-        moment = new Moment(snapshot.position().appliedIndex(), snapshot.position().revision(),
-                Math.max(parts.nowMs(), earliestMs));
-        parts.clock().after(STALL_MS, this::watch);
+        moment =
+                new BackupMoment(snapshot.position().appliedIndex(), snapshot.position().revision(),
+                        Math.max(dependencies.nowMs(), earliestMs));
+        dependencies.clock().after(STALL_MS, this::checkForStall);
     }
 
-    private void watch() {
-        if (!closed && moved.getAndSet(false)) {
-            parts.clock().after(STALL_MS, this::watch);
+    private void checkForStall() {
+        if (!closed && madeProgress.getAndSet(false)) {
+            dependencies.clock().after(STALL_MS, this::checkForStall);
         } else {
             close();
         }
@@ -52,19 +53,19 @@ final class SnapshotUpload implements AutoCloseable {
     }
 
     /// Stores the snapshot. Blocks.
-    Piece store(String history, long fingerprint) throws IOException {
-        Piece piece = Piece.snapshot(history, moment, fingerprint);
-        proceed();
+    BackupPiece store(String history, long fingerprint) throws IOException {
+        BackupPiece piece = BackupPiece.snapshot(history, moment, fingerprint);
+        onProgress();
         BoltStream file = BoltStream.of(new RowsWithoutCheckpoints(snapshot.rows()), () -> {
-            proceed();
+            onProgress();
             return false;
         }).orElseThrow();
-        parts.archive().writeSnapshot(piece, origin, file, this::proceed);
+        dependencies.archive().writeSnapshot(piece, origin, file, this::onProgress);
         return piece;
     }
 
-    private void proceed() {
-        moved.setRelease(true);
+    private void onProgress() {
+        madeProgress.setRelease(true);
         if (closed) {
             throw new IllegalStateException("the target has taken no data for a minute");
         }

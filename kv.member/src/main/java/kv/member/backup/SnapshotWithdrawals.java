@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.HistorySuccession;
-import kv.member.backup.archive.Piece;
 import kv.member.log.Log;
-import kv.member.upkeep.KnownVerdicts;
+import kv.member.upkeep.KnownDataVerdicts;
 
 /// Withdraws the backup's snapshots that a contradicted member has written, and reinstates those of
 /// a member that the operator trusts. Confined to the writer's loop, and to one job at a time.
@@ -19,60 +19,63 @@ final class SnapshotWithdrawals {
 
     private static final Log LOG = Log.of(SnapshotWithdrawals.class);
 
-    private final Parts parts;
+    private final BackupDependencies dependencies;
     /// Caches the id of the member that has written each snapshot, from the snapshot's header.
-    private final Map<Piece, Long> writerIds = new HashMap<>();
-    private KnownVerdicts applied = KnownVerdicts.NONE;
+    private final Map<BackupPiece, Long> writerIds = new HashMap<>();
+    private KnownDataVerdicts appliedVerdicts = KnownDataVerdicts.NONE;
 
-    SnapshotWithdrawals(Parts parts) {
-        this.parts = parts;
+    SnapshotWithdrawals(BackupDependencies dependencies) {
+        this.dependencies = dependencies;
     }
 
     /// Whether the verdicts have changed since the last [#update].
     boolean isDue() {
-        return !applied.equals(parts.source().verdicts());
+        return !appliedVerdicts.equals(dependencies.source().verdicts());
     }
 
     /// Withdraws and reinstates snapshots according to the current verdicts, in all histories of
     /// this cluster.
     ///
     /// @return whether anything has changed, so that the catalog is outdated
-    CompletableFuture<Boolean> update(List<History> catalog, History own) {
-        KnownVerdicts verdicts = parts.source().verdicts();
-        applied = verdicts;
+    CompletableFuture<Boolean> update(List<BackupHistory> catalog, BackupHistory own) {
+        KnownDataVerdicts verdicts = dependencies.source().verdicts();
+        appliedVerdicts = verdicts;
         writerIds.keySet().retainAll(catalog.stream()
                 .flatMap(history -> history.snapshots().stream()).collect(Collectors.toSet()));
-        return verdicts.equals(KnownVerdicts.NONE) ? CompletableFuture.completedFuture(false)
-                : parts.jobs().run(() -> updateAll(
-                        HistorySuccession.read(parts.archive(), catalog).ofSameCluster(own),
+        return verdicts.equals(KnownDataVerdicts.NONE) ? CompletableFuture.completedFuture(false)
+                : dependencies.jobs().run(() -> updateAll(
+                        HistorySuccession.read(dependencies.archive(), catalog).ofSameCluster(own),
                         verdicts));
     }
 
     /// Updates the newest snapshots first, because a restore prefers those.
-    private boolean updateAll(List<History> histories, KnownVerdicts verdicts) throws IOException {
+    private boolean updateAll(List<BackupHistory> histories, KnownDataVerdicts verdicts)
+            throws IOException {
         boolean changed = false;
-        for (History history : histories.reversed()) {
-            for (Piece snapshot : history.snapshots().reversed()) {
-                changed |= updateOne(snapshot, history.withdrawn().contains(snapshot), verdicts);
+        for (BackupHistory history : histories.reversed()) {
+            for (BackupPiece snapshot : history.snapshots().reversed()) {
+                changed |= updateOne(snapshot, history.withdrawnSnapshots().contains(snapshot),
+                        verdicts);
             }
         }
         return changed;
     }
 
-    private boolean updateOne(Piece snapshot, boolean withdrawn, KnownVerdicts verdicts)
+    private boolean updateOne(BackupPiece snapshot, boolean withdrawn, KnownDataVerdicts verdicts)
             throws IOException {
         Optional<Long> changing = writerId(snapshot).filter(id -> withdrawn
-                ? verdicts.trusted().contains(id) : verdicts.contradicts(id, snapshot.last()));
+                ? verdicts.trustedIds().contains(id)
+                : verdicts.isContradictedAt(id, snapshot.lastIndex()));
         if (changing.isEmpty()) {
             return false;
         }
         String writer = Long.toHexString(changing.get());
         if (withdrawn) {
-            parts.archive().reinstate(snapshot);
+            dependencies.archive().reinstate(snapshot);
             LOG.warn("reinstated a snapshot of the backup, because an operator trusts its writer",
                     "snapshot", snapshot.name(), "writer-id", writer);
         } else {
-            parts.archive().withdraw(snapshot);
+            dependencies.archive().withdraw(snapshot);
             LOG.warn("withdrew a snapshot of the backup, because a majority has contradicted its"
                     + " writer", "snapshot", snapshot.name(), "writer-id", writer,
                     "next-step", "see Members differ in docs/recovery.md");
@@ -83,19 +86,20 @@ final class SnapshotWithdrawals {
     /// Whether this member should store a new snapshot because the newest one is suspect, though
     /// not withdrawn. Its writer may have been removed for bad data before this member saw a
     /// verdict. Or the operator trusts this member, which implies that the others may be wrong.
-    CompletableFuture<Boolean> doubtsNewest(History own) {
+    CompletableFuture<Boolean> distrustsNewestSnapshot(BackupHistory own) {
         if (own.snapshots().isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
-        long selfId = parts.source().origin().memberId();
-        return parts.jobs().run(() -> writerId(own.snapshots().getLast())).thenApply(writer ->
-                writer.filter(id -> id != selfId && (!parts.source().isMember(id)
-                        || applied.trusted().contains(selfId))).isPresent());
+        long selfId = dependencies.source().origin().memberId();
+        return dependencies.jobs().run(() -> writerId(own.snapshots().getLast()))
+                .thenApply(writer ->
+                        writer.filter(id -> id != selfId && (!dependencies.source().isMember(id)
+                                || appliedVerdicts.trustedIds().contains(selfId))).isPresent());
     }
 
-    private Optional<Long> writerId(Piece snapshot) throws IOException {
+    private Optional<Long> writerId(BackupPiece snapshot) throws IOException {
         if (!writerIds.containsKey(snapshot)) {
-            parts.archive().writerId(snapshot).ifPresent(id -> writerIds.put(snapshot, id));
+            dependencies.archive().writerId(snapshot).ifPresent(id -> writerIds.put(snapshot, id));
         }
         return Optional.ofNullable(writerIds.get(snapshot));
     }

@@ -11,22 +11,23 @@ import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.call.audit.LeaseKeys;
 import kv.member.call.limit.ClientLimits;
-import kv.member.call.traffic.Source;
 import kv.member.call.traffic.StageTimes;
-import kv.member.log.FaultText;
+import kv.member.call.traffic.TrafficSource;
+import kv.member.log.InternalErrorText;
 import kv.member.loop.Clock;
 import kv.store.auth.AuthState;
 
 /// The state of one call from its arrival to its end: who makes it, and where its time goes. The
-/// [Gate] creates it, and the service gets it as its context. One thread at a time may update it.
-public class TrackedCall implements CallContext, ClientLimits.Use {
+/// [ServiceGate] creates it, and the service gets it as its context. One thread at a time may
+/// update it.
+public class TrackedCall implements CallContext, ClientLimits.LimitedCall {
 
     private final CallContext context;
     private final CallOrigin origin;
     private final String method;
     private final MessageLite request;
     private final StageTimes stages;
-    private final Trace trace;
+    private final CallTrace trace;
     private Identity caller = Identity.NONE;
     /// The authentication state in which [#caller] was identified; null if the caller must be
     /// identified again for each check.
@@ -34,10 +35,10 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     private boolean anonymous;
     private String address;
     private LeaseKeys leaseKeys = LeaseKeys.NONE;
-    private boolean recorded;
+    private boolean audited;
 
     TrackedCall(CallContext context, CallOrigin origin, String method, MessageLite request,
-            Clock clock, Trace trace) {
+            Clock clock, CallTrace trace) {
         this.context = context;
         this.origin = origin;
         this.method = method;
@@ -48,7 +49,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
 
     /// Wraps a context that has passed no gate, so that nobody reads what is recorded in this call.
     protected TrackedCall(CallContext context) {
-        this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, Trace.NONE);
+        this(context, CallOrigin.PROCESS, "", null, Clock.SYSTEM, CallTrace.NONE);
     }
 
     /// Returns the tracked call behind a service's context. A context that has passed no gate gets
@@ -59,9 +60,9 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
 
     /// Converts an exception for the client: a refusal stays as it is, and any other becomes an
     /// internal error.
-    public static KvException refusal(RuntimeException thrown) {
+    public static KvException toRefusal(RuntimeException thrown) {
         return thrown instanceof KvException refusal ? refusal
-                : FaultText.refusal(StatusCode.UNKNOWN, thrown);
+                : InternalErrorText.refusal(StatusCode.UNKNOWN, thrown);
     }
 
     /// The call's timing: when it has arrived, and how long it has spent in each stage.
@@ -70,12 +71,12 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     }
 
     /// The caller, if the gate has identified it in this same authentication state; otherwise null.
-    public final Identity callerAmong(AuthState now) {
+    public final Identity cachedCaller(AuthState now) {
         return anonymous ? Identity.NONE : now == users ? caller : null;
     }
 
     /// Whether the member makes the call for a client that no longer waits.
-    public final boolean cleansUp() {
+    public final boolean isCleanUp() {
         return context instanceof CleanUpCall;
     }
 
@@ -87,7 +88,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
 
     /// Records for the audit the keys that the call is about to delete with their lease. Called on
     /// kvd-apply.
-    public final void revoking(LeaseKeys keys) {
+    public final void onLeaseRevoke(LeaseKeys keys) {
         leaseKeys = keys;
     }
 
@@ -95,7 +96,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     /// is delayed, encoded or sent in parts, because each of these may still fail.
     ///
     /// @param response the response without its rows
-    public void done(MessageLite response) {
+    public void auditSuccess(MessageLite response) {
         // only unary calls change something
     }
 
@@ -108,7 +109,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
 
     /// Whether the caller's limits allow sending events now. If not, the stream signals readiness
     /// when they do.
-    public boolean takesEvents() {
+    public boolean maySendEvents() {
         return true;
     }
 
@@ -119,7 +120,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
 
     /// Stores the identified caller. Only a unary call reuses it: a stream may outlive its token,
     /// so each of its checks identifies the caller again.
-    final void identified(Identity found, AuthState among) {
+    final void setCaller(Identity found, AuthState among) {
         caller = found;
         users = request == null ? null : among;
     }
@@ -127,17 +128,17 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     /// Whether the availability check, the limits and the traffic counts apply to this call. They
     /// do not apply to the member's internal calls, nor a second time to those that a lock or an
     /// election makes for a client.
-    final boolean external() {
+    final boolean isExternal() {
         return (origin == CallOrigin.CLIENT || origin == CallOrigin.PROCESS) && !context.internal();
     }
 
     /// Returns the request for the audit once; null on later calls, and for all streams but
     /// snapshots.
-    final MessageLite takeUnrecorded() {
-        if (recorded) {
+    final MessageLite takeRequestForAudit() {
+        if (audited) {
             return null;
         }
-        recorded = true;
+        audited = true;
         return request == null && method.equals(MaintenanceMethods.SNAPSHOT.fullName())
                 ? SnapshotRequest.getDefaultInstance() : request;
     }
@@ -146,7 +147,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
         return origin;
     }
 
-    final Trace trace() {
+    final CallTrace trace() {
         return trace;
     }
 
@@ -162,7 +163,7 @@ public class TrackedCall implements CallContext, ClientLimits.Use {
     @Override
     public final String address() {
         if (address == null) {
-            address = Source.host(context.peer());
+            address = TrafficSource.host(context.peer());
         }
         return address;
     }

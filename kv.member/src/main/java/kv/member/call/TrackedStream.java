@@ -12,8 +12,8 @@ import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
-import kv.member.call.traffic.Source;
-import kv.member.call.traffic.Traffic;
+import kv.member.call.traffic.TrafficMeter;
+import kv.member.call.traffic.TrafficSource;
 
 /// A tracked call with a stream of responses. Each of its requests counts as one request in the
 /// traffic, and its responses count for the key prefix of the latest request with a key.
@@ -26,7 +26,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     /// Response bytes are added to the traffic in batches of this size, because one event may go to
     /// many streams.
-    private static final int PORTION_BYTES = 4 << 10;
+    private static final int COUNT_BATCH_BYTES = 4 << 10;
     /// Ends the trace of a stream that has neither completed nor failed.
     private static final KvException CANCELED =
             new KvException(StatusCode.CANCELED, "context canceled");
@@ -42,30 +42,30 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     private static final Set<String> NEVER_PAUSED = Set.of(MaintenanceMethods.SNAPSHOT.fullName(),
             KvMethods.RANGE_STREAM.fullName(), WatchMethods.WATCH.fullName());
 
-    private final Gate gate;
+    private final ServiceGate gate;
     private final ReplyStream<R> reply;
     /// The traffic counters of the event loop on which the call has arrived.
-    private final Traffic.Shard shard;
+    private final TrafficMeter.Shard shard;
     /// Whether the time to send each response is measured.
     private final boolean timed;
-    private final boolean pauses;
+    private final boolean pausable;
     /// The client and key prefix for which traffic is counted; null until the call is admitted.
-    private volatile Source source;
+    private volatile TrafficSource source;
     /// Response bytes not yet added to the traffic. Confined to the thread that sends.
     private long uncountedBytes;
     /// Why the latest request is refused; null if it is not. Confined to the event loop.
-    private KvException overLimit;
+    private KvException limitRefusal;
     private volatile boolean paused;
     private volatile Runnable whenReady = () -> { };
 
-    TrackedStream(Entrance entrance, CallContext context, String method, ReplyStream<R> reply) {
+    TrackedStream(GateAdapter entrance, CallContext context, String method, ReplyStream<R> reply) {
         super(context, entrance.origin(), method, null, entrance.gate().clock(),
-                entrance.trace(context, method, true));
+                entrance.startTrace(context, method, true));
         this.gate = entrance.gate();
         this.reply = reply;
-        shard = external() ? gate.traffic().shard() : null;
+        shard = isExternal() ? gate.traffic().shard() : null;
         timed = origin() == CallOrigin.CLIENT && method.equals(WatchMethods.WATCH.fullName());
-        pauses = !NEVER_PAUSED.contains(method);
+        pausable = !NEVER_PAUSED.contains(method);
     }
 
     /// @throws KvException if the call is refused
@@ -73,48 +73,48 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
         try {
             gate.admit(this, true);
         } catch (KvException refusal) {
-            gate.ended(this, refusal);
+            gate.onCallEnd(this, refusal);
             throw refusal;
         }
-        source = Source.of(user(), peer(), null);
-        Runnable release = gate.supervise(this, revoked);
-        return new AdmittedStream<>(this, this, this::received, () -> {
+        source = TrafficSource.of(user(), peer(), null);
+        Runnable release = gate.superviseStream(this, revoked);
+        return new AdmittedStream<>(this, this, this::onRequest, () -> {
             release.run();
             trace().end(CANCELED);
         });
     }
 
-    private void received(MessageLite request) {
-        gate.record(this, null, null);
-        if (external()) {
+    private void onRequest(MessageLite request) {
+        gate.recordInAudit(this, null, null);
+        if (isExternal()) {
             source = source.next(request);
             try {
-                overLimit = null;
-                gate.limits().received(this, request);
+                limitRefusal = null;
+                gate.limits().onStreamRequest(this, request);
             } catch (KvException refusal) {
-                overLimit = refusal;
+                limitRefusal = refusal;
             }
-            shard.countMessages(source, 1, request.getSerializedSize(), 0, overLimit != null);
+            shard.countMessages(source, 1, request.getSerializedSize(), 0, limitRefusal != null);
         }
-        trace().request(request);
+        trace().onRequest(request);
     }
 
     @Override
     public void checkLimits() {
-        if (overLimit != null) {
-            throw overLimit;
+        if (limitRefusal != null) {
+            throw limitRefusal;
         }
     }
 
     /// If the byte limit is used up, checks again after a fixed pause, because the limit may also
     /// be changed or lifted.
     @Override
-    public boolean takesEvents() {
-        return takesEventsOrPauses(PAUSE_MS);
+    public boolean maySendEvents() {
+        return maySendEventsOrPause(PAUSE_MS);
     }
 
-    private boolean takesEventsOrPauses(long pauseMs) {
-        if (!external() || !gate.limits().outOfBytes(this)) {
+    private boolean maySendEventsOrPause(long pauseMs) {
+        if (!isExternal() || !gate.limits().isOutOfBytes(this)) {
             return true;
         }
         if (!paused) {
@@ -126,7 +126,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     private void resume() {
         paused = false;
-        if (!cancelled() && takesEventsOrPauses(NEXT_PAUSE_MS)) {
+        if (!cancelled() && maySendEventsOrPause(NEXT_PAUSE_MS)) {
             whenReady.run();
         }
     }
@@ -135,38 +135,38 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     public void next(R message) {
         long startNs = beginSending(message.getSerializedSize());
         reply.next(message);
-        sent(message, startNs);
+        onSent(message, startNs);
     }
 
     @Override
     public void nextEncoded(EncodedMessage<R> message) {
         long startNs = beginSending(message.sizeBytes());
         reply.nextEncoded(message);
-        sent(message, startNs);
+        onSent(message, startNs);
     }
 
     private long beginSending(int sizeBytes) {
-        if (external()) {
-            gate.limits().sent(this, sizeBytes);
+        if (isExternal()) {
+            gate.limits().onResponse(this, sizeBytes);
             uncountedBytes += sizeBytes;
-            if (uncountedBytes >= PORTION_BYTES) {
+            if (uncountedBytes >= COUNT_BATCH_BYTES) {
                 countTraffic(false);
             }
         }
         return timed ? gate.clock().nowNs() : 0;
     }
 
-    private void sent(Object message, long startNs) {
+    private void onSent(Object message, long startNs) {
         if (timed) {
             gate.watchTimes().observe(message, gate.clock().nowNs() - startNs);
         }
-        trace().response();
+        trace().onResponse();
     }
 
     @Override
     void countTraffic(boolean failed) {
         if (source == null) { // the refused opening counts as a request
-            shard.countMessages(Source.of(user(), peer(), null), 1, 0, 0, failed);
+            shard.countMessages(TrafficSource.of(user(), peer(), null), 1, 0, 0, failed);
         } else {
             shard.countMessages(source, 0, 0, uncountedBytes, failed);
             uncountedBytes = 0;
@@ -175,19 +175,19 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     @Override
     public void complete() {
-        gate.ended(this, null);
+        gate.onCallEnd(this, null);
         reply.complete();
     }
 
     @Override
     public void fail(KvException refusal) {
-        gate.ended(this, refusal);
-        reply.fail(gate.access().shown(this, refusal));
+        gate.onCallEnd(this, refusal);
+        reply.fail(gate.access().redactForCaller(this, refusal));
     }
 
     @Override
     public boolean ready() {
-        return reply.ready() && (!pauses || takesEvents());
+        return reply.ready() && (!pausable || maySendEvents());
     }
 
     @Override

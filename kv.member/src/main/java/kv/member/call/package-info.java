@@ -1,21 +1,22 @@
 /// What happens to a call between its protocol and its service, wherever it comes from.
 ///
-/// Read [Gate] first: one method runs the checks of a call, and one notifies its observers. A
-/// [TrackedCall] follows the call from its arrival to its end, with its caller and its timing.
+/// Read [ServiceGate] first: one method runs the checks of a call, and one notifies its observers.
+/// A [TrackedCall] follows the call from its arrival to its end, with its caller and its timing.
 ///
 /// | Step | |
 /// |---|---|
-/// | [Access] | waits for the login, identifies the caller and checks its rights |
-/// | [ClientVersions] | counts calls by the version of their client |
-/// | [Availability] | refuses what a learner or a member without a leader cannot serve |
+/// | [CallAuthorizer] | waits for the login, identifies the caller and checks its rights |
+/// | [ClientVersionCounter] | counts calls by the version of their client |
+/// | [AvailabilityCheck] | refuses what a learner or a member without a leader cannot serve |
 /// | `limit` | refuses users and addresses that have used up their limits |
 ///
 /// | Observer | |
 /// |---|---|
 /// | `audit` | records who has changed what |
-/// | [RequestTimes], [WatchTimes], [SlowLog] | etcd's histograms, and its log of slow calls |
+/// | [RequestDurationMetrics], [WatchSendMetrics] | etcd's histograms |
+/// | [SlowCallLog] | etcd's log of slow calls |
 /// | `traffic` | counts what each client asks for |
-/// | [Trace] | distributed tracing |
+/// | [CallTrace] | distributed tracing |
 ///
 /// kvd's own calls under `/kvd/` are in `local`. Not here: tokens and passwords
 /// (`kv.member.service.auth`), and access to keys, which services and apply check.

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.membershippb.ClusterMemberAttrSetRequest;
 import kv.api.spi.storage.Table;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.member.log.Log;
 import kv.raft.model.ConfChange;
 import kv.store.mvcc.WriteTxn;
@@ -30,7 +30,7 @@ public final class Cluster {
     private static final PeerVersion FIRST_NAMED_STORAGE = new PeerVersion(3, 6);
 
     private final LearnerLimit learners;
-    private final StandingRules standing = new StandingRules();
+    private final ActiveApplyRules standing = new ActiveApplyRules();
     private volatile RefusedLearners refused;
     private volatile Membership membership;
     private volatile ClusterRows.Downgrade downgrade;
@@ -56,7 +56,7 @@ public final class Cluster {
     /// Earlier releases of kvd stored etcd's member list as it came in a snapshot. Such a list is
     /// corrected here, and stored with the next entry about a member.
     private Membership read(TableRows stored) {
-        Membership listed = MemberTables.listed(stored);
+        Membership listed = MemberTables.listedMembers(stored);
         Membership members =
                 MemberTables.configuration(stored).map(listed::reconciled).orElse(listed);
         misstored = members.members().equals(listed.members())
@@ -112,7 +112,7 @@ public final class Cluster {
     }
 
     /// Where these rules come from. Any thread.
-    public StandingRules standingRules() {
+    public ActiveApplyRules standingRules() {
         return standing;
     }
 
@@ -151,7 +151,7 @@ public final class Cluster {
             throw refusal;
         }
         if (decoded.change().steps().getFirst().kind() == ConfChange.Kind.UPDATE
-                && rules().has(Deviation.UPDATE_UNMARKS_LEARNER)) {
+                && rules().has(ApplyDeviation.UPDATE_UNMARKS_LEARNER)) {
             membership = membership.withUnmarked(List.of(id));
         }
         if (neededPlugin && !PeerUrls.needPlugin(membership)) {
@@ -188,7 +188,7 @@ public final class Cluster {
             replaceRows(misstored, txn);
             misstored = null;
         }
-        MemberTables.unmarked(membership)
+        MemberTables.unmarkedLearnersRow(membership)
                 .ifPresent(row -> txn.putRow(row.table(), row.key(), row.value()));
         Optional<MemberRow> member = membership.find(id);
         if (member.isPresent()) {

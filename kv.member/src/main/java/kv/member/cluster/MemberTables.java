@@ -17,30 +17,31 @@ import kv.store.schema.MetaRows;
 /// Converts a [Membership] from and to the rows of the storage engine. Stateless.
 public final class MemberTables {
 
-    private static final String UNMARKED = "kvdUnmarkedLearners";
+    private static final String UNMARKED_LEARNERS_KEY = "kvdUnmarkedLearners";
 
     private MemberTables() {
     }
 
     /// Reads the members as the tables list them, which may differ from Raft's configuration.
-    public static Membership listed(TableRows stored) {
+    public static Membership listedMembers(TableRows stored) {
         return Membership.of(
                 stored.rows(Table.MEMBERS).values().stream().map(MemberRow::decode).toList(),
                 stored.rows(Table.MEMBERS_REMOVED).keySet().stream().map(MemberRow::id).toList(),
                 stored.get(Table.CLUSTER, ClusterRows.key(ClusterRows.CLUSTER_VERSION))
                         .map(ClusterRows::version).orElse(""))
-                .withUnmarked(stored.get(Table.CLUSTER, ClusterRows.key(UNMARKED)).stream()
-                        .flatMap(row -> Stream.of(ClusterRows.version(row).split(",")))
+                .withUnmarked(stored.get(Table.CLUSTER, ClusterRows.key(UNMARKED_LEARNERS_KEY))
+                        .stream().flatMap(row -> Stream.of(ClusterRows.version(row).split(",")))
                         .map(id -> Long.parseUnsignedLong(id, 16)).toList());
     }
 
     /// The row that lists the learners which etcd shows as voters ([Membership#unmarked()]); empty
     /// if there are none. A stored row may outlive these learners.
-    static Optional<Row> unmarked(Membership members) {
+    static Optional<Row> unmarkedLearnersRow(Membership members) {
         String ids = members.unmarked().stream().map(Long::toHexString)
                 .collect(Collectors.joining(","));
         return ids.isEmpty() ? Optional.empty() : Optional.of(
-                new Row(Table.CLUSTER, ClusterRows.key(UNMARKED), ClusterRows.version(ids)));
+                new Row(Table.CLUSTER, ClusterRows.key(UNMARKED_LEARNERS_KEY),
+                        ClusterRows.version(ids)));
     }
 
     /// Reads Raft's configuration; empty before the first member is added.
@@ -63,7 +64,7 @@ public final class MemberTables {
         }
         rows.add(new Row(Table.META, MetaRows.key(MetaRows.CONF_STATE),
                 ConfStates.row(members.configuration()).encode()));
-        unmarked(members).ifPresent(rows::add);
+        unmarkedLearnersRow(members).ifPresent(rows::add);
         return rows;
     }
 }

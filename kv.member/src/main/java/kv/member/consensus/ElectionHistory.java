@@ -10,21 +10,23 @@ import kv.raft.model.Message;
 public final class ElectionHistory {
 
     /// The number of elections that are kept: more than can happen between two polls of the reader.
-    private static final int KEPT = 8;
+    private static final int MAX_KEPT_ELECTIONS = 8;
 
     private volatile List<Election> latest = List.of();
-    private RaftView known = RaftView.UNKNOWN;
+    private RaftView lastLeaderView = RaftView.UNKNOWN;
     private long transferTerm;
-    private long diskTerm;
-    private boolean gone;
-    private long goneNs;
+    private long slowDiskTransferTerm;
+    private boolean leaderExited;
+    private long leaderExitNs;
 
     /// One election of a leader, as this member has seen it.
     ///
-    /// @param before the id of the previous leader; 0 if this member has known none since its start
+    /// @param previousLeader the id of the previous leader; 0 if this member has known none since
+    ///     its start
     /// @param leaderlessNs the time since the previous leader was last heard, to within a tick
     public record Election(
-            long atNs, long term, long leader, long before, EventCause cause, long leaderlessNs) {
+            long atNs, long term, long leader, long previousLeader, EventCause cause,
+            long leaderlessNs) {
     }
 
     ElectionHistory() {
@@ -44,13 +46,13 @@ public final class ElectionHistory {
     }
 
     void onSlowDiskTransfer() {
-        diskTerm = known.term() + 1;
+        slowDiskTransferTerm = lastLeaderView.term() + 1;
     }
 
     void onPeerExit(long member, RaftView view, long nowNs) {
-        if (member == view.leader() && !gone) {
-            gone = true;
-            goneNs = nowNs;
+        if (member == view.leader() && !leaderExited) {
+            leaderExited = true;
+            leaderExitNs = nowNs;
         }
     }
 
@@ -61,32 +63,35 @@ public final class ElectionHistory {
         if (!view.hasLeader()) {
             return;
         }
-        if (view.term() != known.term()) {
+        if (view.term() != lastLeaderView.term()) {
             List<Election> all = new ArrayList<>(latest);
-            if (all.size() == KEPT) {
+            if (all.size() == MAX_KEPT_ELECTIONS) {
                 all.removeFirst();
             }
-            all.add(new Election(nowNs, view.term(), view.leader(), known.leader(), cause(view),
-                    known.hasLeader() ? nowNs - (gone ? goneNs : heardNs) : 0));
+            all.add(new Election(nowNs, view.term(), view.leader(), lastLeaderView.leader(),
+                    cause(view),
+                    lastLeaderView.hasLeader()
+                            ? nowNs - (leaderExited ? leaderExitNs : heardNs) : 0));
             latest = List.copyOf(all);
         }
-        known = view;
-        gone = false;
+        lastLeaderView = view;
+        leaderExited = false;
     }
 
     /// Determines the cause of an election. It is unknown to a member that has skipped a term, and
     /// so may have missed a leader. Only the winner can blame a silent leader: another member may
     /// merely have been cut off.
     private EventCause cause(RaftView view) {
-        if (!known.hasLeader() || view.term() != known.term() + 1 && !view.leads()) {
+        if (!lastLeaderView.hasLeader()
+                || view.term() != lastLeaderView.term() + 1 && !view.leads()) {
             return EventCause.UNKNOWN;
         }
         if (view.term() == transferTerm) {
-            return view.term() == diskTerm ? EventCause.DISK : EventCause.TRANSFER;
+            return view.term() == slowDiskTransferTerm ? EventCause.DISK : EventCause.TRANSFER;
         }
-        if (gone) {
+        if (leaderExited) {
             return EventCause.GONE;
         }
-        return view.leads() && !known.leads() ? EventCause.SILENT : EventCause.UNKNOWN;
+        return view.leads() && !lastLeaderView.leads() ? EventCause.SILENT : EventCause.UNKNOWN;
     }
 }

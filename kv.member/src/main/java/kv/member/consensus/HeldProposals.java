@@ -25,50 +25,51 @@ final class HeldProposals {
     /// instead would also hold back its vote.
     static final long MAX_BYTES = 4L << 20;
     /// The memory that a held command takes besides its payload.
-    private static final int COMMAND_BYTES = 64;
+    private static final int COMMAND_OVERHEAD_BYTES = 64;
     /// How long commands are held past the transfer's deadline. An election can outlast the
     /// transfer that has caused it, and clients still wait then.
-    static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(5);
+    static final long GRACE_PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Queue<Held> held = new ArrayDeque<>();
+    private final Queue<HeldBatch> held = new ArrayDeque<>();
     private long heldBytes;
     private boolean holding;
-    private long endNs;
-    private long self;
+    private long holdUntilNs;
+    private long selfId;
 
     /// The commands of one forwarded message.
     ///
     /// @param term the only term in which the commands may be appended; 0 for any
-    private record Held(long term, List<Payload> commands) {
+    private record HeldBatch(long term, List<Payload> commands) {
     }
 
     /// Begins to hold forwarded commands. Called when a leader transfer starts, with its deadline.
     void holdUntil(long deadlineNs, RaftNode node) {
-        self = node.status().id();
+        selfId = node.status().id();
         holding = true;
-        endNs = deadlineNs + OVERTIME_NS;
+        holdUntilNs = deadlineNs + GRACE_PERIOD_NS;
     }
 
     /// Passes a forwarded proposal without a term to the Raft core, or holds it during a transfer.
-    void received(Message.Propose message, RaftNode node) {
-        if (!holding || message.to() != self
+    void onForwarded(Message.Propose message, RaftNode node) {
+        if (!holding || message.to() != selfId
                 || message.proposals().stream().anyMatch(one -> one.change() != null)) {
             node.step(message);
         } else {
-            hold(new Held(0, message.proposals().stream().map(Proposal::payload).toList()), node);
+            hold(new HeldBatch(0, message.proposals().stream().map(Proposal::payload).toList()),
+                    node);
         }
     }
 
     /// Appends, holds or drops the commands that another member has forwarded for one term.
-    void received(TermProposal proposal, RaftNode node) {
-        hold(new Held(proposal.term(), proposal.commands()), node);
+    void onForwarded(TermProposal proposal, RaftNode node) {
+        hold(new HeldBatch(proposal.term(), proposal.commands()), node);
     }
 
     /// Queues commands behind the held ones, and offers the queue to the Raft core at once.
-    private void hold(Held commands, RaftNode node) {
+    private void hold(HeldBatch commands, RaftNode node) {
         if (heldBytes < MAX_BYTES) {
             held.add(commands);
-            heldBytes += bytes(commands);
+            heldBytes += memoryBytes(commands);
             offer(node);
         }
     }
@@ -76,7 +77,7 @@ final class HeldProposals {
     /// Offers the held commands to the Raft core again, or drops them after the grace period.
     /// Called in each turn.
     void retry(long nowNs, RaftNode node) {
-        if (holding && nowNs - endNs >= 0) {
+        if (holding && nowNs - holdUntilNs >= 0) {
             holding = false;
             held.clear();
             heldBytes = 0;
@@ -85,21 +86,21 @@ final class HeldProposals {
     }
 
     private void offer(RaftNode node) {
-        while (!held.isEmpty() && !mustWait(held.peek(), node)) {
-            heldBytes -= bytes(held.remove());
+        while (!held.isEmpty() && !offerAndCheckMustWait(held.peek(), node)) {
+            heldBytes -= memoryBytes(held.remove());
         }
     }
 
     /// Offers commands to the Raft core, unless their term is over. Returns true if the core has
     /// dropped them because of a transfer or a missing leader.
-    private static boolean mustWait(Held one, RaftNode node) {
+    private static boolean offerAndCheckMustWait(HeldBatch one, RaftNode node) {
         return (one.term() == 0 || one.term() == node.leadingTerm())
                 && node.propose(one.commands()) instanceof Outcome.Dropped(Outcome.Reason reason)
                 && (reason == Outcome.Reason.LEADER_TRANSFER || reason == Outcome.Reason.NO_LEADER);
     }
 
-    private static long bytes(Held one) {
+    private static long memoryBytes(HeldBatch one) {
         return one.commands().stream()
-                .mapToLong(command -> COMMAND_BYTES + command.sizeBytes()).sum();
+                .mapToLong(command -> COMMAND_OVERHEAD_BYTES + command.sizeBytes()).sum();
     }
 }

@@ -7,21 +7,22 @@ import kv.raft.model.Message;
 /// a leader from its followers. Written on kvd-raft; any thread may read [#latest()].
 public final class LeaderContact {
 
-    private volatile Heard latest = new Heard(0, 0, 0);
-    private volatile RaftView followed = RaftView.UNKNOWN;
+    private volatile LastHeard latest = new LastHeard(0, 0, 0);
+    private volatile RaftView lastContactView = RaftView.UNKNOWN;
     private volatile int silentTicks;
     private final int electionTicks;
-    private boolean heard;
-    private long leaderCommit;
+    private boolean heardSinceLastTick;
+    private long leaderCommitIndex;
 
     /// What this member knew at the last tick at which it was in contact with the cluster.
     ///
     /// @param atNs the time of the tick
-    /// @param commit the newest entry known to be committed, even if the member does not have it
-    /// @param period numbers the periods of unbroken contact: it grows with each leader and after
-    ///     each silence, and is 0 before the first leader. The first messages of a period may be
-    ///     old, because they have waited in buffers
-    public record Heard(long atNs, long commit, long period) {
+    /// @param commitIndex the newest entry known to be committed, even if the member does not have
+    ///     it
+    /// @param periodNumber numbers the periods of unbroken contact: it grows with each leader and
+    ///     after each silence, and is 0 before the first leader. The first messages of a period may
+    ///     be old, because they have waited in buffers
+    public record LastHeard(long atNs, long commitIndex, long periodNumber) {
     }
 
     LeaderContact(int electionTicks) {
@@ -29,14 +30,14 @@ public final class LeaderContact {
     }
 
     /// The state at the last tick at which this member led, or had just heard from its leader.
-    public Heard latest() {
+    public LastHeard latest() {
         return latest;
     }
 
     /// The Raft view at the last contact with a leader, if this member was a follower then and no
     /// election timeout has passed since.
     public Optional<RaftView> recentlyFollowed() {
-        return Optional.of(followed)
+        return Optional.of(lastContactView)
                 .filter(view -> view.hasLeader() && !view.leads() && silentTicks < electionTicks);
     }
 
@@ -46,9 +47,9 @@ public final class LeaderContact {
     }
 
     void onMessage(Message message) {
-        heard |= message instanceof Message.FromLeader;
+        heardSinceLastTick |= message instanceof Message.FromLeader;
         if (message instanceof Message.Append append) {
-            leaderCommit = Math.max(leaderCommit, append.commit());
+            leaderCommitIndex = Math.max(leaderCommitIndex, append.commit());
         }
     }
 
@@ -58,14 +59,14 @@ public final class LeaderContact {
     /// @param silenceNs the time without messages that ends a period of contact
     void tick(long nowNs, long silenceNs, RaftView view, long commit) {
         // Only a sole voter continues to lead without messages.
-        if (view.leads() || heard && view.hasLeader()) {
-            boolean unbroken = view.term() == followed.term()
+        if (view.leads() || heardSinceLastTick && view.hasLeader()) {
+            boolean unbroken = view.term() == lastContactView.term()
                     && nowNs - latest.atNs() <= silenceNs;
-            latest = new Heard(nowNs, Math.max(commit, leaderCommit),
-                    latest.period() + (unbroken ? 0 : 1));
-            followed = view;
+            latest = new LastHeard(nowNs, Math.max(commit, leaderCommitIndex),
+                    latest.periodNumber() + (unbroken ? 0 : 1));
+            lastContactView = view;
             silentTicks = 0;
         }
-        heard = false;
+        heardSinceLastTick = false;
     }
 }

@@ -22,7 +22,7 @@ final class ProposalFlow {
     private final Outbox outbox;
     private final ProposalQueue queue;
     private final WaitingProposals waiting;
-    private final long self;
+    private final long selfId;
 
     /// @param outbox gets the proposals that fail
     ProposalFlow(RaftNode node, RaftOutputs outputs, ConsensusState state, Outbox outbox,
@@ -33,7 +33,7 @@ final class ProposalFlow {
         this.outbox = outbox;
         this.queue = new ProposalQueue(wakeup, outputs::engineBehind);
         this.waiting = new WaitingProposals(registry, outputs::timeout);
-        this.self = node.status().id();
+        this.selfId = node.status().id();
     }
 
     /// Adds a proposal. Any thread.
@@ -44,9 +44,9 @@ final class ProposalFlow {
     /// Submits the queued proposals that may start now. Called in each turn; returns the amount of
     /// work.
     int offerAll(long nowNs) {
-        int work = queue.collect(nowNs);
+        int work = queue.collectArrived(nowNs);
         if (node.leader() != 0 && !isCutOffFromLeader()) {
-            work += offer(queue.takeChange(), nowNs);
+            work += offer(queue.takeConfChange(), nowNs);
             work += offer(queue.takeCommands(nowNs), nowNs);
         }
         return work;
@@ -54,7 +54,7 @@ final class ProposalFlow {
 
     private boolean isCutOffFromLeader() {
         long leader = node.leader();
-        return leader != 0 && leader != self && !outputs.reaches(leader);
+        return leader != 0 && leader != selfId && !outputs.reaches(leader);
     }
 
     /// Submits a batch to the leader; all proposals take this path. A batch that cannot be
@@ -64,8 +64,9 @@ final class ProposalFlow {
     private int offer(List<PendingProposal> batch, long nowNs) {
         int taken = batch.size();
         batch.removeIf(proposal -> proposal.answered()
-                || waiting.failIfGivenUp(proposal, nowNs, this::failed) || refuseDeposed(proposal));
-        if (batch.isEmpty() || handOver(batch)) {
+                || waiting.failIfGivenUp(proposal, nowNs, this::onProposalFailed)
+                || refuseIfDeposed(proposal));
+        if (batch.isEmpty() || submit(batch)) {
             return taken;
         }
         queue.putBack(batch);
@@ -74,14 +75,14 @@ final class ProposalFlow {
 
     /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch
     /// must wait.
-    private boolean handOver(List<PendingProposal> batch) {
+    private boolean submit(List<PendingProposal> batch) {
         PendingProposal first = batch.getFirst();
         boolean commands = first.change() == null;
         List<Payload> payloads = batch.stream().<Payload>map(PendingProposal::payload).toList();
         long term = node.term();
         long leader = node.leader();
-        if (commands && leader != self
-                && outputs.forward(new TermProposal(leader, self, term, payloads))) {
+        if (commands && leader != selfId
+                && outputs.forward(new TermProposal(leader, selfId, term, payloads))) {
             batch.forEach(proposal -> proposal.handOver(term, true));
             return true;
         }
@@ -89,7 +90,7 @@ final class ProposalFlow {
                 : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
         if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
             // A membership change is never repeated: its quorum check would be stale.
-            batch.forEach(proposal -> proposal.handOver(term, commands && leader == self));
+            batch.forEach(proposal -> proposal.handOver(term, commands && leader == selfId));
         } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && commands) {
             batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
         } else {
@@ -99,7 +100,7 @@ final class ProposalFlow {
     }
 
     /// Refuses a proposal that is valid only in a term in which this member no longer leads.
-    private boolean refuseDeposed(PendingProposal proposal) {
+    private boolean refuseIfDeposed(PendingProposal proposal) {
         if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
             return false;
         }
@@ -109,34 +110,34 @@ final class ProposalFlow {
 
     /// Requeues the proposals that were lost in earlier terms. Called when an entry of `term` has
     /// been applied.
-    void applied(long term) {
+    void onApplied(long term) {
         List<PendingProposal> lost = waiting.applied(term);
         state.proposalsRepeated(lost.size());
         queue.putBack(lost);
     }
 
     /// Called when a snapshot has been installed.
-    void installed() {
-        waiting.skipped(this::failed);
+    void onSnapshotInstalled() {
+        waiting.skipped(this::onProposalFailed);
     }
 
     /// Fails the proposals that have timed out or are probably lost. Called for each tick.
     void tick(long nowNs) {
-        waiting.tick(nowNs, this::failed);
+        waiting.tick(nowNs, this::onProposalFailed);
         if (isCutOffFromLeader()) {
-            waiting.failCleanUps(this::failed);
+            waiting.failCleanUps(this::onProposalFailed);
         }
-        queue.sweep();
+        queue.removeTimedOut();
     }
 
     /// Whether an entry of the current term has been applied.
-    boolean settled() {
+    boolean hasAppliedCurrentTerm() {
         return !waiting.awaitsApply(node.term());
     }
 
     /// Whether the Raft loop must be woken as soon as an entry is applied.
     boolean awaitsApply() {
-        return queue.awaitsApply() || !settled();
+        return queue.awaitsApply() || !hasAppliedCurrentTerm();
     }
 
     /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.
@@ -149,7 +150,7 @@ final class ProposalFlow {
         waiting.takeAll().forEach(proposal -> refuse(proposal, ErrorCode.STOPPED));
     }
 
-    private void failed(PendingProposal proposal) {
+    private void onProposalFailed(PendingProposal proposal) {
         state.proposalFailed();
         outbox.add(proposal.loop(), proposal);
     }

@@ -14,22 +14,22 @@ import kv.member.loop.Wakeup;
 ///
 /// Entries are synced, sent and applied in the order of the log, so this is the last place where
 /// one proposal can overtake another. Small commands and those of the member itself overtake the
-/// [large ones][LargeProposals], and all commands overtake a membership change that waits for an
-/// earlier one.
+/// [large ones][LargeProposalWindow], and all commands overtake a membership change that waits for
+/// an earlier one.
 final class ProposalQueue {
 
-    private static final int MAX_PROPOSALS = 4096;
+    private static final int MAX_BATCH_PROPOSALS = 4096;
     private static final long MAX_BATCH_BYTES = 8L << 20;
-    private static final int SMALL_BYTES = 4 << 10;
+    private static final int MAX_SMALL_BYTES = 4 << 10;
 
     private final Mailbox<PendingProposal> arrived;
-    private final LargeProposals large;
+    private final LargeProposalWindow large;
     private final Deque<PendingProposal> commands = new ArrayDeque<>();
-    private final Deque<PendingProposal> changes = new ArrayDeque<>();
+    private final Deque<PendingProposal> confChanges = new ArrayDeque<>();
 
     ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind) {
         this.arrived = new Mailbox<>(wakeup);
-        this.large = new LargeProposals(engineBehind);
+        this.large = new LargeProposalWindow(engineBehind);
     }
 
     /// Adds a proposal. Any thread.
@@ -39,31 +39,31 @@ final class ProposalQueue {
 
     /// Distributes the newly arrived proposals to the queues for small commands, large commands and
     /// membership changes, and returns their number. Called in each turn.
-    int collect(long nowNs) {
-        large.finish(nowNs);
-        return arrived.drain(MAX_PROPOSALS, proposal -> {
+    int collectArrived(long nowNs) {
+        large.releaseFinished(nowNs);
+        return arrived.drain(MAX_BATCH_PROPOSALS, proposal -> {
             if (proposal.change() == null && proposal.client() != null
-                    && proposal.payload().sizeBytes() > SMALL_BYTES) {
+                    && proposal.payload().sizeBytes() > MAX_SMALL_BYTES) {
                 large.add(proposal);
             } else {
-                lane(proposal).add(proposal);
+                queueFor(proposal).add(proposal);
             }
         });
     }
 
-    private Deque<PendingProposal> lane(PendingProposal proposal) {
-        return proposal.change() == null ? commands : changes;
+    private Deque<PendingProposal> queueFor(PendingProposal proposal) {
+        return proposal.change() == null ? commands : confChanges;
     }
 
     /// Removes the commands that may start now, as one batch.
     List<PendingProposal> takeCommands(long nowNs) {
-        large.start(commands, nowNs);
-        return take(commands, MAX_PROPOSALS);
+        large.startAllowed(commands, nowNs);
+        return take(commands, MAX_BATCH_PROPOSALS);
     }
 
     /// Removes the oldest change of membership, as a batch of at most one.
-    List<PendingProposal> takeChange() {
-        return take(changes, 1);
+    List<PendingProposal> takeConfChange() {
+        return take(confChanges, 1);
     }
 
     private static List<PendingProposal> take(Deque<PendingProposal> lane, int most) {
@@ -78,19 +78,19 @@ final class ProposalQueue {
 
     /// Puts a batch that the Raft core cannot take now back at the head of its queue.
     void putBack(List<PendingProposal> batch) {
-        batch.reversed().forEach(proposal -> lane(proposal).addFirst(proposal));
+        batch.reversed().forEach(proposal -> queueFor(proposal).addFirst(proposal));
     }
 
     /// Removes the proposals that have timed out, because their memory is no longer counted.
-    void sweep() {
+    void removeTimedOut() {
         commands.removeIf(PendingProposal::answered);
-        changes.removeIf(PendingProposal::answered);
-        large.sweep();
+        confChanges.removeIf(PendingProposal::answered);
+        large.removeTimedOut();
     }
 
     /// Whether the Raft loop must be woken as soon as a proposal is applied.
     boolean awaitsApply() {
-        return large.waiting() || !changes.isEmpty();
+        return large.hasWaiting() || !confChanges.isEmpty();
     }
 
     /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.

@@ -11,7 +11,7 @@ import kv.member.loop.Wakeup;
 /// queued until the next message, proposal or tick.
 final class RaftInbox {
 
-    private static final int MAX_EVENTS = 1024;
+    private static final int MAX_EVENTS_PER_DRAIN = 1024;
 
     private final Mailbox<RaftEvent> events;
     private volatile boolean awaitsDisk = true;
@@ -33,13 +33,13 @@ final class RaftInbox {
 
     /// Passes a bounded number of events to `action`, and returns that number.
     int drain(Consumer<RaftEvent> action) {
-        return events.drain(MAX_EVENTS, action);
+        return events.drain(MAX_EVENTS_PER_DRAIN, action);
     }
 
     /// Sets whether the events `Persisted` (disk) and `Applied` (apply) wake the loop from now on.
     ///
     /// @return whether events are queued, which may have arrived without waking the loop
-    boolean await(boolean disk, boolean apply) {
+    boolean setWakeConditions(boolean disk, boolean apply) {
         awaitsDisk = disk;
         awaitsApply = apply;
         return !events.isEmpty();

@@ -50,7 +50,7 @@ public final class RaftLoop implements Loop {
     private final HeldProposals heldProposals = new HeldProposals();
     private final SlowLeaderDisk slowDisk;
     private final ElectionHistory elections = new ElectionHistory();
-    private final Succession succession;
+    private final FastFailover succession;
     private final LogRetention catchUp;
     /// Run when the other members know that this one was removed; null unless it was.
     private Runnable removalKnown;
@@ -93,7 +93,7 @@ public final class RaftLoop implements Loop {
                 outputs, log.initialState().hardState().commit());
         this.catchUp = new LogRetention(timing.retention(), log.lastIndex());
         this.slowDisk = new SlowLeaderDisk(timing);
-        this.succession = new Succession(node, timing);
+        this.succession = new FastFailover(node, timing);
         this.proposals = new ProposalFlow(node, outputs, state, outbox, registry, wakeup);
         this.reads = new Mailbox<>(wakeup);
         this.events = new RaftInbox(wakeup);
@@ -181,7 +181,7 @@ public final class RaftLoop implements Loop {
         }
         moves.complete(nowNs, state.view(), outbox);
         outbox.flush();
-        return events.await(node.awaitsDisk(), awaitsApply()) ? work + 1 : work;
+        return events.setWakeConditions(node.awaitsDisk(), awaitsApply()) ? work + 1 : work;
     }
 
     private boolean awaitsApply() {
@@ -219,7 +219,7 @@ public final class RaftLoop implements Loop {
         tickNode();
         state.contact().tick(nowNs, timing.electionTicks() * timing.tickNs(), state.view(),
                 state.commitIndex());
-        if (node.leadsAlone() && proposals.settled()) {
+        if (node.leadsAlone() && proposals.hasAppliedCurrentTerm()) {
             state.aloneUntil(nowNs + timing.electionTicks() * timing.tickNs());
         }
         nextTickNs = Math.max(nextTickNs + timing.tickNs(), nowNs);
@@ -236,7 +236,8 @@ public final class RaftLoop implements Loop {
     /// disk lags is the exception, since it must notice a transfer that fails.
     private void tickNode() {
         writes.tick();
-        if (writes.stalled() && !writes.hangs(timing.electionTicks()) && !slowDisk.leaving()) {
+        if (writes.stalled() && !writes.hangs(timing.electionTicks())
+                && !slowDisk.isTransferring()) {
             node.tickWithoutTimeouts();
         } else {
             node.tick();
@@ -244,7 +245,7 @@ public final class RaftLoop implements Loop {
             succession.tick();
         }
         slowDisk.tick(node, log.lastIndex());
-        if (slowDisk.leaving()) {
+        if (slowDisk.isTransferring()) {
             elections.onSlowDiskTransfer();
         }
     }
@@ -272,7 +273,7 @@ public final class RaftLoop implements Loop {
             case RaftEvent.Applied(long index) -> {
                 node.applied(index);
                 log.applied(index);
-                proposals.applied(log.term(index));
+                proposals.onApplied(log.term(index));
             }
             case RaftEvent.ConfChanged changed -> {
                 state.notAlone();
@@ -290,12 +291,12 @@ public final class RaftLoop implements Loop {
                 writes.received(taken);
             }
             case RaftEvent.Received(Message.Propose propose, Runnable taken) -> {
-                heldProposals.received(propose, node);
+                heldProposals.onForwarded(propose, node);
                 taken.run();
             }
             case RaftEvent.Received(Message message, Runnable taken) -> received(message, taken);
             case RaftEvent.Forwarded(TermProposal proposal, Runnable taken) -> {
-                heldProposals.received(proposal, node);
+                heldProposals.onForwarded(proposal, node);
                 taken.run();
             }
             case RaftEvent.Gone(long peer) -> {
@@ -381,7 +382,7 @@ public final class RaftLoop implements Loop {
     }
 
     private void installed(SnapshotMeta snapshot) {
-        proposals.installed();
+        proposals.onSnapshotInstalled();
         log.beginAnew(snapshot);
         outputs.mark(snapshot, snapshot.index());
         written(writes.finish());

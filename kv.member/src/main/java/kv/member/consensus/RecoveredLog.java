@@ -18,8 +18,8 @@ import kv.raft.model.HardState;
 import kv.raft.model.LogStorage;
 import kv.raft.model.NodeIds;
 import kv.raft.model.SnapshotMeta;
+import kv.store.file.RecoveryAdvice;
 import kv.store.file.StoreRefusal;
-import kv.store.file.WaysOut;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MemberRow;
 import kv.store.schema.MetaRows;
@@ -141,7 +141,7 @@ public record RecoveredLog(
     private static void refuseEngineWithoutLog(WalDirectory directory, WalPosition applied) {
         if (applied.index() > 0) {
             throw new StoreRefusal(directory.path(), "contains no log, but the storage engine has"
-                    + " applied entries up to " + applied.index(), WaysOut.MISSING_LOG);
+                    + " applied entries up to " + applied.index(), RecoveryAdvice.FOR_MISSING_LOG);
         }
     }
 
@@ -169,7 +169,7 @@ public record RecoveredLog(
             return Metadata.parseFrom(encoded);
         } catch (InvalidProtocolBufferException e) {
             throw new StoreRefusal(directory.path(), "does not identify the member that wrote it",
-                    WaysOut.DAMAGE);
+                    RecoveryAdvice.FOR_DAMAGE);
         }
     }
 

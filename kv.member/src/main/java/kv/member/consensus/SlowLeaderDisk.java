@@ -39,8 +39,8 @@ final class SlowLeaderDisk {
     private long probeIndex;
     private int probeTick;
     /// The value of `lagTicks` at which the leadership is transferred; 0 if no transfer is planned.
-    private int leaveTick;
-    private boolean leaving;
+    private int transferTick;
+    private boolean transferring;
 
     SlowLeaderDisk(RaftLoop.Timing timing) {
         this.timing = timing;
@@ -48,8 +48,8 @@ final class SlowLeaderDisk {
 
     /// Whether this leader has begun a leadership transfer while its disk lags, or has found a
     /// transfer in progress.
-    boolean leaving() {
-        return leaving;
+    boolean isTransferring() {
+        return transferring;
     }
 
     /// Checks whether the leader's disk lags, and probes or transfers when due. Called for each
@@ -57,31 +57,32 @@ final class SlowLeaderDisk {
     ///
     /// @param durable index of the newest entry on this member's disk
     void tick(RaftNode node, long durable) {
-        Optional<Status.Peer> best = node.leadingTerm() == 0 ? Optional.empty() : best(node);
+        Optional<Status.Peer> best = node.leadingTerm() == 0
+                ? Optional.empty() : mostUpToDateVoter(node);
         long ahead = best.map(Status.Peer::match).orElse(0L);
         if (best.isEmpty() || durable >= awaitedIndex) {
             awaitedIndex = ahead;
             lagTicks = 0;
             probeIndex = 0;
-            leaveTick = 0;
-            leaving = false;
+            transferTick = 0;
+            transferring = false;
             return;
         }
         lagTicks++;
-        if (lagTicks == leaveTick) {
-            leave(node, best.get().id());
+        if (lagTicks == transferTick) {
+            transferLeadership(node, best.get().id());
         } else if (probeIndex == 0) {
             probeIfDue(node);
         } else if (ahead >= probeIndex) {
             probeIndex = 0;
             if (MIN_SPEEDUP * (lagTicks - probeTick) <= lagTicks) {
-                leaveTick = lagTicks + Math.ceilDiv(timing.electionTicks(), 3);
+                transferTick = lagTicks + Math.ceilDiv(timing.electionTicks(), 3);
             }
         }
     }
 
     /// The other voter with the most complete log.
-    private static Optional<Status.Peer> best(RaftNode node) {
+    private static Optional<Status.Peer> mostUpToDateVoter(RaftNode node) {
         Status status = node.status();
         return status.peers().stream().filter(peer -> peer.id() != status.id() && !peer.learner())
                 .max(Comparator.comparingLong(Status.Peer::match));
@@ -95,13 +96,13 @@ final class SlowLeaderDisk {
             probeIndex = entry.lastIndex();
             probeTick = lagTicks;
         } else {
-            leaving = true; // a requested transfer blocks all writes until it times out
+            transferring = true; // a requested transfer blocks all writes until it times out
         }
     }
 
-    private void leave(RaftNode node, long target) {
+    private void transferLeadership(RaftNode node, long target) {
         if (node.transferLeadership(target)) {
-            leaving = true;
+            transferring = true;
             LOG.warn("transferring leadership because the log's disk is stalled",
                     "stalled-for", Duration.ofNanos(lagTicks * timing.tickNs()),
                     "transferee-member-id", Long.toHexString(target));

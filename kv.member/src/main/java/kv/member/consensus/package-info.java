@@ -28,11 +28,11 @@
 /// and serializable reads at followers would see the delay.
 ///
 /// A follower forwards commands as a [TermProposal] if its connection to the leader allows that.
-/// [WaitingProposals] repeats a client's write that is lost with the leader. [Succession] starts an
-/// election when the leader's process is gone, and [SlowLeaderDisk] a transfer when its disk is
+/// [WaitingProposals] repeats a client's write that is lost with the leader. [FastFailover] starts
+/// an election when the leader's process is gone, and [SlowLeaderDisk] a transfer when its disk is
 /// stalled.
 ///
-/// A leader that stops first finishes the calls of its clients and then hands over (`HandOver`).
+/// A leader that stops first finishes the calls of its clients and then hands over (`LeadershipHandoff`).
 /// Proposals that followers forward meanwhile wait in `HeldProposals`.
 /// Among the voters with a current log, the leadership goes to the one that has been
 /// connected longest, and to the next one if that fails.

@@ -14,16 +14,16 @@ final class EventClock {
 
     private final Clock clock;
     /// The Unix time at which the monotonic time is 0.
-    private volatile long originMs;
+    private volatile long originUnixMs;
 
     EventClock(Clock clock) {
         this.clock = clock;
-        originMs = readOriginMs();
+        originUnixMs = readOriginUnixMs();
     }
 
     /// Reads the offset between the wall clock and the monotonic clock. Tries again if the process
     /// was paused between the two readings.
-    private long readOriginMs() {
+    private long readOriginUnixMs() {
         while (true) {
             long nowNs = clock.nowNs();
             long unixMs = clock.unixMs();
@@ -38,20 +38,20 @@ final class EventClock {
     }
 
     Instant date(long atNs) {
-        return Instant.ofEpochMilli(originMs + TimeUnit.NANOSECONDS.toMillis(atNs));
+        return Instant.ofEpochMilli(originUnixMs + TimeUnit.NANOSECONDS.toMillis(atNs));
     }
 
     long monotonicNs(Instant date) {
-        return TimeUnit.MILLISECONDS.toNanos(date.toEpochMilli() - originMs);
+        return TimeUnit.MILLISECONDS.toNanos(date.toEpochMilli() - originUnixMs);
     }
 
     /// Adopts the current time of the machine's wall clock.
     ///
     /// @return by how much the wall clock was set forward since the last call; zero for a small
     ///     step
-    Duration takeStep() {
-        long stepMs = readOriginMs() - originMs;
-        originMs = originMs + stepMs;
+    Duration resyncAndMeasureStep() {
+        long stepMs = readOriginUnixMs() - originUnixMs;
+        originUnixMs = originUnixMs + stepMs;
         return Duration.ofMillis(Math.abs(stepMs) < MIN_STEP_MS ? 0
                 : Math.round((double) stepMs / ACCURACY_MS) * ACCURACY_MS);
     }

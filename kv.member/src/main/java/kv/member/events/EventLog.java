@@ -26,11 +26,11 @@ import kv.member.log.OutputQueue;
 /// [#load] waits for the disk. Any thread.
 final class EventLog implements AutoCloseable {
 
-    static final int MAX_OF_KIND = 200;
+    static final int MAX_EVENTS_PER_KIND = 200;
     /// The maximum number of events of one kind about one member, so that a flapping member evicts
     /// only its own events.
-    static final int MAX_OF_SUBJECT = 50;
-    static final int MAX_APPENDED = 1_000;
+    static final int MAX_EVENTS_PER_SUBJECT = 50;
+    static final int MAX_APPENDED_LINES = 1_000;
     private static final int MAX_FILE_BYTES = 4 << 20;
     private static final Log LOG = Log.of(EventLog.class);
 
@@ -39,15 +39,15 @@ final class EventLog implements AutoCloseable {
     /// Guarded by this object's lock.
     private final List<EventRecord> events = new ArrayList<>();
     /// Whether the file is missing a change, so that it must be rewritten.
-    private final AtomicBoolean obsolete = new AtomicBoolean();
+    private final AtomicBoolean needsRewrite = new AtomicBoolean();
     /// The number of lines that were appended since the file was last rewritten, and so may have
     /// made older lines obsolete.
-    private volatile int appended;
+    private volatile int appendedLineCount;
 
     /// @param threads the executor that writes the file
     EventLog(Path file, Executor threads) {
         this.file = file;
-        queue = new OutputQueue<>(new Lines(), threads);
+        queue = new OutputQueue<>(new FileOutput(), threads);
     }
 
     /// Reads the events of earlier runs from the file. Called before the first event is added.
@@ -60,8 +60,8 @@ final class EventLog implements AutoCloseable {
             // An event that was queued while the file was rewritten is in the file twice.
             text.lines().distinct().forEach(
                     line -> ReportJson.readLine(line, EventRecord.class).ifPresent(this::keep));
-            appended = (int) text.lines().count() - all().size();
-            obsolete.set(!text.endsWith("\n"));
+            appendedLineCount = (int) text.lines().count() - all().size();
+            needsRewrite.set(!text.endsWith("\n"));
         } catch (IOException e) {
             LOG.warn("ignored the saved events", "path", file, "error", e.toString());
         }
@@ -75,23 +75,23 @@ final class EventLog implements AutoCloseable {
 
     private synchronized void keep(EventRecord event) {
         events.add(event);
-        List<EventRecord> ofKind = like(event, EventRecord::kind, events);
-        List<EventRecord> ofSubject = like(event, EventRecord::subject, ofKind);
-        if (ofSubject.size() > MAX_OF_SUBJECT) {
+        List<EventRecord> ofKind = withSameField(event, EventRecord::kind, events);
+        List<EventRecord> ofSubject = withSameField(event, EventRecord::subject, ofKind);
+        if (ofSubject.size() > MAX_EVENTS_PER_SUBJECT) {
             events.remove(ofSubject.getFirst());
-        } else if (ofKind.size() > MAX_OF_KIND) {
+        } else if (ofKind.size() > MAX_EVENTS_PER_KIND) {
             events.remove(ofKind.getFirst());
         }
     }
 
-    private static List<EventRecord> like(
+    private static List<EventRecord> withSameField(
             EventRecord event, Function<EventRecord, String> field, List<EventRecord> all) {
         return all.stream().filter(other -> field.apply(event).equals(field.apply(other))).toList();
     }
 
     /// Shifts the times of the events since the last start, after the wall clock was set. The file
     /// is rewritten with the next event.
-    synchronized void moveEventsOfThisRun(Duration step) {
+    synchronized void shiftTimesOfThisRun(Duration step) {
         boolean ofThisRun = true;
         for (int at = events.size() - 1; ofThisRun && at >= 0; at--) {
             EventRecord event = events.get(at);
@@ -99,7 +99,7 @@ final class EventLog implements AutoCloseable {
                     .orElse(event));
             ofThisRun = EventKind.of(event.kind()) != EventKind.START;
         }
-        obsolete.set(true);
+        needsRewrite.set(true);
     }
 
     /// The newest event that has one of these kinds and is about the member `subject`.
@@ -118,20 +118,20 @@ final class EventLog implements AutoCloseable {
         queue.close();
     }
 
-    private final class Lines implements OutputQueue.Output<String> {
+    private final class FileOutput implements OutputQueue.Output<String> {
 
         @Override
         public void write(List<String> lines) throws IOException {
-            if (!obsolete.getAndSet(false) && appended < MAX_APPENDED
+            if (!needsRewrite.getAndSet(false) && appendedLineCount < MAX_APPENDED_LINES
                     && Files.isRegularFile(file)) {
                 // Sync each append: if a power failure erased a start event, the next start would
                 // report an orderly stop instead of the crash.
                 Files.write(
                         file, bytes(lines), StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
-                appended = appended + lines.size();
+                appendedLineCount = appendedLineCount + lines.size();
                 return;
             }
-            appended = MAX_APPENDED; // until the new file is in place
+            appendedLineCount = MAX_APPENDED_LINES; // until the new file is in place
             Path next = file.resolveSibling(file.getFileName() + ".new");
             Files.deleteIfExists(next);
             Files.createFile(next, PosixFilePermissions.asFileAttribute(
@@ -140,7 +140,7 @@ final class EventLog implements AutoCloseable {
             Files.write(next, bytes(all().stream().map(ReportJson::text).toList()),
                     Files.exists(file) ? StandardOpenOption.DSYNC : StandardOpenOption.WRITE);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            appended = 0;
+            appendedLineCount = 0;
         }
 
         private static byte[] bytes(List<String> lines) {
@@ -151,12 +151,12 @@ final class EventLog implements AutoCloseable {
         /// rewritten instead.
         @Override
         public String lossNote(long records) {
-            obsolete.set(true);
+            needsRewrite.set(true);
             return "";
         }
 
         @Override
-        public void failed(Throwable failure) {
+        public void onFailure(Throwable failure) {
             LOG.warn("cannot save events; they stay in memory, and are saved with the next one",
                     "path", file, "error", failure.toString());
         }

@@ -17,7 +17,7 @@ import kv.api.events.EventKind;
 import kv.api.report.EventRecord;
 import kv.api.report.EventsReport;
 import kv.api.report.LostMembersReport;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.Membership;
 import kv.member.config.Version;
@@ -32,27 +32,27 @@ public final class EventRecorder {
 
     private static final Log LOG = Log.of(EventRecorder.class);
     private static final int MAX_TEXT_CHARS = 300;
-    private static final long STOP_MS = 2_000;
+    private static final long STOP_TIMEOUT_MS = 2_000;
     /// The largest step of the wall clock that counts as a correction of recent drift. Older events
     /// have the right times then, and are not shifted.
     private static final Duration MAX_DRIFT = Duration.ofSeconds(5);
 
-    private final Observed member;
+    private final ObservedMember member;
     private final EventClock clock;
     private final EventLog log;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("kvd-events").factory());
-    private volatile Optional<Lookout> lookout = Optional.empty();
+    private volatile Optional<EventPoller> eventPoller = Optional.empty();
     private volatile OptionalLong stopNs = OptionalLong.empty();
-    private Optional<ClusterChanges> changes = Optional.empty();
-    private Optional<ClusterTroubles> troubles = Optional.empty();
+    private Optional<ClusterChangePoller> changePoller = Optional.empty();
+    private Optional<ClusterFaultPoller> faultPoller = Optional.empty();
     /// The membership at the previous poll, which still has the name of a member that was just
     /// removed.
-    private Membership known = Membership.EMPTY;
+    private Membership previousMembership = Membership.EMPTY;
 
     /// @param directory the data directory's subdirectory `member`, in which etcd and earlier
     ///     releases ignore unknown files
-    public EventRecorder(Observed member, Path directory, Clock clock) {
+    public EventRecorder(ObservedMember member, Path directory, Clock clock) {
         this.member = member;
         this.clock = new EventClock(clock);
         log = new EventLog(directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
@@ -64,14 +64,16 @@ public final class EventRecorder {
     /// @param forced whether the member was forced to be a cluster of its own
     /// @param ready completes when the member has caught up
     public void start(long startNs, boolean forced, CompletableFuture<Void> ready) {
-        thread.execute(logged(() -> started(startNs, forced)));
+        thread.execute(loggingFailures(() -> recordStart(startNs, forced)));
         ready.thenRunAsync(
-                () -> changes = Optional.of(new ClusterChanges(member, this::add)), thread);
+                () -> changePoller = Optional.of(new ClusterChangePoller(member, this::add)),
+                thread);
         thread.scheduleWithFixedDelay(
-                logged(this::look), Lookout.EVERY_MS, Lookout.EVERY_MS, TimeUnit.MILLISECONDS);
+                loggingFailures(this::poll), EventPoller.POLL_INTERVAL_MS,
+                EventPoller.POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static Runnable logged(Runnable task) {
+    private static Runnable loggingFailures(Runnable task) {
         return () -> {
             try {
                 task.run();
@@ -81,18 +83,18 @@ public final class EventRecorder {
         };
     }
 
-    private void started(long startNs, boolean forced) {
+    private void recordStart(long startNs, boolean forced) {
         log.load();
         add(startNs, aboutSelf(EventKind.START).withDetail(Version.own())
-                .withCause(endOfRunBefore()));
+                .withCause(howPreviousRunEnded()));
         if (forced) {
             add(startNs, aboutSelf(EventKind.FORCED));
         }
-        lookout = Optional.of(new Lookout(member, this::add, clock.nowNs()));
-        troubles = Optional.of(new ClusterTroubles(member, this::add, this::openSinceNs));
+        eventPoller = Optional.of(new EventPoller(member, this::add, clock.nowNs()));
+        faultPoller = Optional.of(new ClusterFaultPoller(member, this::add, this::openSinceNs));
     }
 
-    private EventCause endOfRunBefore() {
+    private EventCause howPreviousRunEnded() {
         return log.all().isEmpty() ? EventCause.UNKNOWN
                 : switch (EventKind.of(log.all().getLast().kind())) {
                     case STOP -> EventCause.STOP;
@@ -101,33 +103,33 @@ public final class EventRecorder {
                 };
     }
 
-    private OptionalLong openSinceNs(Trouble.Kind kind, long subject) {
-        return log.newest(Set.of(kind.begin(), kind.end()), subject)
-                .filter(event -> EventKind.of(event.kind()) == kind.begin())
+    private OptionalLong openSinceNs(DebouncedFault.Debounce kind, long subject) {
+        return log.newest(Set.of(kind.beginEvent(), kind.endEvent()), subject)
+                .filter(event -> EventKind.of(event.kind()) == kind.beginEvent())
                 .flatMap(EventRecord::instant).stream().mapToLong(clock::monotonicNs).findAny();
     }
 
-    private void look() {
+    private void poll() {
         if (stopNs.isEmpty()) {
             Membership members = member.cluster().membership();
             long nowNs = clock.nowNs();
             // One interval ago, and not the time of the last poll: the process may have been paused
             // since then.
-            long beforeNs = nowNs - TimeUnit.MILLISECONDS.toNanos(Lookout.EVERY_MS);
+            long beforeNs = nowNs - TimeUnit.MILLISECONDS.toNanos(EventPoller.POLL_INTERVAL_MS);
             followClock(beforeNs);
-            changes.ifPresent(one -> one.look(beforeNs));
-            lookout.ifPresent(one -> one.look(nowNs));
-            troubles.ifPresent(one -> one.look(beforeNs, nowNs));
-            known = members;
+            changePoller.ifPresent(one -> one.poll(beforeNs));
+            eventPoller.ifPresent(one -> one.poll(nowNs));
+            faultPoller.ifPresent(one -> one.poll(beforeNs, nowNs));
+            previousMembership = members;
         }
     }
 
     /// Records a step of the wall clock, and shifts this run's events after a large step. The
     /// reader corrects all times by the clock's present error, so they must move with the clock.
     private void followClock(long atNs) {
-        Duration step = clock.takeStep();
+        Duration step = clock.resyncAndMeasureStep();
         if (step.abs().compareTo(MAX_DRIFT) > 0) {
-            log.moveEventsOfThisRun(step);
+            log.shiftTimesOfThisRun(step);
         }
         if (!step.isZero()) {
             add(atNs, aboutSelf(EventKind.CLOCK_SET).withMs(step.toMillis()));
@@ -140,7 +142,8 @@ public final class EventRecorder {
 
     private void add(long atNs, EventRecord event) {
         long subject = Long.parseUnsignedLong(event.subject(), 16);
-        String name = member.cluster().membership().find(subject).or(() -> known.find(subject))
+        String name = member.cluster().membership().find(subject)
+                .or(() -> previousMembership.find(subject))
                 .map(row -> safeText(row.name())).orElse(null);
         log.add(event.withTimeAndName(clock.date(atNs), name)
                 .withDetail(event.detail() == null ? null : safeText(event.detail())));
@@ -148,22 +151,23 @@ public final class EventRecorder {
 
     /// Hides secrets in a text, and limits its length.
     private static String safeText(String given) {
-        String text = Secrets.inText(given);
+        String text = SecretRedactor.redactUrls(given);
         return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
     }
 
     /// The calls `events` and `lost-members`.
     public List<LocalCall> calls() {
         return List.of(LocalCall.forRoot("events", (_, _) -> report()),
-                LocalCall.forUsers("lost-members", (_, _) -> lost()));
+                LocalCall.forUsers("lost-members", (_, _) -> lostMembersReport()));
     }
 
     private EventsReport report() {
         return new EventsReport(clock.date(clock.nowNs()).toString(), log.all().reversed());
     }
 
-    private LostMembersReport lost() {
-        return new LostMembersReport(lookout.map(one -> one.lost(clock.nowNs())).orElse(Map.of()),
+    private LostMembersReport lostMembersReport() {
+        return new LostMembersReport(
+                eventPoller.map(one -> one.lostMsByMember(clock.nowNs())).orElse(Map.of()),
                 member.links().connectionFaults().stream().map(fault -> new LostMembersReport.Fault(
                         Long.toHexString(fault.peer()), fault.outgoing(), safeText(fault.reason())))
                         .toList());
@@ -171,26 +175,26 @@ public final class EventRecorder {
 
     /// Called when the member begins to stop. Ends the polling, so that closing its links records
     /// no events.
-    public void stopping() {
+    public void onStopping() {
         stopNs = OptionalLong.of(clock.nowNs());
     }
 
     /// Records the end of the run, and waits for the file for at most two seconds.
     ///
     /// @param failure empty after an orderly stop
-    public void stopped(Optional<Throwable> failure) {
+    public void onStopped(Optional<Throwable> failure) {
         if (thread.isShutdown()) {
             return;
         }
-        CompletableFuture.runAsync(logged(() -> {
+        CompletableFuture.runAsync(loggingFailures(() -> {
             long atNs = stopNs.orElseThrow();
-            lookout.ifPresent(one -> one.elections(stopNs));
-            changes.ifPresent(one -> one.look(atNs));
+            eventPoller.ifPresent(one -> one.recordElections(stopNs));
+            changePoller.ifPresent(one -> one.poll(atNs));
             add(atNs, failure.map(cause -> aboutSelf(EventKind.FAILURE)
                             .withDetail(Objects.toString(cause.getMessage(), cause.toString())))
                     .orElse(aboutSelf(EventKind.STOP)));
             log.close();
-        }), thread).completeOnTimeout(null, STOP_MS, TimeUnit.MILLISECONDS).join();
+        }), thread).completeOnTimeout(null, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
         thread.shutdown();
     }
 }

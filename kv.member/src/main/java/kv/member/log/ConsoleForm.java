@@ -1,7 +1,7 @@
 package kv.member.log;
 
 import java.time.format.DateTimeFormatter;
-import kv.api.text.TerminalText;
+import kv.api.text.TerminalEscaper;
 
 /// zap's console format: time, level, caller and message separated by tabs, followed by the fields
 /// as JSON.
@@ -13,10 +13,11 @@ final class ConsoleForm implements RecordForm {
     @Override
     public String line(Entry entry) {
         String line = String.join("\t", RecordForm.time(entry.time(), TIME), entry.level(),
-                entry.caller(), TerminalText.of(entry.message()));
+                entry.caller(), TerminalEscaper.of(entry.message()));
         if (!entry.fields().isEmpty()) {
             line += "\t" + JsonForm.object(entry.fields());
         }
-        return line + entry.stack().map(stack -> "\n" + TerminalText.of(stack)).orElse("") + "\n";
+        return line
+                + entry.stack().map(stack -> "\n" + TerminalEscaper.of(stack)).orElse("") + "\n";
     }
 }

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.List;
 import kv.api.text.GoDuration;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 
 /// zap's JSON format: one object per line, with `level`, `ts`, `caller`, `msg` and the fields.
 final class JsonForm implements RecordForm {
@@ -75,7 +75,7 @@ final class JsonForm implements RecordForm {
                 }
                 json.endArray();
             }
-            default -> json.value(Secrets.inText(value.toString()));
+            default -> json.value(SecretRedactor.redactUrls(value.toString()));
         }
     }
 }

@@ -4,7 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Collections;
 import kv.api.spi.program.ProgramLog;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 
 /// Writes records with a constant message and named values, as etcd does:
 ///
@@ -103,7 +103,7 @@ public final class Log implements ProgramLog {
             logger.log(level, message, fields);
         } else {
             // The log of an application knows no fields, so they become part of the message.
-            logger.log(level, Secrets.inText(message)
+            logger.log(level, SecretRedactor.redactUrls(message)
                     + (fields.pairs().isEmpty() ? "" : " " + JsonForm.object(fields.pairs())));
         }
     }

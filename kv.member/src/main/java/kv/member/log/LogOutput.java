@@ -10,7 +10,7 @@ import java.util.logging.ErrorManager;
 
 /// Writes queued log lines to one of `--log-outputs`. Each line gets a single write call, so that
 /// rotation and other writers do not split it.
-final class LogOutput implements OutputQueue.Output<Line> {
+final class LogOutput implements OutputQueue.Output<LogLine> {
 
     private final String name;
     private final OutputStream stream;
@@ -25,8 +25,8 @@ final class LogOutput implements OutputQueue.Output<Line> {
     }
 
     @Override
-    public void write(List<Line> lines) throws IOException {
-        for (Line line : lines) {
+    public void write(List<LogLine> lines) throws IOException {
+        for (LogLine line : lines) {
             if (stream instanceof JournalStream journal) {
                 journal.level(line.level());
             }
@@ -35,15 +35,15 @@ final class LogOutput implements OutputQueue.Output<Line> {
     }
 
     @Override
-    public Line lossNote(long records) {
-        return new Line("warn", form.line(new RecordForm.Entry("warn", Instant.now(),
+    public LogLine lossNote(long records) {
+        return new LogLine("warn", form.line(new RecordForm.Entry("warn", Instant.now(),
                 "log/LogOutput.java", "log records were lost",
                 List.of("output", name, "records", records), Optional.empty()))
                 .getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
-    public void failed(Throwable failure) {
+    public void onFailure(Throwable failure) {
         errors.error("cannot write the log to " + name + ": " + failure, null,
                 ErrorManager.WRITE_FAILURE);
     }

@@ -32,9 +32,9 @@ final class LogOutputs {
     private static final Pattern FILE_URL =
             Pattern.compile("file:(?://(?:localhost)?)?(/(?:[^%?#]|%\\p{XDigit}{2})*+)");
 
-    private final Map<String, OutputQueue<Line>> queues = new LinkedHashMap<>();
+    private final Map<String, OutputQueue<LogLine>> queues = new LinkedHashMap<>();
     /// The queue of standard error, which exists even if the log does not go there.
-    private final OutputQueue<Line> standardError;
+    private final OutputQueue<LogLine> standardError;
 
     /// @param threads creates the executor that writes one output
     /// @throws RefusedStart if an output cannot be opened
@@ -48,7 +48,7 @@ final class LogOutputs {
         }
     }
 
-    void write(Line line) {
+    void write(LogLine line) {
         queues.values().forEach(line::offerTo);
     }
 
@@ -63,7 +63,7 @@ final class LogOutputs {
 
             @Override
             public void write(byte[] text, int from, int length) {
-                new Line("info", Arrays.copyOfRange(text, from, from + length))
+                new LogLine("info", Arrays.copyOfRange(text, from, from + length))
                         .offerTo(standardError);
             }
         };
@@ -71,17 +71,17 @@ final class LogOutputs {
 
     /// Waits until all queued lines are written, with one time limit for all outputs.
     void flush() {
-        CompletableFuture<Void> written = standardError.written();
-        for (OutputQueue<Line> queue : queues.values()) {
-            written = CompletableFuture.allOf(written, queue.written());
+        CompletableFuture<Void> written = standardError.whenWritten();
+        for (OutputQueue<LogLine> queue : queues.values()) {
+            written = CompletableFuture.allOf(written, queue.whenWritten());
         }
-        OutputQueue.await(written, OutputQueue.STOP_MS);
+        OutputQueue.await(written, OutputQueue.FLUSH_TIMEOUT_MS);
     }
 
     void bind(MetricRegistry metrics) {
         queues.forEach((name, queue) -> metrics.counter("kvd_log_lost_records_total",
                 "Log records that were dropped because their output has failed or is too slow.",
-                Map.of("output", name), queue::lost));
+                Map.of("output", name), queue::lostCount));
     }
 
     private static OutputStream open(String output, Optional<LogRotation> rotation) {

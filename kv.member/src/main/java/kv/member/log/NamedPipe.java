@@ -46,14 +46,14 @@ public final class NamedPipe extends OutputStream {
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
         try {
-            opened().write(bytes, from, length);
+            openIfNeeded().write(bytes, from, length);
         } catch (IOException readerGone) {
             release();
-            opened().write(bytes, from, length);
+            openIfNeeded().write(bytes, from, length);
         }
     }
 
-    private OutputStream opened() throws IOException {
+    private OutputStream openIfNeeded() throws IOException {
         if (out == null && !closed) {
             out = Files.newOutputStream(path, StandardOpenOption.APPEND);
         }

@@ -17,8 +17,8 @@ public final class OutputQueue<T> implements AutoCloseable {
     /// again.
     static final int MAX_BYTES = 512 << 10;
     /// How long a stopping member waits for an output to write the queued records.
-    static final long STOP_MS = 2_000;
-    private static final long CLOSE_MS = 1_000;
+    static final long FLUSH_TIMEOUT_MS = 2_000;
+    private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     private final Output<T> output;
     private final Executor threads;
@@ -26,9 +26,9 @@ public final class OutputQueue<T> implements AutoCloseable {
     private Batch<T> waiting = new Batch<>();
     /// The batch that is being written; null while the output is idle.
     private Batch<T> writing;
-    private long lost;
+    private long lostCount;
     /// How many of the lost records the output has already reported in a loss note.
-    private long noted;
+    private long reportedLostCount;
     private boolean failing;
     private boolean closed;
 
@@ -43,7 +43,7 @@ public final class OutputQueue<T> implements AutoCloseable {
         T lossNote(long records);
 
         /// Reports the first of a series of failed writes.
-        void failed(Throwable failure);
+        void onFailure(Throwable failure);
 
         /// Closes the output. Called once, possibly while a write is blocked.
         default void close() {
@@ -72,7 +72,7 @@ public final class OutputQueue<T> implements AutoCloseable {
             try {
                 threads.execute(() -> drain(this::write));
             } catch (VirtualMachineError noThread) {
-                drain(records -> lose(records, noThread));
+                drain(records -> dropFailedRecords(records, noThread));
             }
         }
     }
@@ -82,81 +82,81 @@ public final class OutputQueue<T> implements AutoCloseable {
     /// @return whether the output was idle, so that its writing task must be started
     private synchronized boolean add(T record, long sizeBytes, long limitBytes) {
         if (closed || waiting.sizeBytes > 0 && waiting.sizeBytes + sizeBytes > limitBytes) {
-            lost++;
+            lostCount++;
             return false;
         }
         waiting.records.add(record);
         waiting.sizeBytes += sizeBytes;
-        return writing == null && next() != null;
+        return writing == null && takeNextBatch() != null;
     }
 
     /// Makes the queued records the batch that is being written, and returns it; null if there are
     /// none.
-    private synchronized Batch<T> next() {
+    private synchronized Batch<T> takeNextBatch() {
         writing = waiting.records.isEmpty() ? null : waiting;
         waiting = writing == null ? waiting : new Batch<>();
         return writing;
     }
 
-    private synchronized Batch<T> taken() {
+    private synchronized Batch<T> currentBatch() {
         return writing;
     }
 
     private void drain(Consumer<List<T>> target) {
-        for (Batch<T> batch = taken(); batch != null; batch = next()) {
+        for (Batch<T> batch = currentBatch(); batch != null; batch = takeNextBatch()) {
             target.accept(batch.records);
             batch.done.complete(null);
         }
     }
 
     private void write(List<T> records) {
-        long unnoted = unnoted();
+        long unnoted = unreportedLostCount();
         List<T> all = new ArrayList<>(records);
         if (unnoted > 0) {
             all.addFirst(output.lossNote(unnoted));
         }
         try {
             output.write(all);
-            succeeded(unnoted);
+            onWriteSuccess(unnoted);
         } catch (IOException | RuntimeException | Error e) {
-            lose(records, e);
+            dropFailedRecords(records, e);
         }
     }
 
-    private void lose(List<T> records, Throwable failure) {
-        if (failed(records.size())) {
-            output.failed(failure);
+    private void dropFailedRecords(List<T> records, Throwable failure) {
+        if (countFailedWrite(records.size())) {
+            output.onFailure(failure);
         }
     }
 
-    private synchronized long unnoted() {
-        return lost - noted;
+    private synchronized long unreportedLostCount() {
+        return lostCount - reportedLostCount;
     }
 
-    private synchronized void succeeded(long told) {
-        noted += told;
+    private synchronized void onWriteSuccess(long told) {
+        reportedLostCount += told;
         failing = false;
     }
 
     /// Counts the records of a failed write as lost.
     ///
     /// @return whether this is the first failure after a successful write
-    private synchronized boolean failed(int records) {
-        lost += records;
+    private synchronized boolean countFailedWrite(int records) {
+        lostCount += records;
         boolean first = !failing;
         failing = true;
         return first;
     }
 
     /// The number of records that were lost since the start.
-    public synchronized long lost() {
-        return lost;
+    public synchronized long lostCount() {
+        return lostCount;
     }
 
     /// Waits until the output has got all records that are queued now, but no longer than the
     /// limit.
     public void await(long limitMs) {
-        await(written(), limitMs);
+        await(whenWritten(), limitMs);
     }
 
     static void await(CompletableFuture<Void> done, long limitMs) {
@@ -166,7 +166,7 @@ public final class OutputQueue<T> implements AutoCloseable {
     }
 
     /// Completes when the output has got all records that are queued now.
-    synchronized CompletableFuture<Void> written() {
+    synchronized CompletableFuture<Void> whenWritten() {
         return !waiting.records.isEmpty() ? waiting.done
                 : writing != null ? writing.done : CompletableFuture.completedFuture(null);
     }
@@ -177,7 +177,7 @@ public final class OutputQueue<T> implements AutoCloseable {
         synchronized (this) {
             closed = true;
         }
-        await(STOP_MS);
-        await(CompletableFuture.runAsync(output::close, threads), CLOSE_MS);
+        await(FLUSH_TIMEOUT_MS);
+        await(CompletableFuture.runAsync(output::close, threads), CLOSE_TIMEOUT_MS);
     }
 }

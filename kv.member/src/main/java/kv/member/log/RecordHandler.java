@@ -13,7 +13,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 
 /// Formats every record on the thread that logs it, and passes the line on. Thread-safe.
 final class RecordHandler extends Handler {
@@ -26,12 +26,12 @@ final class RecordHandler extends Handler {
             Set.of(Log.class.getName(), Logging.class.getName(), RecordHandler.class.getName());
 
     private final RecordForm form;
-    private final Consumer<Line> outputs;
+    private final Consumer<LogLine> outputs;
     private final Runnable flush;
     private final SimpleFormatter messages = new SimpleFormatter();
 
     /// @param flush waits, for a limited time, until the lines so far are written
-    RecordHandler(RecordForm form, Consumer<Line> outputs, Runnable flush) {
+    RecordHandler(RecordForm form, Consumer<LogLine> outputs, Runnable flush) {
         this.form = form;
         this.outputs = outputs;
         this.flush = flush;
@@ -43,7 +43,8 @@ final class RecordHandler extends Handler {
             return;
         }
         RecordForm.Entry entry = entry(record);
-        outputs.accept(new Line(entry.level(), form.line(entry).getBytes(StandardCharsets.UTF_8)));
+        outputs.accept(
+                new LogLine(entry.level(), form.line(entry).getBytes(StandardCharsets.UTF_8)));
     }
 
     private RecordForm.Entry entry(LogRecord record) {
@@ -55,7 +56,7 @@ final class RecordHandler extends Handler {
                 fields.fatal() ? "fatal" : level(record.getLevel()),
                 record.getInstant(),
                 caller(record),
-                Secrets.inText(message),
+                SecretRedactor.redactUrls(message),
                 fields.pairs(),
                 Optional.ofNullable(record.getThrown()).map(RecordHandler::stack));
     }
@@ -103,7 +104,7 @@ final class RecordHandler extends Handler {
     private static String stack(Throwable failure) {
         var text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text, true));
-        return Secrets.inText(text.toString().stripTrailing());
+        return SecretRedactor.redactUrls(text.toString().stripTrailing());
     }
 
     @Override

@@ -22,24 +22,24 @@ public final class FairQueue<T> {
 
     /// The maximum number of clients without items whose used cost is remembered. Without that
     /// memory, a client with one expensive item at a time would always come first.
-    private static final int MAX_IDLE = 1024;
+    private static final int MAX_IDLE_CLIENTS = 1024;
 
     private final Map<String, Client> clients = new HashMap<>();
     private final NavigableSet<Client> waiting = new TreeSet<>(
-            Comparator.comparingLong((Client client) -> client.used)
-                    .thenComparingLong(client -> client.number));
+            Comparator.comparingLong((Client client) -> client.usedCost)
+                    .thenComparingLong(client -> client.sequence));
     private final Map<String, Integer> waitingByHost = new HashMap<>();
     /// The virtual time of fair queuing: the cost that the most recently served client had used
     /// when it was served.
-    private long level;
-    private long nextNumber;
+    private long virtualTime;
+    private long nextClientSequence;
     private int size;
 
     private final class Client {
         private final String host;
-        private final long number = nextNumber++;
+        private final long sequence = nextClientSequence++;
         private final Queue<T> items = new ArrayDeque<>(1);
-        private long used;
+        private long usedCost;
 
         Client(String address) {
             host = address.substring(0, address.lastIndexOf(':') + 1);
@@ -50,7 +50,7 @@ public final class FairQueue<T> {
     public void add(String address, T item) {
         Client client = client(address);
         if (client.items.isEmpty()) {
-            client.used = Math.max(client.used, level);
+            client.usedCost = Math.max(client.usedCost, virtualTime);
             waiting.add(client);
             waitingByHost.merge(client.host, 1, Integer::sum);
         }
@@ -59,7 +59,7 @@ public final class FairQueue<T> {
     }
 
     private Client client(String address) {
-        if (clients.size() - waiting.size() > MAX_IDLE) {
+        if (clients.size() - waiting.size() > MAX_IDLE_CLIENTS) {
             clients.values().removeIf(client -> client.items.isEmpty());
         }
         return clients.computeIfAbsent(address, Client::new);
@@ -72,8 +72,8 @@ public final class FairQueue<T> {
         if (client == null) {
             return null;
         }
-        level = Math.max(level, client.used);
-        client.used++; // so that a new client comes before the next item of this one
+        virtualTime = Math.max(virtualTime, client.usedCost);
+        client.usedCost++; // so that a new client comes before the next item of this one
         T item = client.items.remove();
         size--;
         if (client.items.isEmpty()) {
@@ -106,7 +106,7 @@ public final class FairQueue<T> {
         Client client = client(address);
         boolean waits = waiting.remove(client);
         int connections = waitingByHost.getOrDefault(client.host, 0) + (waits ? 0 : 1);
-        client.used += cost * connections;
+        client.usedCost += cost * connections;
         if (waits) {
             waiting.add(client);
         }

@@ -21,7 +21,7 @@ public final class HostedLoop implements Wakeup, AutoCloseable {
     private final AtomicBoolean woken = new AtomicBoolean(true);
     private volatile Loop loop;
     private Future<?> timer;
-    private long timerNs = Long.MAX_VALUE;
+    private long timerDeadlineNs = Long.MAX_VALUE;
 
     /// @param host an executor with a single thread, which runs until after [#close()]
     /// @param onFailure called on the host thread with the exception that ended the loop
@@ -75,15 +75,15 @@ public final class HostedLoop implements Wakeup, AutoCloseable {
     /// Schedules a turn for the loop's deadline. An earlier timer is kept, because a needless turn
     /// costs less than replacing the timer.
     private void wakeAt(long deadlineNs, long nowNs) {
-        if (deadlineNs < timerNs) {
+        if (deadlineNs < timerDeadlineNs) {
             cancelTimer();
-            timerNs = deadlineNs;
-            timer = host.schedule(this::expire, deadlineNs - nowNs, TimeUnit.NANOSECONDS);
+            timerDeadlineNs = deadlineNs;
+            timer = host.schedule(this::onTimer, deadlineNs - nowNs, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void expire() {
-        timerNs = Long.MAX_VALUE;
+    private void onTimer() {
+        timerDeadlineNs = Long.MAX_VALUE;
         timer = null;
         wake();
     }

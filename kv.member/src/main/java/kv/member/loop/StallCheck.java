@@ -37,7 +37,7 @@ public final class StallCheck {
 
     /// Creates the loop that checks the responses.
     public Loop loop() {
-        return Periodic.every(CHECK_NS,
+        return PeriodicLoop.every(CHECK_NS,
                 nowNs -> responses.forEach((response, last) -> check(response, last, nowNs)));
     }
 

@@ -38,7 +38,7 @@ final class LogReplay {
                 ApplyRules.CURRENT);
     }
 
-    /// @param assumed see [kv.member.cluster.StandingRules#assume]
+    /// @param assumed see [kv.member.cluster.ActiveApplyRules#assume]
     LogReplay(MvccStore store, LearnerLimit learners, ApplyRules assumed) {
         this.store = store;
         store.hashCompactionsWhile(() -> false);
@@ -78,7 +78,7 @@ final class LogReplay {
     }
 
     /// Whether this member is the only voter after the entries applied so far.
-    boolean soleVoter(long memberId) {
+    boolean isSoleVoter(long memberId) {
         return store.confState().filter(state -> state.voters().equals(List.of(memberId))
                 && state.votersOutgoing().isEmpty()).isPresent();
     }

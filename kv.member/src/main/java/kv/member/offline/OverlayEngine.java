@@ -29,11 +29,11 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
     private final StorageReads baseRows;
     /// The changed rows of each table. The value of a deleted row is null.
     private final Map<Table, NavigableMap<byte[], byte[]>> changes = new EnumMap<>(Table.class);
-    private CommitPoint last;
+    private CommitPoint lastCommitPoint;
 
     /// @param base must not change; the caller closes it
     OverlayEngine(StorageEngine base) {
-        this(base, UnfinishedRevision.hiddenIn(base), base.lastCommit());
+        this(base, UnfinishedRevision.hideIn(base), base.lastCommit());
     }
 
     /// Creates an engine with the rows that [EngineLoader] would load from a database file.
@@ -48,10 +48,10 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
         contents.added().forEach(row -> changes.get(row.table()).put(row.key(), row.value()));
     }
 
-    private OverlayEngine(StorageEngine base, StorageReads baseRows, CommitPoint last) {
+    private OverlayEngine(StorageEngine base, StorageReads baseRows, CommitPoint lastCommitPoint) {
         this.base = base;
         this.baseRows = baseRows;
-        this.last = last;
+        this.lastCommitPoint = lastCommitPoint;
         for (Table table : Table.values()) {
             changes.put(table, new TreeMap<>(Arrays::compareUnsigned));
         }
@@ -72,9 +72,10 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
             return;
         }
         NavigableMap<byte[], byte[]> wanted = changes.get(table).tailMap(from, true);
-        Merge merge = new Merge(to == null ? wanted : wanted.headMap(to, false), visitor);
-        baseRows.scan(table, from, to, merge::row);
-        merge.changesBefore(null);
+        MergingScan merge =
+                new MergingScan(to == null ? wanted : wanted.headMap(to, false), visitor);
+        baseRows.scan(table, from, to, merge::visitBaseRow);
+        merge.visitChangesBefore(null);
     }
 
     @Override
@@ -97,17 +98,17 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
                 keys.forEach(key -> changes.get(table).put(key, null));
             }
         });
-        last = new CommitPoint(batch.sequence(), batch.consistentIndex());
+        lastCommitPoint = new CommitPoint(batch.sequence(), batch.consistentIndex());
     }
 
     @Override
     public CommitPoint lastCommit() {
-        return last;
+        return lastCommitPoint;
     }
 
     @Override
     public CommitPoint point() {
-        return last;
+        return lastCommitPoint;
     }
 
     @Override
@@ -117,7 +118,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
 
     @Override
     public StorageSnapshot snapshot() {
-        OverlayEngine copy = new OverlayEngine(base, baseRows, last);
+        OverlayEngine copy = new OverlayEngine(base, baseRows, lastCommitPoint);
         changes.forEach((table, rows) -> copy.changes.get(table).putAll(rows));
         return copy;
     }
@@ -143,33 +144,33 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
     }
 
     /// Merges the changed rows into a scan of the base engine, in key order.
-    private static final class Merge {
+    private static final class MergingScan {
 
         private final Iterator<Map.Entry<byte[], byte[]>> changed;
         private final RowVisitor visitor;
         private Map.Entry<byte[], byte[]> next;
-        private boolean wanted = true;
+        private boolean visitorWantsMore = true;
 
-        Merge(NavigableMap<byte[], byte[]> changed, RowVisitor visitor) {
+        MergingScan(NavigableMap<byte[], byte[]> changed, RowVisitor visitor) {
             this.changed = changed.entrySet().iterator();
             this.visitor = visitor;
             advance();
         }
 
-        boolean row(byte[] key, byte[] value) {
-            changesBefore(key);
+        boolean visitBaseRow(byte[] key, byte[] value) {
+            visitChangesBefore(key);
             boolean replaced = next != null && Arrays.equals(next.getKey(), key);
-            if (wanted && !replaced) {
-                wanted = visitor.row(key, value);
+            if (visitorWantsMore && !replaced) {
+                visitorWantsMore = visitor.row(key, value);
             }
-            return wanted;
+            return visitorWantsMore;
         }
 
         /// @param key the exclusive end; null to visit all remaining changed rows
-        void changesBefore(byte[] key) {
-            while (wanted && next != null
+        void visitChangesBefore(byte[] key) {
+            while (visitorWantsMore && next != null
                     && (key == null || Arrays.compareUnsigned(next.getKey(), key) < 0)) {
-                wanted = next.getValue() == null
+                visitorWantsMore = next.getValue() == null
                         || visitor.row(next.getKey().clone(), next.getValue().clone());
                 advance();
             }

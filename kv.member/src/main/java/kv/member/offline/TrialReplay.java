@@ -36,7 +36,7 @@ public final class TrialReplay {
         MemoryPlan process = MemoryPlan.ofProcess();
         // One processor, because only one thread at a time may read a database file.
         var plan = new MemoryPlan(process.totalBytes(), process.heapBytes(), 1);
-        Replay.onLargeStack(() -> {
+        EngineReplay.runOnLargeStack(() -> {
             new LogReplay(rows, MvccOptions.defaults(new MemberMemory(plan))).apply(entries);
             return null;
         });

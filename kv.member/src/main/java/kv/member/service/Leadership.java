@@ -56,10 +56,10 @@ public final class Leadership {
         }));
     }
 
-    /// If this member leads, transfers the leadership to another voter, see [HandOver].
+    /// If this member leads, transfers the leadership to another voter, see [LeadershipHandoff].
     ///
     /// @return a future that completes when this member may stop; immediately if it does not lead
     public CompletableFuture<Void> handOver() {
-        return new HandOver(raft::tell, raft::view, links, clock, timing).start();
+        return new LeadershipHandoff(raft::tell, raft::view, links, clock, timing).start();
     }
 }

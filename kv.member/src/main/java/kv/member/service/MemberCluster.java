@@ -23,14 +23,14 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.CallContext;
 import kv.api.service.ClusterService;
 import kv.api.service.Reply;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.MemberIds;
 import kv.member.cluster.PeerUrls;
+import kv.member.cluster.reconfiguration.PeerUrlSchemeCheck;
 import kv.member.cluster.reconfiguration.Promotion;
 import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
-import kv.member.cluster.reconfiguration.SchemeRule;
 import kv.member.loop.Clock;
 import kv.raft.model.ConfChange.Kind;
 import kv.store.auth.AccessCheck;
@@ -52,7 +52,7 @@ public final class MemberCluster implements ClusterService {
     /// @param schemes checks the URLs of transport plugins
     /// @param clock provides the time from which the ids of new members are derived
     public record Rules(boolean strict, ReconfigurationRules reconfiguration,
-            LearnerLimit learners, SchemeRule schemes, Clock clock) {
+            LearnerLimit learners, PeerUrlSchemeCheck schemes, Clock clock) {
     }
 
     public MemberCluster(ServiceContext context, Reconfiguration changes, Promotion promotion,
@@ -155,7 +155,7 @@ public final class MemberCluster implements ClusterService {
     @Override
     public void memberPromote(
             CallContext call, MemberPromoteRequest request, Reply<MemberPromoteResponse> reply) {
-        Optional<String> token = Callers.token(call);
+        Optional<String> token = CallerIdentifier.token(call);
         promotion.promote(call, request.getID(), token).whenCompleteAsync((members, failure) -> {
             if (failure == null) {
                 reply.complete(MemberPromoteResponse.newBuilder().setHeader(header())

@@ -19,8 +19,8 @@ import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.member.call.TrackedCall;
-import kv.member.call.traffic.Counts;
 import kv.member.call.traffic.OpenWatches;
+import kv.member.call.traffic.TrafficCounts;
 import kv.member.loop.Clock;
 import kv.store.memory.MemberMemory;
 import kv.store.range.Interval;
@@ -65,7 +65,7 @@ public final class MemberWatch implements WatchService {
         WatchHub hub = hubs.computeIfAbsent(
                 call.loop(), loop -> new WatchHub(feed, loop, shared));
         TrackedCall tracked = TrackedCall.of(call);
-        WatchStream stream = hub.open(reply, tracked::takesEvents);
+        WatchStream stream = hub.open(reply, tracked::maySendEvents);
         Runnable closed = call.internal() ? () -> { } : open.add(call, user(call), stream);
         call.onCancel(() -> {
             closed.run();
@@ -76,15 +76,15 @@ public final class MemberWatch implements WatchService {
 
     private String user(CallContext call) {
         try {
-            return context.callers().of(call).user();
+            return context.callers().identify(call).user();
         } catch (KvException invalidToken) {
             return "";
         }
     }
 
-    /// See [OpenWatches#count()].
-    public Counts count() {
-        return open.count();
+    /// See [OpenWatches#countWatchers()].
+    public TrafficCounts count() {
+        return open.countWatchers();
     }
 
     /// Handles the requests of one client stream in order. Events continue after the client has

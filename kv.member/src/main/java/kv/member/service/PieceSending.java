@@ -11,7 +11,7 @@ import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.member.call.TrackedCall;
-import kv.member.call.traffic.Stage;
+import kv.member.call.traffic.CallStage;
 import kv.member.loop.StallCheck;
 import kv.store.range.ReadBudget;
 
@@ -98,14 +98,14 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
             send(budget);
         }
         if (!ended) {
-            TrackedCall.of(call).stages().enter(Stage.SENDING);
+            TrackedCall.of(call).stages().enter(CallStage.SENDING);
             producing.set(false);
             resume();
         }
     }
 
     private void send(ReadBudget budget) {
-        int roomBytes = Math.min(reply.roomBytes(), pool.memory().pieceBytes());
+        int roomBytes = Math.min(reply.roomBytes(), pool.memory().maxPartBytes());
         if (roomBytes == 0) {
             throw new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: too many clients have not"
                     + " received their responses; try again, or request fewer keys");

@@ -74,7 +74,7 @@ public final class Publication {
             agreeOnRules(done);
             return;
         }
-        String version = ClusterVersions.text(versions.survey().own());
+        String version = ClusterVersions.text(versions.survey().localVersion());
         propose(InternalRaftRequest.newBuilder().setClusterVersionSet(
                 ClusterVersionSetRequest.newBuilder().setVer(version)), done,
                 () -> agreeOnRules(done));

@@ -9,7 +9,7 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.consensus.apply.Alarms;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
@@ -60,8 +60,8 @@ public final class Quota {
     }
 
     /// The quota and the space in use.
-    public Program.Room room() {
-        return new Program.Room(quotaBytes, storedBytes.getAsLong());
+    public ReportedProgram.Capacity room() {
+        return new ReportedProgram.Capacity(quotaBytes, storedBytes.getAsLong());
     }
 
     /// The space in use that does not count. The weight of tombstones may be far more than they

@@ -45,7 +45,7 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
     @Override
     public void applied(Object result) {
         if (result instanceof WriteTxn.LargeDeletion deletion) {
-            TrackedCall.of(call).done(deletion.response());
+            TrackedCall.of(call).auditSuccess(deletion.response());
             ReadLane lane = ReadLane.of(RangeSize.of(deletion.response().getDeleted()));
             context.pool().run(call, lane, () -> send(deletion), refusal -> {
                 deletion.before().close();
@@ -74,7 +74,7 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
     }
 
     private void sendWhole(DeletedPairs pairs) {
-        try (ReadBudget budget = context.pool().memory().withoutWaiting()) {
+        try (ReadBudget budget = context.pool().memory().nonWaitingBudget()) {
             reply.completeEncoded(pairs.whole(budget));
         }
     }

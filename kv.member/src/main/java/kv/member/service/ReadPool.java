@@ -88,7 +88,7 @@ public final class ReadPool {
             // The engine was closed because a snapshot has replaced it.
             refusal.accept(new KvException(StatusCode.UNAVAILABLE, closed.getMessage()));
         } catch (RuntimeException fault) {
-            refusal.accept(TrackedCall.refusal(fault));
+            refusal.accept(TrackedCall.toRefusal(fault));
             throw fault;
         }
     }

@@ -15,7 +15,7 @@ import kv.member.loop.Clock;
 
 /// The threads that read from the storage engine. They are platform threads, because a native call
 /// of the engine would block the carrier of a virtual thread. Each [ReadLane] has a fixed number of
-/// threads and a bounded queue, which clients share fairly ([LaneThreads]).
+/// threads and a bounded queue, which clients share fairly ([ReadLaneScheduler]).
 public final class ReadThreads implements Executor, AutoCloseable {
 
     private static final Log LOG = Log.of(ReadThreads.class);
@@ -23,7 +23,7 @@ public final class ReadThreads implements Executor, AutoCloseable {
     private static final int IDLE_SECONDS = 10;
 
     private final Map<ReadLane, ThreadPoolExecutor> pools = new EnumMap<>(ReadLane.class);
-    private final Map<ReadLane, LaneThreads> lanes = new EnumMap<>(ReadLane.class);
+    private final Map<ReadLane, ReadLaneScheduler> lanes = new EnumMap<>(ReadLane.class);
     private final Consumer<Throwable> onFailure;
 
     /// @param onFailure called when a task finds that the stored data is unreadable, or when a
@@ -32,7 +32,7 @@ public final class ReadThreads implements Executor, AutoCloseable {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
             pools.put(lane, threads(lane));
-            lanes.put(lane, new LaneThreads(lane, pools.get(lane), clock));
+            lanes.put(lane, new ReadLaneScheduler(lane, pools.get(lane), clock));
         }
     }
 
@@ -76,7 +76,7 @@ public final class ReadThreads implements Executor, AutoCloseable {
     /// ones. Does not wait for a defragmentation, which ends when the engine is closed.
     @Override
     public void close() {
-        lanes.values().forEach(LaneThreads::close);
+        lanes.values().forEach(ReadLaneScheduler::close);
         pools.values().forEach(ThreadPoolExecutor::shutdown);
         pools.forEach((lane, threads) -> {
             if (lane != ReadLane.UPKEEP) {

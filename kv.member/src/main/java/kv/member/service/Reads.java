@@ -5,10 +5,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.CallContext;
-import kv.member.call.Access;
-import kv.member.call.OwnCall;
+import kv.member.call.CallAuthorizer;
+import kv.member.call.InternalCall;
 import kv.member.call.TrackedCall;
-import kv.member.call.traffic.Stage;
+import kv.member.call.traffic.CallStage;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.ReadRequest;
 import kv.member.consensus.apply.ApplyLoop;
@@ -16,7 +16,7 @@ import kv.member.loop.Clock;
 
 /// Makes reads linearizable: a read runs when the published view contains everything that was
 /// acknowledged before the read arrived (Raft thesis, section 6.4). Any thread.
-public final class Reads implements Access.Linearizer {
+public final class Reads implements CallAuthorizer.Linearizer {
 
     private final RaftLoop raft;
     private final ApplyLoop apply;
@@ -35,7 +35,7 @@ public final class Reads implements Access.Linearizer {
     @Override
     public void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse) {
         long nowNs = clock.nowNs();
-        TrackedCall.of(call).stages().enter(Stage.CONSENSUS, nowNs);
+        TrackedCall.of(call).stages().enter(CallStage.CONSENSUS, nowNs);
         Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refuse);
         if (raft.state().alone(nowNs)) {
             // The raft loop would say the same, but its thread may be in a sync of the log.
@@ -60,7 +60,8 @@ public final class Reads implements Access.Linearizer {
     /// Completes when the view has all that was acknowledged before. For the member's own tasks.
     public CompletableFuture<Void> catchUp() {
         var current = new CompletableFuture<Void>();
-        linearizable(new OwnCall(), () -> current.complete(null), current::completeExceptionally);
+        linearizable(new InternalCall(), () -> current.complete(null),
+                current::completeExceptionally);
         return current;
     }
 
@@ -98,7 +99,7 @@ public final class Reads implements Access.Linearizer {
 
         @Override
         public void run() {
-            TrackedCall.of(call).stages().enter(Stage.READ);
+            TrackedCall.of(call).stages().enter(CallStage.READ);
             read.run();
         }
 

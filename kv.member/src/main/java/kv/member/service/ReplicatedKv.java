@@ -27,11 +27,11 @@ import kv.member.consensus.command.RequestMeters;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.RequestChecks;
 import kv.store.mvcc.WriteTxn;
-import kv.store.range.ExpectedRows;
 import kv.store.range.RangeAnswer;
 import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
 import kv.store.range.ReadBudget;
+import kv.store.range.ResponseSizeEstimator;
 
 /// `etcdserverpb.KV`: writes go through consensus, reads are served from the published view. Any
 /// thread. Never blocks the caller, which is an event loop.
@@ -43,7 +43,7 @@ public final class ReplicatedKv implements KvService {
     /// Maximum size of the previous pairs in a response. Protocols cannot send more than 2 GiB.
     private static final long MAX_RESPONSE_BYTES = Integer.MAX_VALUE - (1L << 24);
 
-    private static final long NONE = ExpectedRows.NONE;
+    private static final long NONE = ResponseSizeEstimator.NO_ROWS;
 
     private final ServiceContext context;
     private final Limits limits;
@@ -108,7 +108,7 @@ public final class ReplicatedKv implements KvService {
     }
 
     private void sendWhole(RangeParts parts, ResponseHeader header, Reply<RangeResponse> reply) {
-        try (ReadBudget budget = context.pool().memory().withoutWaiting()) {
+        try (ReadBudget budget = context.pool().memory().nonWaitingBudget()) {
             reply.completeEncoded(parts.whole(budget).encode(header));
         }
     }
@@ -174,7 +174,7 @@ public final class ReplicatedKv implements KvService {
                 new CommandReply<>(reply, PutResponse.class::cast));
     }
 
-    private ExpectedRows expectedRows() {
+    private ResponseSizeEstimator expectedRows() {
         return context.view().get().expectedRows();
     }
 
@@ -236,7 +236,7 @@ public final class ReplicatedKv implements KvService {
                         WriteTxn.Compaction accepted = (WriteTxn.Compaction) result;
                         if (request.getPhysical()) {
                             // The history is gone now, even if the member stops before it responds.
-                            TrackedCall.of(call).done(accepted.response());
+                            TrackedCall.of(call).auditSuccess(accepted.response());
                             accepted.finished().thenRunAsync(
                                     () -> reply.complete(accepted.response()), call.loop());
                         } else {

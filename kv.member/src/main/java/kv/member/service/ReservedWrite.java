@@ -4,8 +4,8 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.CallContext;
 import kv.member.consensus.command.PendingProposal;
-import kv.store.range.ExpectedRows;
 import kv.store.range.ReadBudget;
+import kv.store.range.ResponseSizeEstimator;
 
 /// A write whose response contains rows. Their memory is reserved before the write is proposed,
 /// because kvd-apply never waits for a client.
@@ -17,10 +17,10 @@ record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
 
     /// Proposes a command when there is memory for its response.
     ///
-    /// @param rowBytes a result of [ExpectedRows]
+    /// @param rowBytes a result of [ResponseSizeEstimator]
     static void propose(ServiceContext context, CallContext call,
             InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
-        if (rowBytes == ExpectedRows.NONE) {
+        if (rowBytes == ResponseSizeEstimator.NO_ROWS) {
             context.proposer().propose(call, command, waiter);
             return;
         }

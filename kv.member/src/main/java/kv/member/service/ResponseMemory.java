@@ -10,7 +10,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.member.call.TrackedCall;
-import kv.member.call.traffic.Stage;
+import kv.member.call.traffic.CallStage;
 import kv.store.range.ReadBudget;
 
 /// Lets calls wait for the memory of their responses. A call that waits holds no thread, no state
@@ -19,24 +19,24 @@ public final class ResponseMemory {
 
     /// One part of a response gets at most the free memory divided by this, to leave headroom for
     /// other clients.
-    private static final int PIECES = 16;
-    private static final int SMALLEST_PIECE_BYTES = 16 << 10;
-    private static final int FEW_WAITING = 16;
+    private static final int FREE_MEMORY_DIVISOR = 16;
+    private static final int MIN_PART_BYTES = 16 << 10;
+    private static final int MIN_SWEEP_COUNT = 16;
 
     private final MemoryBudget responses;
     private final ReadPool pool;
     /// The calls that wait for memory. This object's lock guards this field and the next.
-    private final Set<Waiting> waiting = new LinkedHashSet<>();
-    private int sweepAt = FEW_WAITING;
+    private final Set<WaitingCall> waiting = new LinkedHashSet<>();
+    private int sweepAtCount = MIN_SWEEP_COUNT;
 
     /// A call that waits for memory. Not a record, whose `equals` and `hashCode` are slow until
     /// they are compiled: they would first run when the member is overloaded.
-    private static final class Waiting {
+    private static final class WaitingCall {
         private final CallContext call;
         private final ReadBudget budget;
         private final Consumer<KvException> refusal;
 
-        Waiting(CallContext call, ReadBudget budget, Consumer<KvException> refusal) {
+        WaitingCall(CallContext call, ReadBudget budget, Consumer<KvException> refusal) {
             this.call = call;
             this.budget = budget;
             this.refusal = refusal;
@@ -58,18 +58,18 @@ public final class ResponseMemory {
     }
 
     /// Whether calls wait for memory, or would have to.
-    public boolean scarce() {
+    public boolean isScarce() {
         return responses.scarce();
     }
 
     /// The size that the next part of a response should not exceed.
-    int pieceBytes() {
-        return Math.clamp((responses.limitBytes() - responses.usedBytes()) / PIECES,
-                SMALLEST_PIECE_BYTES, Integer.MAX_VALUE);
+    int maxPartBytes() {
+        return Math.clamp((responses.limitBytes() - responses.usedBytes()) / FREE_MEMORY_DIVISOR,
+                MIN_PART_BYTES, Integer.MAX_VALUE);
     }
 
     /// Creates the budget of a read that cannot be repeated.
-    ReadBudget withoutWaiting() {
+    ReadBudget nonWaitingBudget() {
         return ReadBudget.of(responses);
     }
 
@@ -79,28 +79,28 @@ public final class ResponseMemory {
     /// @param refusal see [ReadPool#run(ReadLane, Runnable, Consumer)]
     public void read(CallContext call, ReadLane lane, Consumer<ReadBudget> read,
             Consumer<KvException> refusal) {
-        attempt(waiting(call, refusal), lane, read);
+        attempt(newWaitingCall(call, refusal), lane, read);
     }
 
-    private Waiting waiting(CallContext call, Consumer<KvException> refusal) {
+    private WaitingCall newWaitingCall(CallContext call, Consumer<KvException> refusal) {
         ReadBudget budget = ReadBudget.of(responses, call.peer(), call.responseCost());
-        return new Waiting(call, budget, refused -> {
+        return new WaitingCall(call, budget, refused -> {
             budget.close();
             refusal.accept(refused);
         });
     }
 
-    private void attempt(Waiting call, ReadLane lane, Consumer<ReadBudget> read) {
-        TrackedCall.of(call.call).stages().enter(Stage.WAITING);
+    private void attempt(WaitingCall call, ReadLane lane, Consumer<ReadBudget> read) {
+        TrackedCall.of(call.call).stages().enter(CallStage.WAITING);
         pool.run(call.call, lane, () -> {
-            TrackedCall.of(call.call).stages().enter(Stage.READ);
+            TrackedCall.of(call.call).stages().enter(CallStage.READ);
             try {
                 read.accept(call.budget);
                 if (call.budget.mustClose()) {
                     // Release the budget after the task in which the protocol counts the response.
                     call.call.loop().execute(call.budget::close);
                 }
-            } catch (ReadBudget.Shortage _) {
+            } catch (ReadBudget.MustWaitForMemory _) {
                 await(call, Runnable::run, () -> attempt(call, lane, read));
             }
         }, call.refusal);
@@ -112,7 +112,7 @@ public final class ResponseMemory {
     /// @param refusal receives a [KvException] of the step
     public void reserve(CallContext call, long sizeBytes, Consumer<ReadBudget> step,
             Consumer<KvException> refusal) {
-        Waiting caller = waiting(call, refusal);
+        WaitingCall caller = newWaitingCall(call, refusal);
         Runnable run = () -> {
             try {
                 step.accept(caller.budget);
@@ -121,17 +121,17 @@ public final class ResponseMemory {
             }
         };
         try {
-            caller.budget.need(sizeBytes);
-        } catch (ReadBudget.Shortage _) {
+            caller.budget.takeUncapped(sizeBytes);
+        } catch (ReadBudget.MustWaitForMemory _) {
             await(caller, call.loop(), run);
             return;
         }
         run.run();
     }
 
-    private void await(Waiting call, Executor loop, Runnable next) {
-        TrackedCall.of(call.call).stages().enter(Stage.WAITING);
-        List<Waiting> cancelled = add(call);
+    private void await(WaitingCall call, Executor loop, Runnable next) {
+        TrackedCall.of(call.call).stages().enter(CallStage.WAITING);
+        List<WaitingCall> cancelled = add(call);
         call.budget.await(loop, () -> {
             remove(call);
             if (call.call.cancelled()) {
@@ -140,7 +140,7 @@ public final class ResponseMemory {
                 next.run();
             }
         });
-        for (Waiting gone : cancelled) {
+        for (WaitingCall gone : cancelled) {
             if (gone.budget.cancel()) {
                 remove(gone);
                 gone.call.loop().execute(gone::cancel);
@@ -150,18 +150,18 @@ public final class ResponseMemory {
 
     /// Adds a waiting call. Whenever the number of waiting calls has doubled, returns the cancelled
     /// ones, whose requests would otherwise stay in memory until they are served.
-    private synchronized List<Waiting> add(Waiting call) {
+    private synchronized List<WaitingCall> add(WaitingCall call) {
         waiting.add(call);
-        if (waiting.size() < sweepAt) {
-            sweepAt = Math.min(sweepAt, 2 * waiting.size() + FEW_WAITING);
+        if (waiting.size() < sweepAtCount) {
+            sweepAtCount = Math.min(sweepAtCount, 2 * waiting.size() + MIN_SWEEP_COUNT);
             return List.of();
         }
-        List<Waiting> gone = waiting.stream().filter(one -> one.call.cancelled()).toList();
-        sweepAt = 2 * (waiting.size() - gone.size()) + FEW_WAITING;
+        List<WaitingCall> gone = waiting.stream().filter(one -> one.call.cancelled()).toList();
+        sweepAtCount = 2 * (waiting.size() - gone.size()) + MIN_SWEEP_COUNT;
         return gone;
     }
 
-    private synchronized void remove(Waiting call) {
+    private synchronized void remove(WaitingCall call) {
         waiting.remove(call);
     }
 }

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.CallContext;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.cluster.Cluster;
 import kv.member.consensus.command.Proposer;
 import kv.store.auth.AccessCheck;
@@ -19,8 +19,8 @@ import kv.store.mvcc.ReadView;
 /// @param view provides the newest published state
 /// @param cluster the members and versions after the last applied entry
 /// @param headers creates response headers
-public record ServiceContext(Proposer proposer, Callers callers, Reads reads, ReadPool pool,
-        Supplier<ReadView> view, Cluster cluster, Headers headers) {
+public record ServiceContext(Proposer proposer, CallerIdentifier callers, Reads reads,
+        ReadPool pool, Supplier<ReadView> view, Cluster cluster, Headers headers) {
 
     /// Returns the newest published state, after checking the caller's permissions in it. Call this
     /// again for each newer state that a read switches to.
@@ -30,7 +30,7 @@ public record ServiceContext(Proposer proposer, Callers callers, Reads reads, Re
     public ReadView viewFor(CallContext call, Consumer<AccessCheck> check) {
         ReadView now = view.get();
         if (now.users().enabled()) {
-            check.accept(now.access(callers.of(call)));
+            check.accept(now.access(callers.identify(call)));
         }
         return now;
     }

@@ -17,7 +17,7 @@ import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 
@@ -58,7 +58,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         this.provider = provider;
         this.options = options;
         found = new EngineFiles(files, directory, provider);
-        first = found.current(log);
+        first = found.currentDirectory(log);
     }
 
     /// Opens the current engine for reading, and changes nothing until [#beginWriting]. Exceptions:
@@ -111,13 +111,13 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     private void openFirst(WalDirectory log) throws IOException {
         if (!durable()) {
             current = open(first);
-            source = found.refill(current, log);
+            source = found.loadNewestSnapshot(current, log);
             return;
         }
         Optional<StorageEngine> readOnly = files.exists(first)
                 ? provider.openReadOnly(first, options)
                 : Optional.<StorageEngine>of(new EmptyEngine()).filter(_ -> log.holdsLog());
-        current = readOnly.isPresent() ? remember(new StartingEngine(readOnly.get()), first)
+        current = readOnly.isPresent() ? remember(new ReopenableEngine(readOnly.get()), first)
                 : open(first);
     }
 
@@ -130,8 +130,8 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         }
         WalPosition applied = RecoveredLog.appliedTo(current);
         // The first election ends term 1, so neither the engine nor its own log has run yet.
-        if (applied.term() == 1 && ReadableLog.read(own).last().index() <= applied.index()
-                && ReadableLog.read(log).last().index() > applied.index()) {
+        if (applied.term() == 1 && SalvagedLog.read(own).lastPosition().index() <= applied.index()
+                && SalvagedLog.read(log).lastPosition().index() > applied.index()) {
             throw new StoreRefusal(log.path(), "is not the log of the restored member",
                     "move it away, and move " + own.path() + " to its place. Only if it began as"
                             + " a copy of that directory, delete that one instead.");
@@ -144,7 +144,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
             return;
         }
         writing = true;
-        if (current instanceof StartingEngine starting) {
+        if (current instanceof ReopenableEngine starting) {
             files.createDurably(first);
             starting.reopen(() -> provider.open(first, options));
         }
@@ -157,7 +157,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
 
     @Override
     public boolean durable() {
-        return found.durable();
+        return found.isDurable();
     }
 
     @Override
@@ -216,7 +216,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         if (closed) {
             throw new IOException("the member has stopped");
         }
-        Path place = found.engineAt(at);
+        Path place = found.engineDirectoryAt(at);
         files.deleteTree(place);
         files.createDirectories(place); // `filled` makes its name durable
         return open(place);
@@ -226,7 +226,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     public void filled(WalPosition at) throws IOException {
         files.syncDirectory(directory.memberDirectory());
         if (durable()) {
-            files.delete(found.snapshotAt(at));
+            files.delete(found.snapshotFileAt(at));
             files.syncDirectory(directory.snapDirectory());
         }
     }
@@ -234,7 +234,8 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
     @Override
     public void adopt(WalPosition at) {
         if (durable()) {
-            directory.moveEngine(provider.name(), found.engineAt(at).getFileName().toString());
+            directory.moveEngine(provider.name(),
+                    found.engineDirectoryAt(at).getFileName().toString());
             return;
         }
         try {
@@ -246,7 +247,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
 
     @Override
     public synchronized void discard(WalPosition at) {
-        Path place = found.engineAt(at);
+        Path place = found.engineDirectoryAt(at);
         try {
             close(opened -> opened.files().equals(place));
         } catch (StorageException broken) {
@@ -256,7 +257,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
             // Without the snapshot's file, a remainder of the engine would count as complete.
             files.deleteTree(place);
             files.syncDirectory(directory.memberDirectory());
-            files.delete(found.snapshotAt(at));
+            files.delete(found.snapshotFileAt(at));
         } catch (IOException failed) {
             throw BrokenStore.naming(place, failed);
         }

@@ -28,36 +28,37 @@ import kv.store.wal.WalSnapshot;
 /// ```
 record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider provider) {
 
-    private static final String SNAPSHOT = ".snap.db";
+    private static final String SNAPSHOT_SUFFIX = ".snap.db";
 
-    boolean durable() {
+    boolean isDurable() {
         return provider.capabilities().contains(Capability.DURABLE);
     }
 
     /// The directory of the current engine. That is the one which the data directory records,
     /// unless a crash has interrupted the installation of a snapshot: a newer engine counts if it
     /// was loaded completely and the log has a snapshot record for its position.
-    Path current(WalDirectory log) throws IOException {
+    Path currentDirectory(WalDirectory log) throws IOException {
         Path recorded = directory.engineDirectory(provider.name());
-        if (!durable()) {
+        if (!isDurable()) {
             return recorded;
         }
         long counts = position(recorded.getFileName().toString())
                 .map(WalPosition::index).orElse(0L);
-        return newest(files.list(directory.memberDirectory()).stream()
+        return newestSnapshot(files.list(directory.memberDirectory()).stream()
                 .flatMap(name -> position(name).stream())
-                .filter(at -> at.index() > counts && filled(at)), log)
-                .map(snapshot -> engineAt(snapshot.position())).orElse(recorded);
+                .filter(at -> at.index() > counts && isFullyLoaded(at)), log)
+                .map(snapshot -> engineDirectoryAt(snapshot.position())).orElse(recorded);
     }
 
     /// Whether the engine for a snapshot position was loaded completely, which shows in that its
     /// snapshot file is deleted. A snapshot record in the log is no proof, because the member may
     /// have reached the same position through normal entries.
-    private boolean filled(WalPosition at) {
-        return !files.exists(snapshotAt(at));
+    private boolean isFullyLoaded(WalPosition at) {
+        return !files.exists(snapshotFileAt(at));
     }
 
-    private static Optional<WalSnapshot> newest(Stream<WalPosition> found, WalDirectory log) {
+    private static Optional<WalSnapshot> newestSnapshot(Stream<WalPosition> found,
+            WalDirectory log) {
         return found.flatMap(at -> Wal.findSnapshot(log, at).stream())
                 .max(Comparator.comparingLong(WalSnapshot::index));
     }
@@ -65,12 +66,13 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
     /// Loads the newest snapshot that the log knows into an engine that keeps no files.
     ///
     /// @return the position of that snapshot; empty if there is none
-    Optional<WalPosition> refill(StorageEngine engine, WalDirectory log) throws IOException {
-        Optional<WalSnapshot> newest = newest(files.list(directory.snapDirectory()).stream()
+    Optional<WalPosition> loadNewestSnapshot(StorageEngine engine, WalDirectory log)
+            throws IOException {
+        Optional<WalSnapshot> newest = newestSnapshot(files.list(directory.snapDirectory()).stream()
                 .flatMap(name -> snapshotPosition(name).stream()), log);
         if (newest.isPresent()) {
             WalSnapshot at = newest.get();
-            LoadedSnapshot.load(files, snapshotAt(at.position()), new EngineLoader(engine),
+            LoadedSnapshot.load(files, snapshotFileAt(at.position()), new EngineLoader(engine),
                     new SnapshotMeta(at.index(), at.term(), ConfStates.decode(at.confState())),
                     Optional.empty(), ApplyRules.CURRENT);
         }
@@ -78,7 +80,7 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
     }
 
     /// The directory of an engine that is loaded from a snapshot at this position.
-    Path engineAt(WalPosition at) {
+    Path engineDirectoryAt(WalPosition at) {
         return directory.memberDirectory().resolve(provider.name() + "." + SnapshotName.of(at));
     }
 
@@ -93,17 +95,17 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
                 ? SnapshotName.parse(name.substring(prefix.length())) : Optional.empty();
     }
 
-    Path snapshotAt(WalPosition at) {
+    Path snapshotFileAt(WalPosition at) {
         return directory.snapDirectory().resolve(snapshotName(at));
     }
 
     static String snapshotName(WalPosition at) {
-        return SnapshotName.of(at) + SNAPSHOT;
+        return SnapshotName.of(at) + SNAPSHOT_SUFFIX;
     }
 
     static Optional<WalPosition> snapshotPosition(String name) {
-        return name.endsWith(SNAPSHOT)
-                ? SnapshotName.parse(name.substring(0, name.length() - SNAPSHOT.length()))
+        return name.endsWith(SNAPSHOT_SUFFIX)
+                ? SnapshotName.parse(name.substring(0, name.length() - SNAPSHOT_SUFFIX.length()))
                 : Optional.empty();
     }
 }

@@ -14,13 +14,13 @@ import kv.store.file.FileAccess;
 import kv.store.memory.MemoryPlan;
 import kv.store.mvcc.IndexCheckpoint;
 import kv.store.mvcc.MvccStore;
-import kv.store.restore.IndexOrigin;
 import kv.store.restore.SavedIndex;
+import kv.store.restore.SavedIndexOrigin;
 import kv.store.rows.RowCount;
 
 /// The file `member/keys.index`, which holds the [SavedIndex]. No failure of it keeps a member from
 /// starting, running or stopping. Used by one thread at a time: the one that starts or stops the
-/// member, and in between those of the [IndexSaver].
+/// member, and in between those of the [KeyIndexSaver].
 ///
 /// Earlier releases use the same name, and delete the file when they start.
 public final class IndexFile {
@@ -36,7 +36,7 @@ public final class IndexFile {
     private final Engines engines;
     private String member;
     /// That of the file; empty if there is none that the next start could use.
-    private Optional<IndexOrigin> origin = Optional.empty();
+    private Optional<SavedIndexOrigin> origin = Optional.empty();
     private RowCount startRows = RowCount.NONE;
     /// Whether the log may be synced, which must not wait while the disk frees a large file.
     private boolean running;
@@ -91,7 +91,7 @@ public final class IndexFile {
         origin = origin.filter(_ -> files.exists(path));
         Optional<IndexCheckpoint> newest = checkpoint(store);
         newest.ifPresent(state -> deleteIfUseless(state.origin()));
-        Optional<IndexCheckpoint> last = newest.filter(IndexCheckpoint::committed)
+        Optional<IndexCheckpoint> last = newest.filter(IndexCheckpoint::isCommitted)
                 .filter(state -> !has(state.origin()) && store.sizeBytes() >= MIN_STORE_BYTES);
         if (last.isPresent() && write(last.get(), 0, () -> false)) {
             adopt(last.get());
@@ -127,15 +127,15 @@ public final class IndexFile {
     }
 
     /// Whether a start from this state could use the file.
-    private boolean serves(IndexOrigin state) {
+    private boolean serves(SavedIndexOrigin state) {
         return origin.filter(saved -> saved.owner().equals(state.owner())
-                && !saved.passedBy(state.compactRevision())).isPresent();
+                && !saved.isInvalidatedBy(state.compactRevision())).isPresent();
     }
 
     /// Deletes a file that a compaction or a snapshot has made useless for this state.
     ///
     /// @return whether there was one
-    boolean deleteIfUseless(IndexOrigin state) {
+    boolean deleteIfUseless(SavedIndexOrigin state) {
         boolean useless = origin.isPresent() && !serves(state);
         if (useless) {
             delete();
@@ -144,12 +144,12 @@ public final class IndexFile {
     }
 
     /// Whether the file serves this state, and was written after its newest compaction.
-    boolean followsCompaction(IndexOrigin state) {
+    boolean followsCompaction(SavedIndexOrigin state) {
         return serves(state) && origin.orElseThrow().compactRevision() == state.compactRevision();
     }
 
     /// Whether the file has the same versions as this state.
-    boolean has(IndexOrigin state) {
+    boolean has(SavedIndexOrigin state) {
         return followsCompaction(state) && origin.orElseThrow().revision() == state.revision();
     }
 

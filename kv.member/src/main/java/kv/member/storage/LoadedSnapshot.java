@@ -49,7 +49,8 @@ public final class LoadedSnapshot {
         try (BoltFile database = BoltFile.open(files, file)) {
             database.check();
             Membership known = members.orElseGet(() -> MemberTables
-                    .listed(TableRows.load(new BoltRows(database))).reconciled(at.confState()));
+                    .listedMembers(TableRows.load(new BoltRows(database)))
+                    .reconciled(at.confState()));
             loader.load(database, received(clusterRows(database), known, at, rules));
         } catch (BoltDamage | UnlistedMember | IllegalArgumentException damaged) {
             throw new IOException(damaged.getMessage(), damaged);
@@ -63,8 +64,9 @@ public final class LoadedSnapshot {
             List<Row> clusterRows, Membership members, SnapshotMeta at, ApplyRules rules) {
         Map<byte[], byte[]> cluster = kept(clusterRows);
         // At 3.4, an engine without this row would count as one that level 0 has written.
-        ApplyRules initial = ApplyRules.at(members.version()).equals(ApplyRules.ETCD_34)
-                ? ApplyRules.BY_VERSION : rules;
+        ApplyRules initial =
+                ApplyRules.forClusterVersion(members.version()).equals(ApplyRules.ETCD_34)
+                        ? ApplyRules.BY_VERSION : rules;
         if (!initial.equals(ApplyRules.CURRENT)) {
             cluster.putIfAbsent(ClusterRows.key(ClusterRows.APPLY_RULES), initial.row());
         }

@@ -19,11 +19,11 @@ import kv.store.wal.WalDirectory;
 public final class ReadOnlyEngine implements AutoCloseable {
 
     private final StorageEngine engine;
-    private final Optional<Path> copy;
+    private final Optional<Path> temporaryCopy;
 
-    private ReadOnlyEngine(StorageEngine engine, Optional<Path> copy) {
+    private ReadOnlyEngine(StorageEngine engine, Optional<Path> temporaryCopy) {
         this.engine = engine;
-        this.copy = copy;
+        this.temporaryCopy = temporaryCopy;
     }
 
     /// Opens the engine. An engine that keeps no files is loaded from the member's snapshot, if
@@ -37,8 +37,8 @@ public final class ReadOnlyEngine implements AutoCloseable {
     public static ReadOnlyEngine open(DataDirectory directory, StorageProvider provider,
             StorageOptions options, WalDirectory log, Path scratch) throws IOException {
         EngineFiles found = new EngineFiles(DiskFiles.INSTANCE, directory, provider);
-        Path place = found.current(log);
-        if (found.durable()) {
+        Path place = found.currentDirectory(log);
+        if (found.isDurable()) {
             Optional<StorageEngine> direct = !Files.notExists(place)
                     ? provider.openReadOnly(place, options) : Optional.of(new EmptyEngine());
             if (direct.isPresent()) {
@@ -48,12 +48,12 @@ public final class ReadOnlyEngine implements AutoCloseable {
         Path copy = Files.createTempDirectory(scratch, "kvd-engine-");
         StorageEngine engine = null;
         try {
-            if (found.durable()) {
+            if (found.isDurable()) {
                 copy(place, copy);
             }
             engine = provider.open(copy, options);
-            if (!found.durable()) {
-                found.refill(engine, log);
+            if (!found.isDurable()) {
+                found.loadNewestSnapshot(engine, log);
             }
             return new ReadOnlyEngine(engine, Optional.of(copy));
         } catch (IOException | RuntimeException | Error failed) {
@@ -90,8 +90,8 @@ public final class ReadOnlyEngine implements AutoCloseable {
         try {
             engine.close();
         } finally {
-            if (copy.isPresent()) {
-                DiskFiles.INSTANCE.deleteTree(copy.get());
+            if (temporaryCopy.isPresent()) {
+                DiskFiles.INSTANCE.deleteTree(temporaryCopy.get());
             }
         }
     }

@@ -5,7 +5,7 @@
 /// [DirectoryEngines][kv.member.storage.DirectoryEngines] implements it on disk, and completes an
 /// interrupted replacement at start. [ReadOnlyEngine][kv.member.storage.ReadOnlyEngine] opens the
 /// engine of a stopped member. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an engine
-/// with a database file. [IndexSaver][kv.member.storage.IndexSaver] keeps the saved key index of
+/// with a database file. [KeyIndexSaver][kv.member.storage.KeyIndexSaver] keeps the saved key index of
 /// the engine recent.
 ///
 /// An engine is synced after `--snapshot-count` entries or 64 MB, and the log before that point is

@@ -3,7 +3,7 @@ package kv.member.upkeep;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
-import kv.member.loop.OutcomeTimes;
+import kv.member.loop.LatencyBySuccess;
 import kv.store.engine.CompactionTimes;
 
 /// Counts the keys that compactions delete, and measures for how long each step of a compaction
@@ -25,11 +25,11 @@ public final class CompactionCosts implements CompactionTimes {
         indexPauses = metrics.histogram(
                 "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
                 "Bucketed histogram of index compaction pause duration.", Map.of(),
-                OutcomeTimes.doubling(0.5, 14));
+                LatencyBySuccess.doublingBuckets(0.5, 14));
         enginePauses = metrics.histogram(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
                 "Bucketed histogram of db compaction pause duration.", Map.of(),
-                OutcomeTimes.doubling(1, 13));
+                LatencyBySuccess.doublingBuckets(1, 13));
         keys = metrics.counter("etcd_debugging_mvcc_db_compaction_keys_total",
                 "Total number of db keys compacted.", Map.of());
     }

@@ -7,7 +7,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
-import kv.member.call.audit.Audit;
+import kv.member.call.audit.AuditRecorder;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
 
@@ -17,10 +17,10 @@ public final class CompactionProposals implements LongFunction<CompletableFuture
 
     private final Proposer proposer;
     private final LongSupplier leadingTerm;
-    private final Audit audit;
+    private final AuditRecorder audit;
 
     /// @param leadingTerm returns the term in which this member leads; 0 if it does not lead
-    public CompactionProposals(Proposer proposer, LongSupplier leadingTerm, Audit audit) {
+    public CompactionProposals(Proposer proposer, LongSupplier leadingTerm, AuditRecorder audit) {
         this.proposer = proposer;
         this.leadingTerm = leadingTerm;
         this.audit = audit;
@@ -44,7 +44,7 @@ public final class CompactionProposals implements LongFunction<CompletableFuture
                     new PendingProposal.Waiter() {
                         @Override
                         public void applied(Object result) {
-                            audit.compacted(revision);
+                            audit.recordAutoCompaction(revision);
                             outcome.complete(null);
                         }
 

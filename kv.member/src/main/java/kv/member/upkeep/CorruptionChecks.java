@@ -12,7 +12,7 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
-import kv.member.call.OwnCall;
+import kv.member.call.InternalCall;
 import kv.member.config.CorruptionConfig;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
@@ -39,7 +39,7 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
         store.orderSnapshot(snapshot -> {
             try (snapshot) {
-                own.complete(own(snapshot.hashKv(0), snapshot.position().revision()));
+                own.complete(localHash(snapshot.hashKv(0), snapshot.position().revision()));
             }
         });
         store.committer().finishBatches(durableIndex);
@@ -51,23 +51,24 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
     public List<Loop> loops(CorruptionConfig config, BooleanSupplier leads,
             MaintenanceService maintenance, Reads reads, Proposer proposer) {
         return new CorruptionMonitor(config, new CorruptionMonitor.Parts(selfId, leads,
-                revision -> own(maintenance, revision), peers, reads::catchUp,
-                () -> store.committer().hashes().comparable(), id -> raise(id, proposer))).loops();
+                revision -> localHash(maintenance, revision), peers, reads::catchUp,
+                () -> store.committer().hashes().comparable(),
+                id -> raiseCorruptAlarm(id, proposer))).loops();
     }
 
-    private MemberHash own(KvHash hash, long revision) {
+    private MemberHash localHash(KvHash hash, long revision) {
         return new MemberHash(hash, revision,
                 hash.compactRevision() < 0 || store.view().hasKeysAt(hash.revision()));
     }
 
-    private CompletableFuture<MemberHash> own(
+    private CompletableFuture<MemberHash> localHash(
             MaintenanceService maintenance, long revision) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
-        maintenance.hashKv(new OwnCall(),
+        maintenance.hashKv(new InternalCall(),
                 HashKVRequest.newBuilder().setRevision(revision).build(), new Reply<>() {
                     @Override
                     public void complete(HashKVResponse hash) {
-                        own.complete(own(new KvHash(hash.getHash(),
+                        own.complete(localHash(new KvHash(hash.getHash(),
                                 hash.getHashRevision(), hash.getCompactRevision()),
                                 hash.getHeader().getRevision()));
                     }
@@ -80,7 +81,7 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
         return own;
     }
 
-    private static void raise(long id, Proposer proposer) {
+    private static void raiseCorruptAlarm(long id, Proposer proposer) {
         LOG.error("raising alarm CORRUPT", "member-id", Long.toHexString(id));
         try {
             proposer.proposeInternal(Runnable::run, InternalRaftRequest.newBuilder()

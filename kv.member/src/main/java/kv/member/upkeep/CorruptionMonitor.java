@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import kv.member.config.CorruptionConfig;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
-import kv.member.loop.Periodic;
+import kv.member.loop.PeriodicLoop;
 import kv.store.engine.KvHash;
 
 /// While this member leads, periodically compares the hashes of all members and raises the alarm
@@ -64,8 +64,8 @@ public final class CorruptionMonitor {
     }
 
     private Loop asLeader(long intervalNs, Supplier<CompletableFuture<Void>> check) {
-        return new Periodic(intervalNs, intervalNs, _ -> !parts.leads().getAsBoolean()
-                ? Periodic.DONE : check.get().exceptionally(failure -> {
+        return new PeriodicLoop(intervalNs, intervalNs, _ -> !parts.leads().getAsBoolean()
+                ? PeriodicLoop.DONE : check.get().exceptionally(failure -> {
                     LOG.warn("failed to check hash KV", "error", failure.getMessage());
                     return null;
                 }));

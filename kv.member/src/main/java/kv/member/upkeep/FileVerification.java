@@ -11,9 +11,9 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
-import kv.store.engine.RowCheck;
+import kv.store.engine.RowScrubber;
 import kv.store.mvcc.ReadView;
-import kv.store.wal.SegmentCheck;
+import kv.store.wal.SegmentScrubber;
 import kv.store.wal.WalDirectory;
 
 /// Scrubs a member's data and log: reads them again and again, slowly, to find damage before a
@@ -23,52 +23,53 @@ public final class FileVerification implements Loop {
 
     private static final Log LOG = Log.of(FileVerification.class);
     private static final int STEP_BYTES = 1 << 20;
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /// The delay of the first pass, because a member that has just started needs its disk to catch
     /// up.
     private static final long START_DELAY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int STEPS_PER_SAVE = 60;
 
     private final long intervalNs;
-    private final Parts parts;
-    private final VerificationFile position;
-    private final AtomicBoolean reading = new AtomicBoolean();
+    private final Dependencies dependencies;
+    private final VerificationPositionFile positionFile;
+    private final AtomicBoolean stepRunning = new AtomicBoolean();
     private long nextStepNs = Long.MAX_VALUE;
     private long nextPassNs;
     /// The pass in progress; null before its first step. Only the steps use this field and the
     /// next.
     private Pass pass;
-    private int steps;
-    private volatile boolean underWay;
-    private volatile Optional<String> damage = Optional.empty();
-    private volatile long finishedMs;
+    private int stepCount;
+    private volatile boolean passRunning;
+    private volatile Optional<String> logDamage = Optional.empty();
+    private volatile long finishedUnixMs;
 
     /// What the verification needs from the member.
     ///
     /// @param view returns the newest state
-    /// @param reads runs a step (its first argument) on a thread that may block. If the step is
-    ///     refused or has to be repeated, it runs the second argument
-    public record Parts(Supplier<ReadView> view, Path dataDirectory, WalDirectory log, Clock clock,
-            BiConsumer<Runnable, Runnable> reads) {
+    /// @param readRunner runs a step (its first argument) on a thread that may block. If the step
+    ///     is refused or has to be repeated, it runs the second argument
+    public record Dependencies(Supplier<ReadView> view, Path dataDirectory, WalDirectory log,
+            Clock clock, BiConsumer<Runnable, Runnable> readRunner) {
     }
 
-    private record Pass(RowCheck rows, SegmentCheck segments) {
+    private record Pass(RowScrubber rows, SegmentScrubber segments) {
     }
 
     /// @param intervalNs the time from the beginning of one pass over the files to that of the next
-    public FileVerification(long intervalNs, Parts parts, MetricRegistry metrics) {
+    public FileVerification(long intervalNs, Dependencies dependencies, MetricRegistry metrics) {
         this.intervalNs = intervalNs;
-        this.parts = parts;
-        position = new VerificationFile(parts.log().files(), parts.dataDirectory());
+        this.dependencies = dependencies;
+        positionFile = new VerificationPositionFile(dependencies.log().files(),
+                dependencies.dataDirectory());
         metrics.gauge("kvd_files_verified_timestamp_seconds", "When the latest verification of the"
-                + " files has ended; 0 before the first.", Map.of(), () -> finishedMs / 1e3);
+                + " files has ended; 0 before the first.", Map.of(), () -> finishedUnixMs / 1e3);
         metrics.gauge("kvd_log_damaged", "Whether the verification has found damage in the log.",
-                Map.of(), () -> damage.isPresent() ? 1 : 0);
+                Map.of(), () -> logDamage.isPresent() ? 1 : 0);
     }
 
     /// The damage in the log that the latest pass has found. Any thread.
-    public Optional<String> damage() {
-        return damage;
+    public Optional<String> logDamage() {
+        return logDamage;
     }
 
     @Override
@@ -80,13 +81,13 @@ public final class FileVerification implements Loop {
         if (nextStepNs - nowNs > 0) {
             return 0;
         }
-        if (!underWay && nextPassNs - nowNs <= 0) {
+        if (!passRunning && nextPassNs - nowNs <= 0) {
             nextPassNs = nowNs + intervalNs;
-            underWay = true;
+            passRunning = true;
         }
-        nextStepNs = underWay ? nowNs + PAUSE_NS : nextPassNs;
-        if (underWay && reading.compareAndSet(false, true)) {
-            parts.reads().accept(this::step, () -> reading.set(false));
+        nextStepNs = passRunning ? nowNs + STEP_INTERVAL_NS : nextPassNs;
+        if (passRunning && stepRunning.compareAndSet(false, true)) {
+            dependencies.readRunner().accept(this::step, () -> stepRunning.set(false));
         }
         return 0;
     }
@@ -97,32 +98,32 @@ public final class FileVerification implements Loop {
     }
 
     private void step() {
-        if (underWay) {
-            advance(parts.view().get());
+        if (passRunning) {
+            advance(dependencies.view().get());
         }
-        reading.set(false);
+        stepRunning.set(false);
     }
 
     private void advance(ReadView view) {
         if (pass == null) {
-            pass = new Pass(position.read().orElseGet(() -> new RowCheck(view.revision())),
-                    new SegmentCheck(parts.log()));
-            steps = 0;
+            pass = new Pass(positionFile.read().orElseGet(() -> new RowScrubber(view.revision())),
+                    new SegmentScrubber(dependencies.log()));
+            stepCount = 0;
         }
         if (!view.verify(pass.rows(), STEP_BYTES) && !pass.segments().step(STEP_BYTES)) {
-            finish();
-        } else if (++steps % STEPS_PER_SAVE == 0) {
-            position.write(pass.rows());
+            finishPass();
+        } else if (++stepCount % STEPS_PER_SAVE == 0) {
+            positionFile.write(pass.rows());
         }
     }
 
-    private void finish() {
-        position.delete();
-        damage = pass.segments().damage();
-        finishedMs = parts.clock().unixMs();
+    private void finishPass() {
+        positionFile.delete();
+        logDamage = pass.segments().damage();
+        finishedUnixMs = dependencies.clock().unixMs();
         pass = null;
-        underWay = false;
-        damage.ifPresentOrElse(
+        passRunning = false;
+        logDamage.ifPresentOrElse(
                 found -> LOG.warn("the log is damaged", "damage", found,
                         "next-step", "see Corruption checks in docs/maintenance.md"),
                 () -> LOG.info("verified the files"));

@@ -62,23 +62,25 @@ public final class PeerHashes {
     /// Collects the digests and hashes that all members hold from their compactions.
     ///
     /// @param own those of this member
-    CompletableFuture<List<HashWatch.Held>> askHeld(CompactionHashes own) {
+    CompletableFuture<List<DigestMonitor.MemberChecksums>> askHeld(CompactionHashes own) {
         return askHeld(own, _ -> true);
     }
 
     /// Like [#askHeld(CompactionHashes)], without the other learners.
-    CompletableFuture<List<HashWatch.Held>> askVoters(CompactionHashes own) {
+    CompletableFuture<List<DigestMonitor.MemberChecksums>> askVoters(CompactionHashes own) {
         return askHeld(own, member -> !member.learner() || member.id() == selfId);
     }
 
-    private CompletableFuture<List<HashWatch.Held>> askHeld(
+    private CompletableFuture<List<DigestMonitor.MemberChecksums>> askHeld(
             CompactionHashes own, Predicate<MemberRow> asked) {
         return all(membership.get().members().stream()
                 .filter(member -> !member.peerUrls().isEmpty()).filter(asked)
                 .map(member -> member.id() == selfId
-                        ? CompletableFuture.completedFuture(new HashWatch.Held(name(member),
+                        ? CompletableFuture.completedFuture(
+                                new DigestMonitor.MemberChecksums(name(member),
                                 own.comparable(), own.digests(), !member.learner(), false, false))
-                        : HeldHashes.ask(name(member), !member.learner(), at -> get(member, at)))
+                        : ChecksumPages.fetch(name(member), !member.learner(),
+                                at -> get(member, at)))
                 .toList());
     }
 

@@ -14,19 +14,19 @@
 /// members' hashes ([MemberHash]). [PeerHashes] fetches those of other members, and
 /// [CorruptionMonitor] schedules the checks. [CorruptionChecks] connects them to a member.
 ///
-/// kvd adds two that raise no alarm: [HashWatch] always compares the digests that members already
-/// hold ([HeldHashes]), and [FileVerification] reads the member's own files. [Integrity] creates
-/// both, and reports what they have found.
+/// kvd adds two that raise no alarm: [DigestMonitor] always compares the digests that members
+/// already hold ([ChecksumPages]), and [FileVerification] reads the member's own files.
+/// [IntegrityChecks] creates both, and reports what they have found.
 ///
-/// Every member also compares itself with the voters ([Witnesses]), at the same interval and before
-/// each snapshot for another member. If a majority of all voters, and at least two, agree on other
-/// data, its [Verdict] is *contradicted*: [Quarantine] lets no snapshot out, and [StepDown] gives
-/// up the leadership. A missing response is never evidence, so members that are down, run etcd or
-/// hold no common compaction block nothing. The verdict is stored ([VerdictFile]), because a
-/// restart loses the digests. It ends when a majority agrees at a later compaction, a snapshot
-/// replaces the state, the member is the only voter, or an operator trusts its data. Each member
-/// also remembers whom it has seen contradicted ([KnownVerdicts]), so that it can withdraw their
-/// snapshots from the backup when it leads.
+/// Every member also compares itself with the voters ([VoterChecksums]), at the same interval and
+/// before each snapshot for another member. If a majority of all voters, and at least two, agree on
+/// other data, its [DataVerdict] is *contradicted*: [DataQuarantine] lets no snapshot out, and
+/// [ContradictedStepDown] gives up the leadership. A missing response is never evidence, so members
+/// that are down, run etcd or hold no common compaction block nothing. The verdict is stored
+/// ([DataVerdictFile]), because a restart loses the digests. It ends when a majority agrees at a
+/// later compaction, a snapshot replaces the state, the member is the only voter, or an operator
+/// trusts its data. Each member also remembers whom it has seen contradicted ([KnownDataVerdicts]),
+/// so that it can withdraw their snapshots from the backup when it leads.
 ///
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
 /// release of kvd before 0.4, or has not responded since this one started, unless it was added and

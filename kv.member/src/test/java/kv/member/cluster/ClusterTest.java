@@ -96,7 +96,7 @@ class ClusterTest {
         apply(Kind.REMOVE, 1, new byte[0]);
         assertEquals(List.of(2L), reopened().membership().voters());
         assertEquals(List.of(member(2, false), member(3, true)),
-                MemberTables.listed(store.view().tables()).members());
+                MemberTables.listedMembers(store.view().tables()).members());
     }
 
     @Test

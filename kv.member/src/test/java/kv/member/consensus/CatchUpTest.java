@@ -37,7 +37,7 @@ class CatchUpTest {
 
         assertEquals(APPLIED, two.put("b").outcome());
 
-        assertEquals(List.of("a", "b"), two.applied());
+        assertEquals(List.of("a", "b"), two.appliedWrites());
         assertEquals(List.of("mark 2, release 2"), two.outputs.notes);
         assertEquals(3, two.log.firstIndex());
     }
@@ -47,7 +47,7 @@ class CatchUpTest {
     @Test
     void neitherASnapshotNorALaterEntryIsAcknowledgedBeforeItIsInstalled() {
         fallBehindTheLeadersLog();
-        two.machine.pause();
+        two.stateMachine.pause();
         cluster.tick(1);
         var next = new Entry(1, 3, EntryKind.NORMAL, Payload.EMPTY);
         one.put("b");
@@ -55,8 +55,8 @@ class CatchUpTest {
         assertEquals(1, progressOfTwo().match());
 
         cluster.drop(packet -> packet.to() == two.id);
-        two.machine.resume();
-        cluster.run();
+        two.stateMachine.resume();
+        cluster.runUntilIdle();
 
         assertEquals(3, progressOfTwo().match());
     }
@@ -68,7 +68,7 @@ class CatchUpTest {
 
         cluster.tick(1);
 
-        assertEquals(List.of(), two.applied());
+        assertEquals(List.of(), two.appliedWrites());
     }
 
     @Test
@@ -80,7 +80,7 @@ class CatchUpTest {
         cluster.heal();
         cluster.tick(1);
 
-        assertEquals(List.of("a"), two.applied());
+        assertEquals(List.of("a"), two.appliedWrites());
     }
 
     @Test
@@ -90,13 +90,13 @@ class CatchUpTest {
         two.receive(new Message.InstallSnapshot(2, 1, 1, new SnapshotMeta(1, 1, VOTERS)));
 
         assertEquals(List.of("ignore snapshot 1"), two.outputs.notes);
-        assertEquals(List.of("a"), two.applied());
+        assertEquals(List.of("a"), two.appliedWrites());
     }
 
     @Test
     void anOlderSnapshotIsDiscardedWhileANewerOneIsInstalled() {
         fallBehindTheLeadersLog();
-        two.machine.pause();
+        two.stateMachine.pause();
         cluster.tick(1);
 
         two.receive(new Message.InstallSnapshot(2, 1, 1, new SnapshotMeta(1, 1, VOTERS)));
@@ -109,14 +109,14 @@ class CatchUpTest {
     void theMemberListMayDifferFromRaftsOnlyWhileASnapshotIsInstalled() {
         var otherMembers = new RaftEvent.Listed(ConfState.ofVoters(1, 2));
         fallBehindTheLeadersLog();
-        two.machine.pause();
+        two.stateMachine.pause();
         cluster.tick(1);
-        two.tell(otherMembers);
+        two.sendEvent(otherMembers);
 
         three.outputs.diskStalled = true;
         one.put("b");
 
-        assertThrows(InvariantError.class, () -> three.tell(otherMembers));
+        assertThrows(InvariantError.class, () -> three.sendEvent(otherMembers));
     }
 
     /// A member campaigns only when it has applied all that is committed.
@@ -135,10 +135,10 @@ class CatchUpTest {
     void aSnapshotFailsOnlyTheMembersOwnWritesThatAreUnderWay() {
         fallBehindTheLeadersLog();
         cluster.drop(Packet::isProposal);
-        ScriptedWrite own = two.putOwn("own", 0);
+        ScriptedWrite own = two.putInternal("own", 0);
         ScriptedWrite ofClient = two.put("client");
         two.outputs.unreachable.add(one.id);
-        ScriptedWrite unsent = two.putOwn("unsent", 0);
+        ScriptedWrite unsent = two.putInternal("unsent", 0);
 
         cluster.tick(1);
 
@@ -162,7 +162,7 @@ class CatchUpTest {
     /// The first parts of a large entry reach the engine before the entry is reported as applied.
     @Test
     void theLogIsNotCutAtAnEntryThatIsNotReportedAsApplied() {
-        two.machine.pause();
+        two.stateMachine.pause();
         one.put("a");
 
         syncEngine(two, 2);
@@ -203,22 +203,22 @@ class CatchUpTest {
         cluster.heal();
         cluster.tick(1);
 
-        assertEquals(List.of("a", "b"), two.applied());
+        assertEquals(List.of("a", "b"), two.appliedWrites());
         assertEquals(List.of("load from 2"), one.outputs.notes);
     }
 
     @Test
     void committedEntriesThatWaitForApplyLeaveMemoryAndAreStillApplied() {
         two.log.limitBacklog(1 << 10);
-        two.machine.pause();
+        two.stateMachine.pause();
         one.put("a", 1 << 20);
         one.put("b", 1 << 20);
         assertEquals(0, two.log.heldBytes());
 
-        two.machine.resume();
-        cluster.run();
+        two.stateMachine.resume();
+        cluster.runUntilIdle();
 
-        assertEquals(List.of("a", "b"), two.applied());
+        assertEquals(List.of("a", "b"), two.appliedWrites());
     }
 
     @Test
@@ -226,7 +226,7 @@ class CatchUpTest {
         cluster.isolate(two);
         assertEquals(Status.Flow.REPLICATE, progressOfTwo().flow());
 
-        one.tell(new RaftEvent.Unreachable(two.id));
+        one.sendEvent(new RaftEvent.Unreachable(two.id));
 
         assertEquals(Status.Flow.PROBE, progressOfTwo().flow());
     }
@@ -242,7 +242,7 @@ class CatchUpTest {
         assertEquals(0, one.unreleasedPackets);
 
         two.outputs.diskStalled = false;
-        cluster.run();
+        cluster.runUntilIdle();
 
         assertEquals(0, two.unreleasedPackets);
     }
@@ -256,7 +256,7 @@ class CatchUpTest {
         cluster.tick(5);
 
         assertEquals(List.of("member 2 has lost its log"), one.outputs.notes);
-        assertEquals(List.of(), emptied.applied());
+        assertEquals(List.of(), emptied.appliedWrites());
     }
 
     /// Makes member 2 miss entry 2, which the leader has compacted out of its log.
@@ -268,7 +268,8 @@ class CatchUpTest {
     }
 
     private void syncEngine(ScriptedMember member, long index) {
-        member.tell(new RaftEvent.Synced(new SnapshotMeta(index, 1, VOTERS), 0, Long.MAX_VALUE));
+        member.sendEvent(
+                new RaftEvent.Synced(new SnapshotMeta(index, 1, VOTERS), 0, Long.MAX_VALUE));
     }
 
     private Status.Peer progressOfTwo() {

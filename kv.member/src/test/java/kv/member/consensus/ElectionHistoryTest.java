@@ -20,7 +20,7 @@ class ElectionHistoryTest {
     private String elect(long term, long leader) {
         elections.onLeaderKnown(view(term, leader), 10, 100);
         ElectionHistory.Election last = elections.latest().getLast();
-        return last.cause() + " " + last.before() + " " + last.leaderlessNs();
+        return last.cause() + " " + last.previousLeader() + " " + last.leaderlessNs();
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class FailoverTest {
 
     /// The time between the campaigns of two voters.
-    private static final long TURN_NS = TICK_NS / 5;
+    private static final long CAMPAIGN_SLOT_NS = TICK_NS / 5;
 
     private final ScriptedCluster cluster = new ScriptedCluster(3);
     private final ScriptedMember one = cluster.member(1);
@@ -39,14 +39,15 @@ class FailoverTest {
     @Test
     void theVoterWithTheLowestIdCampaignsFirstWhenTheLeaderHasExited() {
         exitLeader();
-        assertEquals(cluster.nowNs() + TURN_NS / 4, two.loop.nextDeadlineNs());
-        assertEquals(cluster.nowNs() + TURN_NS / 4 + TURN_NS, three.loop.nextDeadlineNs());
+        assertEquals(cluster.nowNs() + CAMPAIGN_SLOT_NS / 4, two.loop.nextDeadlineNs());
+        assertEquals(cluster.nowNs() + CAMPAIGN_SLOT_NS / 4 + CAMPAIGN_SLOT_NS,
+                three.loop.nextDeadlineNs());
 
-        cluster.pass(TURN_NS / 4);
+        cluster.advanceClock(CAMPAIGN_SLOT_NS / 4);
 
         assertTrue(two.loop.view().leads());
-        assertEquals(new Election(cluster.nowNs(), 2, two.id, one.id, EventCause.GONE, TURN_NS / 4),
-                three.loop.elections().latest().getLast());
+        assertEquals(new Election(cluster.nowNs(), 2, two.id, one.id, EventCause.GONE,
+                CAMPAIGN_SLOT_NS / 4), three.loop.elections().latest().getLast());
     }
 
     @Test
@@ -56,40 +57,40 @@ class FailoverTest {
         cluster.heal();
         exitLeader();
 
-        cluster.pass(TURN_NS / 4);
-        cluster.pass(TURN_NS);
+        cluster.advanceClock(CAMPAIGN_SLOT_NS / 4);
+        cluster.advanceClock(CAMPAIGN_SLOT_NS);
 
         assertTrue(three.loop.view().leads());
-        assertEquals(List.of("a"), two.applied());
+        assertEquals(List.of("a"), two.appliedWrites());
     }
 
     @Test
     void aFalseReportOfAnExitDeposesNoLeader() {
-        two.tell(new RaftEvent.Gone(one.id));
-        cluster.pass(TURN_NS);
+        two.sendEvent(new RaftEvent.Gone(one.id));
+        cluster.advanceClock(CAMPAIGN_SLOT_NS);
         cluster.tick(1);
-        int asked = preVotes();
+        int asked = preVoteCount();
 
         cluster.tick(3 * ELECTION_TICKS);
 
         assertEquals(new RaftView(1, one.id, SoftState.RoleKind.FOLLOWER), two.loop.view());
-        assertEquals(cluster.nowNs() - TURN_NS + TICK_NS, two.loop.nextDeadlineNs());
-        assertEquals(asked, preVotes(), "the first heartbeat has ended the attempt");
+        assertEquals(cluster.nowNs() - CAMPAIGN_SLOT_NS + TICK_NS, two.loop.nextDeadlineNs());
+        assertEquals(asked, preVoteCount(), "the first heartbeat has ended the attempt");
     }
 
     @Test
     void aVoterAsksOnceATickAndOnlyUntilTheUsualTimeoutTakesOver() {
         cluster.isolate(two);
-        two.tell(new RaftEvent.Gone(one.id));
-        cluster.pass(TURN_NS);
-        cluster.pass(TURN_NS);
-        assertEquals(2, preVotes());
+        two.sendEvent(new RaftEvent.Gone(one.id));
+        cluster.advanceClock(CAMPAIGN_SLOT_NS);
+        cluster.advanceClock(CAMPAIGN_SLOT_NS);
+        assertEquals(2, preVoteCount());
 
         cluster.tick(2 * ELECTION_TICKS);
-        int asked = preVotes();
+        int asked = preVoteCount();
         cluster.tick(ELECTION_TICKS);
 
-        assertTrue(preVotes() - asked < ELECTION_TICKS);
+        assertTrue(preVoteCount() - asked < ELECTION_TICKS);
     }
 
     @Test
@@ -99,7 +100,7 @@ class FailoverTest {
         three.receive(new Message.Vote(three.id, two.id, 2, new EntryId(1, 1), false));
         cluster.isolate(three);
 
-        cluster.pass(2 * TURN_NS);
+        cluster.advanceClock(2 * CAMPAIGN_SLOT_NS);
 
         assertTrue(cluster.sent(Message.PreVote.class).stream()
                 .noneMatch(packet -> packet.from() == three.id));
@@ -181,7 +182,7 @@ class FailoverTest {
 
         writes.forEach(write -> assertEquals(APPLIED, write.outcome()));
         assertEquals(List.of("a", "b", "c", "learner 4"),
-                three.applied().stream().sorted().toList());
+                three.appliedWrites().stream().sorted().toList());
     }
 
     /// If the membership change were held as a command, it would be appended as one, and change no
@@ -242,13 +243,13 @@ class FailoverTest {
     @Test
     void aStartingMemberThatKnowsNoLeaderShortensItsFirstTimeout() {
         cluster.isolate(one);
-        two.tell(new RaftEvent.Gone(one.id));
+        two.sendEvent(new RaftEvent.Gone(one.id));
 
-        two.tell(new RaftEvent.AdvanceTicks(ELECTION_TICKS + 3));
-        assertEquals(0, preVotes());
-        two.tell(new RaftEvent.AdvanceTicks(1));
+        two.sendEvent(new RaftEvent.AdvanceTicks(ELECTION_TICKS + 3));
+        assertEquals(0, preVoteCount());
+        two.sendEvent(new RaftEvent.AdvanceTicks(1));
 
-        assertEquals(2, preVotes());
+        assertEquals(2, preVoteCount());
     }
 
     @Test
@@ -258,7 +259,7 @@ class FailoverTest {
 
         cluster.tick(1);
 
-        assertEquals(new LeaderContact.Heard(cluster.nowNs(), 8, 1),
+        assertEquals(new LeaderContact.LastHeard(cluster.nowNs(), 8, 1),
                 two.loop.state().contact().latest());
     }
 
@@ -267,7 +268,7 @@ class FailoverTest {
         cluster.tick(3 * ELECTION_TICKS);
 
         for (ScriptedMember member : List.of(one, two)) {
-            assertEquals(new LeaderContact.Heard(cluster.nowNs(), 1, 1),
+            assertEquals(new LeaderContact.LastHeard(cluster.nowNs(), 1, 1),
                     member.loop.state().contact().latest());
         }
         assertEquals(Optional.empty(), one.loop.state().contact().recentlyFollowed());
@@ -279,9 +280,9 @@ class FailoverTest {
         ScriptedMember started = cluster.restartEmpty(two.id);
         assertFalse(started.loop.state().alone());
 
-        cluster.run();
+        cluster.runUntilIdle();
 
-        assertEquals(0, preVotes());
+        assertEquals(0, preVoteCount());
         assertEquals(cluster.nowNs() + TICK_NS, started.loop.nextDeadlineNs());
         assertEquals(List.of(true, false),
                 List.of(one.loop.campaignsAtStart(), started.loop.campaignsAtStart()));
@@ -303,11 +304,11 @@ class FailoverTest {
     /// The other members may not know of the member's removal, and then need its vote.
     @Test
     void aRemovedMemberThatKnowsNoLeaderDoesNotStopYet() {
-        two.tell(new RaftEvent.Gone(one.id));
-        two.tell(new RaftEvent.Removed(() -> outcomes.add(true)));
+        two.sendEvent(new RaftEvent.Gone(one.id));
+        two.sendEvent(new RaftEvent.Removed(() -> outcomes.add(true)));
         assertEquals(List.of(), outcomes);
 
-        three.tell(new RaftEvent.Removed(() -> outcomes.add(true)));
+        three.sendEvent(new RaftEvent.Removed(() -> outcomes.add(true)));
         cluster.tick(1);
 
         assertEquals(List.of(true), outcomes, "one that knows its leader stops, once");
@@ -336,7 +337,7 @@ class FailoverTest {
         setOtherDisksStalled(true);
         cluster.tick(ELECTION_TICKS + 7);
         setOtherDisksStalled(false);
-        cluster.run();
+        cluster.runUntilIdle();
 
         assertEquals(List.of(), cluster.sent(Message.TimeoutNow.class));
     }
@@ -345,7 +346,7 @@ class FailoverTest {
     void aWriteThatArrivesDuringAFailingTransferOfAStalledLeaderIsAppendedAfterIt() {
         cluster.drop(packet -> packet.is(Message.TimeoutNow.class));
         requestTransfer(three, 1);
-        cluster.tick((int) (HeldProposals.OVERTIME_NS / TICK_NS) + 1);
+        cluster.tick((int) (HeldProposals.GRACE_PERIOD_NS / TICK_NS) + 1);
         stallLeaderBehindTheOthers();
         cluster.tick(ELECTION_TICKS + 6);
         ScriptedWrite write = two.put("b");
@@ -378,9 +379,9 @@ class FailoverTest {
                 List.of(CommandPayload.of(ScriptedMember.command("a", 3 << 20).build())));
         IntStream.range(0, 3).forEach(_ -> one.enqueue(large));
 
-        cluster.run();
+        cluster.runUntilIdle();
 
-        assertEquals(List.of("a", "a", "a"), one.applied());
+        assertEquals(List.of("a", "a", "a"), one.appliedWrites());
     }
 
     @Test
@@ -389,7 +390,7 @@ class FailoverTest {
         requestTransfer(three, 1);
         one.receive(new Message.Propose(one.id, two.id, List.of(Proposal.normal(
                 CommandPayload.ofBytes(new byte[(int) HeldProposals.MAX_BYTES])))));
-        cluster.pass(HeldProposals.OVERTIME_NS + TICK_NS);
+        cluster.advanceClock(HeldProposals.GRACE_PERIOD_NS + TICK_NS);
         cluster.tick(ELECTION_TICKS);
 
         assertEquals(APPLIED, two.put("a").outcome());
@@ -404,22 +405,22 @@ class FailoverTest {
 
         cluster.tick(ELECTION_TICKS + 1);
 
-        assertEquals(List.of(), one.applied());
+        assertEquals(List.of(), one.appliedWrites());
     }
 
     /// The write's client may have given up and written again by the time that there is a leader.
     @Test
     void aWriteWithoutATermIsNotHeldLongAfterATransfer() {
         requestTransfer(three, 1);
-        cluster.pass(HeldProposals.OVERTIME_NS + TICK_NS);
-        one.tell(new RaftEvent.Gone(three.id));
+        cluster.advanceClock(HeldProposals.GRACE_PERIOD_NS + TICK_NS);
+        one.sendEvent(new RaftEvent.Gone(three.id));
         one.loop.tell(new RaftEvent.Received(new Message.Propose(one.id, two.id, List.of(
                 Proposal.normal(CommandPayload.of(ScriptedMember.command("a", 0).build())))),
                 () -> { }));
 
         one.receive(new Message.Heartbeat(one.id, three.id, 2, 0, Context.EMPTY));
 
-        assertEquals(List.of(), three.applied());
+        assertEquals(List.of(), three.appliedWrites());
     }
 
     private void stallLeaderBehindTheOthers() {
@@ -438,18 +439,18 @@ class FailoverTest {
         cluster.tick(2);
     }
 
-    private int preVotes() {
+    private int preVoteCount() {
         return cluster.sent(Message.PreVote.class).size();
     }
 
     private void exitLeader() {
         cluster.isolate(one);
-        two.tell(new RaftEvent.Gone(one.id));
-        three.tell(new RaftEvent.Gone(one.id));
+        two.sendEvent(new RaftEvent.Gone(one.id));
+        three.sendEvent(new RaftEvent.Gone(one.id));
     }
 
     private void requestTransfer(ScriptedMember target, int timeoutTicks) {
-        one.tell(new RaftEvent.MoveLeader(target.id, cluster.nowNs() + timeoutTicks * TICK_NS,
+        one.sendEvent(new RaftEvent.MoveLeader(target.id, cluster.nowNs() + timeoutTicks * TICK_NS,
                 Runnable::run, outcomes::add));
     }
 }

@@ -12,7 +12,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.audit.Audit;
+import kv.member.call.audit.AuditRecorder;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.MemberPrograms;
@@ -26,7 +26,7 @@ import kv.member.consensus.command.SlowRequests;
 import kv.member.loop.Wakeup;
 import kv.member.service.auth.token.SimpleTokens;
 import kv.member.service.lease.expiry.LeaderGate;
-import kv.member.service.lease.expiry.LeaderProposals;
+import kv.member.service.lease.expiry.LeaderLeaseProposer;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.raft.model.Entry;
@@ -36,7 +36,7 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import org.junit.jupiter.api.Test;
 
-/// What the lease loop learns of real consensus through its [LeaderProposals].
+/// What the lease loop learns of real consensus through its [LeaderLeaseProposer].
 class LeaseExpiryGateTest {
 
     private final ScriptedCluster cluster = new ScriptedCluster(3);
@@ -51,8 +51,8 @@ class LeaseExpiryGateTest {
             new CommandMeter(metrics, new RequestMeters(cluster, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
             _ -> { }, Wakeup.NONE, Wakeup.NONE);
-    private final LeaderGate gate = new LeaderProposals(one.proposer,
-            () -> MemberPrograms.KVD_ALONE, new Audit("m", true, 1 << 20, cluster, metrics),
+    private final LeaderGate gate = new LeaderLeaseProposer(one.proposer,
+            () -> MemberPrograms.KVD_ALONE, new AuditRecorder("m", true, 1 << 20, cluster, metrics),
             one.loop.state(), apply, store::view);
 
     /// Until an entry of the leader's term is applied, lease revocations of earlier leaders may

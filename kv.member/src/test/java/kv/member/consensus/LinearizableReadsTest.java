@@ -23,13 +23,13 @@ class LinearizableReadsTest {
 
     @Test
     void aReadAtAFollowerWaitsUntilThatHasAppliedTheLatestWrite() {
-        two.machine.pause();
+        two.stateMachine.pause();
         one.put("a");
         Read read = read(two);
         assertEquals(List.of(), read.results);
 
-        two.machine.resume();
-        cluster.run();
+        two.stateMachine.resume();
+        cluster.runUntilIdle();
 
         assertEquals(List.of("[a]"), read.results);
     }
@@ -54,13 +54,13 @@ class LinearizableReadsTest {
     void aLateResponseDoesNotConfirmAReadThatArrivedAfterItsRequest() {
         cluster.delay(packet -> packet.is(Message.ReadIndexResponse.class));
         read(two);
-        two.machine.pause();
+        two.stateMachine.pause();
         one.put("a");
         Read later = read(two);
 
         cluster.deliverDelayed();
-        two.machine.resume();
-        cluster.run();
+        two.stateMachine.resume();
+        cluster.runUntilIdle();
 
         assertEquals(List.of("[a]"), later.results);
     }
@@ -133,7 +133,7 @@ class LinearizableReadsTest {
     private Read read(ScriptedMember member) {
         var read = new Read(member);
         member.loop.read(read);
-        cluster.run();
+        cluster.runUntilIdle();
         return read;
     }
 
@@ -162,7 +162,7 @@ class LinearizableReadsTest {
 
         @Override
         public void run() {
-            results.add(member.applied().toString());
+            results.add(member.appliedWrites().toString());
         }
 
         @Override

@@ -41,7 +41,7 @@ class ProposalOutcomesTest {
         write.assertFailedWith(ErrorCode.TIMEOUT);
         assertEquals(1, two.loop.state().proposalsFailed());
         assertEquals(0, two.registry.budget().usedBytes());
-        assertEquals(List.of(), one.applied());
+        assertEquals(List.of(), one.appliedWrites());
     }
 
     @Test
@@ -51,7 +51,7 @@ class ProposalOutcomesTest {
         assertEquals(WAITING, write.outcome());
 
         two.outputs.unreachable.clear();
-        cluster.run();
+        cluster.runUntilIdle();
 
         assertEquals(APPLIED, write.outcome());
     }
@@ -59,27 +59,27 @@ class ProposalOutcomesTest {
     @Test
     void aWriteIsNotSentAfterItsTimeoutEvenBeforeTheNextTick() {
         two.outputs.unreachable.add(one.id);
-        cluster.pass(TICK_NS / 2);
+        cluster.advanceClock(TICK_NS / 2);
         ScriptedWrite write = two.put("a");
-        cluster.pass(TICK_NS / 2);
+        cluster.advanceClock(TICK_NS / 2);
         cluster.tick(ScriptedMember.TIMEOUT_TICKS - 1);
 
         two.outputs.unreachable.clear();
-        cluster.pass(TICK_NS / 2);
+        cluster.advanceClock(TICK_NS / 2);
 
         assertEquals("context deadline exceeded", write.outcome());
-        assertEquals(List.of(), one.applied());
+        assertEquals(List.of(), one.appliedWrites());
     }
 
     /// Behind long entries, each attempt to revoke a lease could time out before it is applied.
     @Test
     void aWriteForOneLeadersTermHasNoTimeLimit() {
-        one.machine.pause();
-        ScriptedWrite write = one.putOwn("a", 1);
+        one.stateMachine.pause();
+        ScriptedWrite write = one.putInternal("a", 1);
         cluster.tick(2 * ScriptedMember.TIMEOUT_TICKS);
 
-        one.machine.resume();
-        cluster.run();
+        one.stateMachine.resume();
+        cluster.runUntilIdle();
 
         assertEquals(APPLIED, write.outcome());
     }
@@ -97,7 +97,7 @@ class ProposalOutcomesTest {
         leader.addLearner(4);
         limited.deliverDelayed();
 
-        assertEquals(List.of("a", "learner 4"), leader.applied());
+        assertEquals(List.of("a", "learner 4"), leader.appliedWrites());
     }
 
     @Test
@@ -105,12 +105,12 @@ class ProposalOutcomesTest {
         one.put("a");
         cluster.isolate(two);
         ScriptedWrite write = two.put("b");
-        assertEquals(1, two.outputs.writtenCommit);
+        assertEquals(1, two.outputs.writtenCommitIndex);
 
         two.loop.onClose();
 
         write.assertFailedWith(ErrorCode.STOPPED);
-        assertEquals(2, two.outputs.writtenCommit);
+        assertEquals(2, two.outputs.writtenCommitIndex);
     }
 
     @Test
@@ -119,33 +119,33 @@ class ProposalOutcomesTest {
 
         cluster.tick(1);
 
-        assertEquals(2, two.outputs.writtenCommit);
+        assertEquals(2, two.outputs.writtenCommitIndex);
     }
 
     @Test
     void aChangeOfMembersStartsAsSoonAsTheOneBeforeIsApplied() {
-        one.machine.pause();
+        one.stateMachine.pause();
         one.addLearner(4);
         one.addLearner(5);
         assertTrue(one.isWokenBy(new RaftEvent.Applied(1)));
 
-        one.machine.resume();
-        cluster.run();
+        one.stateMachine.resume();
+        cluster.runUntilIdle();
 
-        assertEquals(List.of("learner 4", "learner 5"), two.applied());
+        assertEquals(List.of("learner 4", "learner 5"), two.appliedWrites());
         assertFalse(one.isWokenBy(new RaftEvent.Applied(3)));
     }
 
     @Test
     void aLargeWriteThatWaitsForTheEngineStartsBeforeTheNextTick() {
-        one.machine.engineBehind = true;
+        one.stateMachine.engineBehind = true;
         ScriptedWrite write = one.put("a", 5_000);
         assertEquals(WAITING, write.outcome());
         long waitNs = one.loop.nextDeadlineNs() - cluster.nowNs();
         assertTrue(waitNs > 0 && waitNs < TICK_NS);
 
-        one.machine.engineBehind = false;
-        cluster.pass(waitNs);
+        one.stateMachine.engineBehind = false;
+        cluster.advanceClock(waitNs);
 
         assertEquals(APPLIED, write.outcome());
         assertEquals(cluster.nowNs() - waitNs + TICK_NS, one.loop.nextDeadlineNs());
@@ -154,24 +154,24 @@ class ProposalOutcomesTest {
     @Test
     void messagesAndProposalsAlwaysWakeTheLoop() {
         assertTrue(two.isWokenBy(new RaftEvent.Unreachable(one.id)));
-        int before = two.wakeups;
+        int before = two.wakeupCount;
 
         two.proposer.proposeInternal(
                 Runnable::run, ScriptedMember.command("a", 0), PendingProposal.Waiter.NONE);
 
-        assertTrue(two.wakeups > before);
+        assertTrue(two.wakeupCount > before);
     }
 
     @Test
     void aWriteThatHasItsResultWhileItWaitsIsNeverSent() {
         two.outputs.unreachable.add(one.id);
-        two.putOwn("a", 0);
+        two.putInternal("a", 0);
         two.registry.takeAll();
 
         two.outputs.unreachable.clear();
-        cluster.run();
+        cluster.runUntilIdle();
 
-        assertEquals(List.of(), one.applied());
+        assertEquals(List.of(), one.appliedWrites());
     }
 
     @Test
@@ -187,7 +187,7 @@ class ProposalOutcomesTest {
     /// queued.
     @Test
     void aReportThatArrivesAtTheEndOfATurnCausesAnother() {
-        one.tell(new RaftEvent.MoveLeader(9, cluster.nowNs() + 1, Runnable::run,
+        one.sendEvent(new RaftEvent.MoveLeader(9, cluster.nowNs() + 1, Runnable::run,
                 _ -> one.loop.tell(new RaftEvent.Applied(1))));
 
         assertTrue(one.loop.doWork(cluster.nowNs() + 1) > 0);

@@ -41,7 +41,7 @@ class ProposalQueueTest {
     }
 
     private List<PendingProposal> batch() {
-        queue.collect(nowNs);
+        queue.collectArrived(nowNs);
         return queue.takeCommands(nowNs);
     }
 
@@ -104,7 +104,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.forEach(PendingProposal::claim);
-        queue.sweep();
+        queue.removeTimedOut();
         nowNs += 600 * MS;
         assertEquals(1, batch().size());
         batch();
@@ -135,7 +135,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.subList(0, 2).forEach(PendingProposal::claim);
-        queue.sweep();
+        queue.removeTimedOut();
 
         assertEquals(flood.subList(2, 3), batch());
     }
@@ -149,8 +149,8 @@ class ProposalQueueTest {
 
         assertEquals(List.of(), batch());
         assertTrue(queue.awaitsApply());
-        assertEquals(changes.subList(0, 1), queue.takeChange());
-        assertEquals(changes.subList(1, 2), queue.takeChange());
+        assertEquals(changes.subList(0, 1), queue.takeConfChange());
+        assertEquals(changes.subList(1, 2), queue.takeConfChange());
     }
 
     @Test

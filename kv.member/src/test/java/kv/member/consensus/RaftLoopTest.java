@@ -134,7 +134,7 @@ class RaftLoopTest {
         assertEquals(2 * 5 * ELECTION_TICKS, outside.sent(Heartbeat.class).size());
 
         outside.diskWorks = true;
-        outside.report(loop);
+        outside.reportPersisted(loop);
         tickInSilence(2 * ELECTION_TICKS);
         assertFalse(loop.view().leads());
     }
@@ -165,7 +165,7 @@ class RaftLoopTest {
         assertEquals(List.of(), outside.sent(Message.PreVote.class));
 
         outside.diskWorks = true;
-        outside.report(loop);
+        outside.reportPersisted(loop);
         tickInSilence(1);
         assertEquals(2, outside.sent(Message.PreVote.class).size());
         tickInSilence(ELECTION_TICKS);
@@ -244,7 +244,7 @@ class RaftLoopTest {
         turn();
         assertTrue(outside.sent(AppendResponse.class).isEmpty());
         outside.diskWorks = true;
-        outside.report(loop);
+        outside.reportPersisted(loop);
         turn();
         assertEquals(List.of(AppendResponse.accept(2, 1, 1, 1)),
                 outside.sent(AppendResponse.class));
@@ -302,13 +302,13 @@ class RaftLoopTest {
         leadAndApplyFirstEntry();
         outside.diskWorks = false;
         propose(1, 100 * TICK_NS);
-        assertFalse(wakes(new RaftEvent.Persisted(outside.written)));
+        assertFalse(wakes(new RaftEvent.Persisted(outside.writtenSequence)));
         receive(AppendResponse.accept(1, 2, 1, 2));
         assertEquals(2, outside.applied.getLast().index());
 
         propose(2, 100 * TICK_NS);
         receive(AppendResponse.accept(1, 2, 1, 3));
-        assertTrue(wakes(new RaftEvent.Persisted(outside.written)));
+        assertTrue(wakes(new RaftEvent.Persisted(outside.writtenSequence)));
         turn();
         assertEquals(3, outside.applied.getLast().index());
     }
@@ -318,7 +318,7 @@ class RaftLoopTest {
         lead(1);
         outside.diskWorks = false;
         propose(1, 100 * TICK_NS);
-        assertTrue(wakes(new RaftEvent.Persisted(outside.written)));
+        assertTrue(wakes(new RaftEvent.Persisted(outside.writtenSequence)));
     }
 
     @Test
@@ -424,7 +424,7 @@ class RaftLoopTest {
         loop.tell(new RaftEvent.Received(
                 new Append(1, 2, 1, change.id(), List.of(later), 2), RaftLoopTest::nothing));
         turn();
-        assertEquals(1, outside.syncedCommit);
+        assertEquals(1, outside.syncedCommitIndex);
         assertEquals(List.of(), outside.applied);
 
         loop.tell(new RaftEvent.CommitDurable(1));
@@ -535,7 +535,7 @@ class RaftLoopTest {
         receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
         receive(new Message.Vote(1, 3, 3, new EntryId(1, 1), true));
         forward(2, 2);
-        nowNs += 100 * TICK_NS + HeldProposals.OVERTIME_NS;
+        nowNs += 100 * TICK_NS + HeldProposals.GRACE_PERIOD_NS;
         turn();
         receive(new Heartbeat(1, 3, 3, 0, Context.EMPTY));
         assertEquals(List.of((int) HeldProposals.MAX_BYTES), forwardedSizes());
@@ -763,7 +763,7 @@ class RaftLoopTest {
 
     private void turn() {
         while (loop.doWork(nowNs) > 0) {
-            outside.report(loop);
+            outside.reportPersisted(loop);
         }
     }
 

@@ -17,16 +17,16 @@ final class RecordedOutputs implements RaftOutputs {
     final List<Entry> applied = new ArrayList<>();
     final List<TermProposal> forwarded = new ArrayList<>();
     boolean takesTermProposals;
-    long syncedCommit;
+    long syncedCommitIndex;
     boolean diskWorks = true;
-    long written;
-    private long reported;
+    long writtenSequence;
+    private long reportedSequence;
 
     /// Reports the writes as durable, unless the disk is stalled.
-    void report(RaftLoop loop) {
-        if (diskWorks && written > reported) {
-            reported = written;
-            loop.tell(new RaftEvent.Persisted(written));
+    void reportPersisted(RaftLoop loop) {
+        if (diskWorks && writtenSequence > reportedSequence) {
+            reportedSequence = writtenSequence;
+            loop.tell(new RaftEvent.Persisted(writtenSequence));
         }
     }
 
@@ -36,12 +36,12 @@ final class RecordedOutputs implements RaftOutputs {
 
     @Override
     public void write(Ready.Persist write) {
-        written = write.sequence();
+        writtenSequence = write.sequence();
     }
 
     @Override
     public void syncCommit(HardState state) {
-        syncedCommit = state.commit();
+        syncedCommitIndex = state.commit();
     }
 
     @Override

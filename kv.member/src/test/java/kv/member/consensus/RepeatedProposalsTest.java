@@ -46,7 +46,7 @@ class RepeatedProposalsTest {
         one.compactLog();
         cluster.heal();
         cluster.tick(1);
-        assertEquals(ONCE, two.applied(), "from the snapshot, which tells no client");
+        assertEquals(ONCE, two.appliedWrites(), "from the snapshot, which tells no client");
 
         cluster.elect(three);
 
@@ -96,7 +96,7 @@ class RepeatedProposalsTest {
     @Test
     void aTermProposalThatWaitsForATransferIsNotPassedOn() {
         cluster.delay(packet -> packet.is(Message.TimeoutNow.class));
-        one.tell(new RaftEvent.MoveLeader(three.id, cluster.nowNs() + ScriptedCluster.TICK_NS,
+        one.sendEvent(new RaftEvent.MoveLeader(three.id, cluster.nowNs() + ScriptedCluster.TICK_NS,
                 Runnable::run, _ -> { }));
         assertEquals(WAITING, two.put("a").outcome());
 
@@ -122,14 +122,14 @@ class RepeatedProposalsTest {
     /// Neither a new leader nor an entry of the old term proves that the write is lost.
     @Test
     void aWriteIsNotRepeatedBeforeAnEntryOfALaterTermIsApplied() {
-        two.machine.pause();
+        two.stateMachine.pause();
         one.put("before");
         ScriptedWrite write = two.put("a");
         cluster.elect(three);
-        two.machine.appliesUpTo++;
+        two.stateMachine.applyLimitIndex++;
         cluster.tick(1);
 
-        two.machine.resume();
+        two.stateMachine.resume();
 
         assertAllApply(List.of("before", "a"));
         assertEquals(APPLIED, write.outcome());
@@ -137,13 +137,13 @@ class RepeatedProposalsTest {
 
     @Test
     void aWriteToTheNewLeaderIsNotRepeatedWhenItsFirstEntryIsApplied() {
-        two.machine.pause();
+        two.stateMachine.pause();
         cluster.elect(three);
         two.put("a");
-        two.machine.appliesUpTo++;
+        two.stateMachine.applyLimitIndex++;
         cluster.tick(1);
 
-        two.machine.resume();
+        two.stateMachine.resume();
 
         assertAllApply(ONCE);
     }
@@ -189,7 +189,7 @@ class RepeatedProposalsTest {
     void aWriteWhoseDeadlineHasPassedIsNotRepeatedAfterItsClientsNextWrite() {
         cluster.isolate(one);
         ScriptedWrite write = two.put("old", 0, ClientCall.until(cluster.nowNs() + 1));
-        cluster.pass(1);
+        cluster.advanceClock(1);
 
         electThreeWhichWritesFirst();
 
@@ -201,7 +201,7 @@ class RepeatedProposalsTest {
     @Test
     void aWriteOfTheMemberItselfIsNotRepeatedAfterAClientsWrite() {
         cluster.isolate(one);
-        ScriptedWrite write = two.putOwn("old", 0);
+        ScriptedWrite write = two.putInternal("old", 0);
 
         electThreeWhichWritesFirst();
 
@@ -221,7 +221,7 @@ class RepeatedProposalsTest {
 
     @Test
     void aCleanUpWaitsUntilALeaderIsKnown() {
-        two.tell(new RaftEvent.Gone(one.id));
+        two.sendEvent(new RaftEvent.Gone(one.id));
         ScriptedWrite cleanUp = two.put("a", 0, new CleanUp());
 
         assertAllApply(ONCE);
@@ -245,11 +245,11 @@ class RepeatedProposalsTest {
         two.outputs.unreachable.add(one.id);
         ScriptedWrite cleanUp = two.put("clean-up", 0, new CleanUp());
         two.put("of a client");
-        two.putOwn("own", 0);
+        two.putInternal("own", 0);
         cluster.tick(1);
 
         two.outputs.unreachable.clear();
-        cluster.run();
+        cluster.runUntilIdle();
 
         assertAllApply(List.of("of a client", "own"));
         cleanUp.assertFailedWith(ErrorCode.TIMEOUT);
@@ -260,7 +260,7 @@ class RepeatedProposalsTest {
     void aWriteForOneLeadersTermIsNotSentToTheNextLeader() {
         cluster.elect(three);
 
-        ScriptedWrite write = one.putOwn("a", 1);
+        ScriptedWrite write = one.putInternal("a", 1);
 
         assertAllApply(List.of());
         write.assertFailedWith(ErrorCode.LEADER_CHANGED);
@@ -271,8 +271,8 @@ class RepeatedProposalsTest {
         cluster.elect(three);
         cluster.elect(one);
 
-        one.putOwn("old", 1);
-        one.putOwn("new", 3);
+        one.putInternal("old", 1);
+        one.putInternal("new", 3);
 
         assertAllApply(List.of("new"));
     }
@@ -283,7 +283,7 @@ class RepeatedProposalsTest {
         List<String> keys = IntStream.range(0, 40).mapToObj(String::valueOf).toList();
         for (String key : keys) {
             one.put(key);
-            cluster.pass(1);
+            cluster.advanceClock(1);
         }
 
         cluster.elect(three);
@@ -292,17 +292,17 @@ class RepeatedProposalsTest {
     }
 
     private void electThreeWhichWritesFirst() {
-        two.machine.pause();
+        two.stateMachine.pause();
         cluster.elect(three);
         assertEquals(APPLIED, three.put("new").outcome());
-        two.machine.resume();
+        two.stateMachine.resume();
     }
 
     private void assertAllApply(List<String> writes) {
         cluster.heal();
         cluster.tick(ScriptedCluster.ELECTION_TICKS);
         assertEquals(List.of(writes, writes, writes),
-                List.of(one.applied(), two.applied(), three.applied()));
+                List.of(one.appliedWrites(), two.appliedWrites(), three.appliedWrites()));
     }
 
     private static final class CleanUp implements CleanUpCall {

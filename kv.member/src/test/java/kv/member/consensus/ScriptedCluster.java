@@ -17,11 +17,11 @@ import kv.raft.model.Message;
 import kv.raft.model.RaftConfig;
 
 /// A few real raft loops on one thread, with a clock and a network that the test controls. Nothing
-/// happens by chance, and time passes only in [#tick] and [#pass].
+/// happens by chance, and time passes only in [#tick] and [#advanceClock].
 ///
-/// Each action of the test ends with [#run]: all that is not dropped, delayed, stalled or paused
-/// takes place at once. At the start, member 1 leads term 1 and all members have applied its first
-/// entry.
+/// Each action of the test ends with [#runUntilIdle]: all that is not dropped, delayed, stalled or
+/// paused takes place at once. At the start, member 1 leads term 1 and all members have applied its
+/// first entry.
 final class ScriptedCluster implements Clock {
 
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -59,7 +59,7 @@ final class ScriptedCluster implements Clock {
             members.put(id, new ScriptedMember(this, id, voters, limits));
         }
         members.values().forEach(member -> member.loop.onStart());
-        run();
+        runUntilIdle();
         assertTrue(member(1).loop.view().leads());
         sent.clear();
     }
@@ -112,7 +112,7 @@ final class ScriptedCluster implements Clock {
         delayRule = _ -> false;
         inFlight.addAll(delayed);
         delayed.clear();
-        run();
+        runUntilIdle();
     }
 
     /// Makes a member win the next term now, as if its leader had transferred the leadership to it.
@@ -124,14 +124,14 @@ final class ScriptedCluster implements Clock {
 
     void tick(int ticks) {
         for (int i = 0; i < ticks; i++) {
-            pass(TICK_NS);
+            advanceClock(TICK_NS);
         }
     }
 
     /// Advances the clock in one step.
-    void pass(long durationNs) {
+    void advanceClock(long durationNs) {
         nowNs += durationNs;
-        run();
+        runUntilIdle();
     }
 
     /// The packets of one kind that were sent since the start, whether or not they have arrived.
@@ -140,7 +140,7 @@ final class ScriptedCluster implements Clock {
     }
 
     /// Runs the members and the network until they are idle.
-    void run() {
+    void runUntilIdle() {
         for (int round = 0; round < 1_000; round++) {
             boolean busy = false;
             for (ScriptedMember member : members.values()) {
@@ -168,7 +168,7 @@ final class ScriptedCluster implements Clock {
         if (packet.content() instanceof Message.InstallSnapshot message) {
             sender.loop.tell(new RaftEvent.SnapshotSent(packet.to(), arrives));
             if (arrives) {
-                receiver.machine.receiveSnapshot(message.snapshot(), sender.machine);
+                receiver.stateMachine.receiveSnapshot(message.snapshot(), sender.stateMachine);
             }
         }
         if (arrives) {

@@ -8,7 +8,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
@@ -37,11 +37,11 @@ final class ScriptedMember {
     final Proposer proposer;
     final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(64 << 20));
     final ScriptedOutputs outputs;
-    final ScriptedStateMachine machine;
+    final ScriptedStateMachine stateMachine;
     /// The number of received packets whose connection the loop has not released yet.
     int unreleasedPackets;
     /// How often the loop's thread would have been woken.
-    int wakeups;
+    int wakeupCount;
     private final ScriptedCluster cluster;
 
     ScriptedMember(ScriptedCluster cluster, long id, ConfState voters, RaftConfig.Limits limits) {
@@ -56,12 +56,12 @@ final class ScriptedMember {
         var timing = new RaftLoop.Timing(ScriptedCluster.TICK_NS, ScriptedCluster.ELECTION_TICKS,
                 true, READ_RETRY_TICKS * ScriptedCluster.TICK_NS, id == 1,
                 new LogRetention.Sizes(0, 1 << 20, 0), RequestIds.first(id, 0));
-        machine = new ScriptedStateMachine(registry, voters);
-        outputs = new ScriptedOutputs(id, cluster, machine);
+        stateMachine = new ScriptedStateMachine(registry, voters);
+        outputs = new ScriptedOutputs(id, cluster, stateMachine);
         loop = new RaftLoop(new RaftNode(config, log, 0), log, timing, outputs, registry,
-                () -> wakeups++);
+                () -> wakeupCount++);
         proposer = new Proposer(new RequestIds(id, 0), registry, loop::propose, cluster,
-                Callers.UNKNOWN, new Proposer.Limits(() -> 0, 16 << 20,
+                CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 16 << 20,
                         TIMEOUT_TICKS * ScriptedCluster.TICK_NS, ProposalCheck.NONE));
     }
 
@@ -81,7 +81,7 @@ final class ScriptedMember {
     /// Proposes a write of the member itself.
     ///
     /// @param leaderTerm the only term in which it is valid; 0 for any
-    ScriptedWrite putOwn(String key, long leaderTerm) {
+    ScriptedWrite putInternal(String key, long leaderTerm) {
         return submit(write ->
                 proposer.proposeAsLeader(leaderTerm, Runnable::run, command(key, 0), write));
     }
@@ -96,7 +96,7 @@ final class ScriptedMember {
     ScriptedWrite submit(Consumer<ScriptedWrite> proposal) {
         var write = new ScriptedWrite();
         proposal.accept(write);
-        cluster.run();
+        cluster.runUntilIdle();
         return write;
     }
 
@@ -107,36 +107,36 @@ final class ScriptedMember {
     }
 
     /// The writes that this member's state contains, in order.
-    List<String> applied() {
-        return machine.writes();
+    List<String> appliedWrites() {
+        return stateMachine.writes();
     }
 
     /// Drops the applied entries from the log, so that a member which is missing one needs a
     /// snapshot.
     void compactLog() {
-        log.compact(machine.takeSnapshot());
+        log.compact(stateMachine.takeSnapshot());
     }
 
     void receive(Message message) {
         enqueue(message);
-        cluster.run();
+        cluster.runUntilIdle();
     }
 
-    void tell(RaftEvent event) {
+    void sendEvent(RaftEvent event) {
         loop.tell(event);
-        cluster.run();
+        cluster.runUntilIdle();
     }
 
     /// Whether an event wakes the loop, or may wait for its next turn.
     boolean isWokenBy(RaftEvent event) {
-        int before = wakeups;
+        int before = wakeupCount;
         loop.tell(event);
-        return wakeups > before;
+        return wakeupCount > before;
     }
 
     Status status() {
         List<Status> answers = new ArrayList<>();
-        tell(new RaftEvent.Inspect(answers::add));
+        sendEvent(new RaftEvent.Inspect(answers::add));
         return answers.getFirst();
     }
 
@@ -152,6 +152,6 @@ final class ScriptedMember {
     boolean runTurn() {
         boolean busy = loop.doWork(cluster.nowNs()) > 0;
         busy |= outputs.runDisk(loop);
-        return machine.run(loop) || busy;
+        return stateMachine.run(loop) || busy;
     }
 }

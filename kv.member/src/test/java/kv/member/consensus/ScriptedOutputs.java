@@ -24,14 +24,14 @@ final class ScriptedOutputs implements RaftOutputs {
     /// The members to which there is no connection.
     final Set<Long> unreachable = new HashSet<>();
     /// The commit index that was last passed to the disk.
-    long writtenCommit;
+    long writtenCommitIndex;
     /// A text for each log mark, load of entries, ignored snapshot and lost log of a peer, in
     /// order.
     final List<String> notes = new ArrayList<>();
     private final long id;
     private final ScriptedCluster cluster;
     private final ScriptedStateMachine machine;
-    private final TreeMap<Long, Entry> segments = new TreeMap<>();
+    private final TreeMap<Long, Entry> entriesOnDisk = new TreeMap<>();
     private final Queue<RaftEvent> diskReports = new ArrayDeque<>();
 
     ScriptedOutputs(long id, ScriptedCluster cluster, ScriptedStateMachine machine) {
@@ -51,16 +51,16 @@ final class ScriptedOutputs implements RaftOutputs {
 
     @Override
     public void write(Ready.Persist write) {
-        write.entries().forEach(entry -> segments.put(entry.index(), entry));
+        write.entries().forEach(entry -> entriesOnDisk.put(entry.index(), entry));
         if (write.change() != Ready.HardStateChange.NONE) {
-            writtenCommit = write.hardState().commit();
+            writtenCommitIndex = write.hardState().commit();
         }
         diskReports.add(new RaftEvent.Persisted(write.sequence()));
     }
 
     @Override
     public void syncCommit(HardState state) {
-        writtenCommit = state.commit();
+        writtenCommitIndex = state.commit();
         diskReports.add(new RaftEvent.CommitDurable(state.commit()));
     }
 
@@ -68,13 +68,13 @@ final class ScriptedOutputs implements RaftOutputs {
     public void load(LogTail.Missing missing) {
         notes.add("load from " + missing.from());
         diskReports.add(new RaftEvent.Loaded(
-                List.copyOf(segments.subMap(missing.from(), missing.to()).values())));
+                List.copyOf(entriesOnDisk.subMap(missing.from(), missing.to()).values())));
     }
 
     @Override
     public void mark(SnapshotMeta at, long releaseBelow) {
         notes.add("mark " + at.index() + ", release " + releaseBelow);
-        segments.headMap(releaseBelow, true).clear();
+        entriesOnDisk.headMap(releaseBelow, true).clear();
     }
 
     @Override

@@ -25,7 +25,7 @@ final class ScriptedStateMachine {
 
     /// The highest index that may be applied. Later entries wait, and so does every task behind
     /// them.
-    long appliesUpTo = Long.MAX_VALUE;
+    long applyLimitIndex = Long.MAX_VALUE;
     boolean engineBehind;
     private final ProposalRegistry registry;
     private final ConfState voters;
@@ -33,7 +33,7 @@ final class ScriptedStateMachine {
     private final List<ReadBatch> reads = new ArrayList<>();
     private final Map<SnapshotMeta, List<String>> snapshots = new HashMap<>();
     private List<String> writes = new ArrayList<>();
-    private EntryId last = EntryId.ZERO;
+    private EntryId lastApplied = EntryId.ZERO;
 
     ScriptedStateMachine(ProposalRegistry registry, ConfState voters) {
         this.registry = registry;
@@ -52,15 +52,15 @@ final class ScriptedStateMachine {
     }
 
     void pause() {
-        appliesUpTo = last.index();
+        applyLimitIndex = lastApplied.index();
     }
 
     void resume() {
-        appliesUpTo = Long.MAX_VALUE;
+        applyLimitIndex = Long.MAX_VALUE;
     }
 
     SnapshotMeta takeSnapshot() {
-        var snapshot = new SnapshotMeta(last.index(), last.term(), voters);
+        var snapshot = new SnapshotMeta(lastApplied.index(), lastApplied.term(), voters);
         snapshots.put(snapshot, writes());
         return snapshot;
     }
@@ -84,28 +84,28 @@ final class ScriptedStateMachine {
     /// whether it applied or installed anything.
     boolean run(RaftLoop loop) {
         int before = tasks.size();
-        while (tasks.peek() instanceof Entry entry && entry.index() <= appliesUpTo) {
+        while (tasks.peek() instanceof Entry entry && entry.index() <= applyLimitIndex) {
             tasks.remove();
             apply(entry, loop);
         }
         if (tasks.size() < before) {
-            loop.tell(new RaftEvent.Applied(last.index()));
+            loop.tell(new RaftEvent.Applied(lastApplied.index()));
         }
-        if (tasks.peek() instanceof SnapshotMeta snapshot && snapshot.index() <= appliesUpTo) {
+        if (tasks.peek() instanceof SnapshotMeta snapshot && snapshot.index() <= applyLimitIndex) {
             tasks.remove();
             writes = new ArrayList<>(snapshots.get(snapshot));
-            last = snapshot.id();
+            lastApplied = snapshot.id();
             loop.tell(new RaftEvent.Installed(snapshot));
         }
-        while (!reads.isEmpty() && reads.getFirst().index() <= last.index()) {
+        while (!reads.isEmpty() && reads.getFirst().index() <= lastApplied.index()) {
             reads.removeFirst().readers().forEach(Runnable::run);
         }
         return tasks.size() < before;
     }
 
     private void apply(Entry entry, RaftLoop loop) {
-        assertEquals(last.index() + 1, entry.index(), "entries are applied in order");
-        last = entry.id();
+        assertEquals(lastApplied.index() + 1, entry.index(), "entries are applied in order");
+        lastApplied = entry.id();
         if (!(entry.payload() instanceof CommandPayload payload)) {
             return;
         }

@@ -45,7 +45,7 @@ class WalLoopTest {
     /// Each event that the loop has reported, with the newest durable entry at that moment.
     private final List<String> reports = new ArrayList<>();
     private final List<Long> batchesAtReports = new ArrayList<>();
-    private int syncs;
+    private int syncCount;
     private long sequence;
 
     @BeforeEach
@@ -71,7 +71,7 @@ class WalLoopTest {
         assertEquals(3, loop.doWork(0));
 
         assertEquals(List.of("Persisted[sequence=3] at 2"), reports);
-        assertEquals(List.of(1, 2L), List.of(syncs, loop.durableIndex()));
+        assertEquals(List.of(1, 2L), List.of(syncCount, loop.durableIndex()));
         assertTrue(loop.writtenBytes() > 0);
         assertEquals(2, startLoop().durableIndex());
     }
@@ -82,7 +82,7 @@ class WalLoopTest {
         loop.doWork(0);
         writeCommit(1);
         loop.doWork(0);
-        assertEquals(1, syncs);
+        assertEquals(1, syncCount);
 
         loop.onClose();
 
@@ -108,7 +108,7 @@ class WalLoopTest {
 
         loop.syncCommit(new HardState(1, 7, 1));
         loop.doWork(0);
-        assertEquals(2, syncs);
+        assertEquals(2, syncCount);
         append(2, 1);
         loop.doWork(0);
 
@@ -179,7 +179,7 @@ class WalLoopTest {
         return new WalLoop(wal, event -> {
             reports.add(event + " at " + wal.durableIndex());
             batchesAtReports.add(loop.currentBatch());
-        }, new Stopwatch(Clock.SYSTEM, _ -> { }), new Stopwatch(Clock.SYSTEM, _ -> syncs++),
+        }, new Stopwatch(Clock.SYSTEM, _ -> { }), new Stopwatch(Clock.SYSTEM, _ -> syncCount++),
                 Wakeup.NONE);
     }
 

@@ -30,14 +30,14 @@ class EventClockTest {
     void datesFollowAStepOnceItIsTaken() {
         aheadMs -= 600_000;
         assertEquals(Instant.ofEpochSecond(1_000), clock.date(0));
-        assertEquals(Duration.ofMinutes(-10), clock.takeStep());
+        assertEquals(Duration.ofMinutes(-10), clock.resyncAndMeasureStep());
         assertEquals(Instant.ofEpochSecond(400), clock.date(0));
-        assertEquals(Duration.ZERO, clock.takeStep());
+        assertEquals(Duration.ZERO, clock.resyncAndMeasureStep());
     }
 
     @Test
     void aPauseOfTheProcessIsNoStep() {
         pauseMs = 3_000;
-        assertEquals(Duration.ZERO, clock.takeStep());
+        assertEquals(Duration.ZERO, clock.resyncAndMeasureStep());
     }
 }

@@ -53,9 +53,10 @@ class EventLogTest {
             }
         }
         assertEquals(rare, log.all().subList(0, 2));
-        assertEquals(2 + EventLog.MAX_OF_SUBJECT, log.all().size());
+        assertEquals(2 + EventLog.MAX_EVENTS_PER_SUBJECT, log.all().size());
         assertEquals(log.all(), open().all());
-        assertTrue(Files.readAllLines(file()).size() <= log.all().size() + EventLog.MAX_APPENDED);
+        assertTrue(Files.readAllLines(file()).size()
+                <= log.all().size() + EventLog.MAX_APPENDED_LINES);
     }
 
     @Test
@@ -63,7 +64,7 @@ class EventLogTest {
         EventLog log = open();
         log.add(event("alarm", 1));
         IntStream.range(0, 300).forEach(member -> log.add(event("added", member)));
-        assertEquals(1 + EventLog.MAX_OF_KIND, log.all().size());
+        assertEquals(1 + EventLog.MAX_EVENTS_PER_KIND, log.all().size());
     }
 
     @Test
@@ -100,8 +101,8 @@ class EventLogTest {
         for (String kind : List.of("start", "stop", "start", "lost")) {
             log.add(event(kind, 1).withTimeAndName(Instant.ofEpochSecond(number), "m1"));
         }
-        log.moveEventsOfThisRun(Duration.ofSeconds(50));
-        log.moveEventsOfThisRun(Duration.ofSeconds(-10));
+        log.shiftTimesOfThisRun(Duration.ofSeconds(50));
+        log.shiftTimesOfThisRun(Duration.ofSeconds(-10));
         log.add(event("clock-set", 1));
 
         assertEquals(List.of(1L, 2L, 43L, 44L), open().all().stream()

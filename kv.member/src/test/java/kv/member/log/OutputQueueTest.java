@@ -20,11 +20,11 @@ class OutputQueueTest {
 
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    private final OutputQueue<Line> queue =
+    private final OutputQueue<LogLine> queue =
             new OutputQueue<>(new LogOutput("test", written, new JsonForm()), tasks::add);
 
     private void log(String level, String text) {
-        new Line(level, (text + "\n").getBytes(StandardCharsets.UTF_8)).offerTo(queue);
+        new LogLine(level, (text + "\n").getBytes(StandardCharsets.UTF_8)).offerTo(queue);
     }
 
     private List<String> drain() {
@@ -40,8 +40,8 @@ class OutputQueueTest {
         log("fatal", "the reason ".repeat(1_000));
         List<String> lines = drain();
         assertTrue(written.size() <= OutputQueue.MAX_BYTES);
-        assertTrue(lines.getFirst().endsWith("\"records\":" + queue.lost() + "}"));
-        assertEquals(1 + 1_000 - queue.lost() + 1, lines.size());
+        assertTrue(lines.getFirst().endsWith("\"records\":" + queue.lostCount() + "}"));
+        assertEquals(1 + 1_000 - queue.lostCount() + 1, lines.size());
         assertTrue(lines.getLast().startsWith("the reason"));
     }
 
@@ -49,7 +49,7 @@ class OutputQueueTest {
     void aLineThatIsLargerThanTheQueueIsWrittenAlone() {
         log("info", "x".repeat(2 * OutputQueue.MAX_BYTES));
         assertEquals(1, drain().size());
-        assertEquals(0, queue.lost());
+        assertEquals(0, queue.lostCount());
     }
 
     @Test
@@ -77,11 +77,11 @@ class OutputQueueTest {
                 new OutputQueue<>(new LogOutput("test", stream, new JsonForm()), Runnable::run));
     }
 
-    private void requireOneLoss(OutputQueue<Line> failingOnce) {
+    private void requireOneLoss(OutputQueue<LogLine> failingOnce) {
         for (String text : List.of("first", "second")) {
-            new Line("info", text.getBytes(StandardCharsets.UTF_8)).offerTo(failingOnce);
+            new LogLine("info", text.getBytes(StandardCharsets.UTF_8)).offerTo(failingOnce);
         }
-        assertEquals(1, failingOnce.lost());
+        assertEquals(1, failingOnce.lostCount());
         assertTrue(written.toString(StandardCharsets.UTF_8).endsWith("\"records\":1}\nsecond"));
     }
 
@@ -101,7 +101,7 @@ class OutputQueueTest {
             }
 
             @Override
-            public void failed(Throwable failure) {
+            public void onFailure(Throwable failure) {
                 closing.completeExceptionally(failure);
             }
 

@@ -17,7 +17,7 @@ class HostedLoopTest {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("host").factory());
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final HostedLoop hosted = new HostedLoop(host, Clock.SYSTEM, failure::complete);
-    private final Tasks loop = new Tasks(hosted);
+    private final TaskLoop loop = new TaskLoop(hosted);
 
     @AfterEach
     void stopHost() {
@@ -58,7 +58,7 @@ class HostedLoopTest {
         hosted.close();
         await(host.submit(() -> "idle"));
         assertEquals("never", late.getNow("never"));
-        assertEquals(0, loop.closes);
+        assertEquals(0, loop.closeCount);
     }
 
     @Test
@@ -69,7 +69,7 @@ class HostedLoopTest {
         CompletableFuture<String> late = loop.askForThread();
         hosted.close();
         assertEquals("never", late.getNow("never"));
-        assertEquals(1, loop.closes);
+        assertEquals(1, loop.closeCount);
     }
 
     private static <T> T await(Future<T> result) throws Exception {
@@ -77,14 +77,14 @@ class HostedLoopTest {
     }
 
     /// Runs one task in each turn.
-    private static final class Tasks implements Loop {
+    private static final class TaskLoop implements Loop {
 
         private final Mailbox<Runnable> tasks;
         private long deadlineNs = Long.MAX_VALUE;
         private CompletableFuture<String> alarm;
-        private volatile int closes;
+        private volatile int closeCount;
 
-        Tasks(Wakeup wakeup) {
+        TaskLoop(Wakeup wakeup) {
             tasks = new Mailbox<>(wakeup);
         }
 
@@ -119,7 +119,7 @@ class HostedLoopTest {
 
         @Override
         public void onClose() {
-            closes = closes + 1;
+            closeCount = closeCount + 1;
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
@@ -47,10 +47,11 @@ class PublicationTest {
         ProposalBudget budget = new ProposalBudget(LIMIT_BYTES);
         List<PendingProposal> proposed = new ArrayList<>();
         Proposer proposer = new Proposer(new RequestIds(1, 1), new ProposalRegistry(budget),
-                proposed::add, clock, Callers.UNKNOWN,
+                proposed::add, clock, CallerIdentifier.UNKNOWN,
                 new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, ProposalCheck.NONE));
         ServiceContext context = new ServiceContext(
-                proposer, Callers.UNKNOWN, null, null, null, null, new Headers(1, 1, null));
+                proposer, CallerIdentifier.UNKNOWN, null, null, null, null,
+                new Headers(1, 1, null));
         budget.admitInternal(LIMIT_BYTES);
         new Publication(context, null, clock, "a", List.of()).begin(new CompletableFuture<>());
         assertEquals(0, proposed.size());

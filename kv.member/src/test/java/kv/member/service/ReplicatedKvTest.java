@@ -21,7 +21,7 @@ import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
@@ -42,8 +42,8 @@ class ReplicatedKvTest {
     private final ServiceContext context =
             new StoredKeys(KEYS, 1_000).context(new Proposer(new RequestIds(1, 1),
                     new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
-                    Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)),
-                    Runnable::run);
+                    CallerIdentifier.UNKNOWN,
+                    new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)), Runnable::run);
 
     private final Reply<DeleteRangeResponse> reply = new Reply<>() {
         @Override
@@ -85,7 +85,7 @@ class ReplicatedKvTest {
         List<String> heard = new ArrayList<>();
         var call = new TrackedCall(ClientCall.unlimited()) {
             @Override
-            public void done(MessageLite response) {
+            public void auditSuccess(MessageLite response) {
                 heard.add("done");
             }
         };

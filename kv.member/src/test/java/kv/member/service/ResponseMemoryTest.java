@@ -15,7 +15,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
@@ -36,7 +36,7 @@ class ResponseMemoryTest {
     private final List<String> results = new ArrayList<>();
     private final ServiceContext context = new StoredKeys(1, VALUE_BYTES).context(
             new Proposer(new RequestIds(1, 1), new ProposalRegistry(new ProposalBudget(1 << 20)),
-                    proposed::add, Clock.SYSTEM, Callers.UNKNOWN,
+                    proposed::add, Clock.SYSTEM, CallerIdentifier.UNKNOWN,
                     new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)),
             new ReadPool(Runnable::run, responses));
 

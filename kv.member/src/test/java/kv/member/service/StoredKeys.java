@@ -5,7 +5,7 @@ import java.util.concurrent.Executor;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.Proposer;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
@@ -50,6 +50,7 @@ final class StoredKeys {
     }
 
     ServiceContext context(Proposer proposer, ReadPool pool) {
-        return new ServiceContext(proposer, Callers.UNKNOWN, null, pool, store::view, null, null);
+        return new ServiceContext(proposer, CallerIdentifier.UNKNOWN, null, pool, store::view,
+                null, null);
     }
 }

@@ -57,8 +57,9 @@ class FileVerificationTest {
     }
 
     private void start() {
-        verification = new FileVerification(HOUR_NS, new FileVerification.Parts(store::view, temp,
-                log, Clock.SYSTEM, (step, _) -> step.run()), MetricRegistry.none());
+        verification =
+                new FileVerification(HOUR_NS, new FileVerification.Dependencies(store::view, temp,
+                        log, Clock.SYSTEM, (step, _) -> step.run()), MetricRegistry.none());
         turn();
     }
 
@@ -98,7 +99,7 @@ class FileVerificationTest {
         start();
         assertEquals(empty + 4, pass());
         assertEquals(empty + 64, pass());
-        assertEquals(Optional.empty(), verification.damage());
+        assertEquals(Optional.empty(), verification.logDamage());
     }
 
     @Test
@@ -118,11 +119,11 @@ class FileVerificationTest {
             file.write(1);
         }
         pass();
-        String damage = verification.damage().orElseThrow();
+        String damage = verification.logDamage().orElseThrow();
         assertTrue(damage.startsWith(second + " has a record with a wrong checksum"), damage);
         Files.delete(log.segmentFiles().getFirst());
         Files.delete(second);
         pass();
-        assertEquals(Optional.empty(), verification.damage());
+        assertEquals(Optional.empty(), verification.logDamage());
     }
 }

@@ -43,7 +43,7 @@ final class DnsExchange {
     /// Asks over UDP, and again over TCP if the response is truncated.
     Message overUdp() throws IOException {
         var socket = new DatagramSocket();
-        Optional<Message> whole = within(socket, () -> {
+        Optional<Message> whole = runWithTimeout(socket, () -> {
             socket.connect(server);
             byte[] wire = query.toWire();
             socket.send(new DatagramPacket(wire, wire.length));
@@ -59,7 +59,7 @@ final class DnsExchange {
             var packet = new DatagramPacket(new byte[DATAGRAM_BYTES], DATAGRAM_BYTES);
             socket.receive(packet);
             Optional<Message> response =
-                    response(Arrays.copyOf(packet.getData(), packet.getLength()));
+                    parseResponse(Arrays.copyOf(packet.getData(), packet.getLength()));
             if (response.isPresent()) {
                 return response.filter(message -> !message.getHeader().getFlag(Flags.TC));
             }
@@ -68,18 +68,18 @@ final class DnsExchange {
 
     Message overTcp() throws IOException {
         var socket = new Socket(Proxy.NO_PROXY);
-        return within(socket, () -> {
+        return runWithTimeout(socket, () -> {
             socket.connect(server);
             byte[] wire = query.toWire();
             socket.getOutputStream().write(ByteBuffer.allocate(Short.BYTES + wire.length)
                     .putShort((short) wire.length).put(wire).array());
             var in = new DataInputStream(socket.getInputStream());
-            return response(in.readNBytes(in.readUnsignedShort()));
+            return parseResponse(in.readNBytes(in.readUnsignedShort()));
         }).orElseThrow(() -> new IOException("invalid DNS response"));
     }
 
     /// Parses a message; empty if it is damaged or responds to another question.
-    private Optional<Message> response(byte[] wire) {
+    private Optional<Message> parseResponse(byte[] wire) {
         try {
             var message = new Message(wire);
             Header header = message.getHeader();
@@ -91,13 +91,13 @@ final class DnsExchange {
         }
     }
 
-    private interface Conversation {
+    private interface QueryAttempt {
         Optional<Message> run() throws IOException;
     }
 
     /// Runs an exchange and closes its socket afterwards. The socket is also closed at the timeout,
     /// which ends a blocked call.
-    private Optional<Message> within(Closeable socket, Conversation conversation)
+    private Optional<Message> runWithTimeout(Closeable socket, QueryAttempt conversation)
             throws IOException {
         var timer = new CompletableFuture<Void>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         timer.whenComplete((_, _) -> close(socket));

@@ -11,16 +11,17 @@ import kv.net.IpAddresses;
 
 /// The content of `/etc/resolv.conf`, with Go's defaults and limits.
 ///
-/// @param configured the name servers that the file lists, at most three
-/// @param search the domains that complete a name
+/// @param configuredServers the name servers that the file lists, at most three
+/// @param searchDomains the domains that complete a name
 /// @param options the value of each option, which is empty for a switch
-record DnsSettings(List<InetAddress> configured, List<String> search, Map<String, String> options) {
+record DnsSettings(List<InetAddress> configuredServers, List<String> searchDomains,
+        Map<String, String> options) {
 
     private static final int MAX_SERVERS = 3;
     private static final int MAX_DOTS = 15;
-    private static final int MAX_NUMBER = 3_600;
-    private static final int TIMEOUT_S = 5;
-    private static final int ATTEMPTS = 2;
+    private static final int MAX_OPTION_VALUE = 3_600;
+    private static final int DEFAULT_TIMEOUT_SECONDS = 5;
+    private static final int DEFAULT_ATTEMPTS = 2;
 
     /// @param ownName the name of this machine, whose domain is searched if the file names none
     static DnsSettings parse(List<List<String>> lines, String ownName) {
@@ -49,56 +50,57 @@ record DnsSettings(List<InetAddress> configured, List<String> search, Map<String
 
     /// The name servers to query; the loopback addresses if the file lists none.
     List<InetAddress> servers() {
-        return configured.isEmpty()
+        return configuredServers.isEmpty()
                 ? List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"))
-                : configured;
+                : configuredServers;
     }
 
     /// The absolute names that a name may stand for, in the order in which they are tried.
-    List<String> candidates(String name) {
+    List<String> candidateNames(String name) {
         List<String> names = new ArrayList<>();
         if (!name.endsWith(".")) {
-            search.forEach(domain -> names.add(name + "." + DomainNames.relative(domain) + "."));
+            searchDomains.forEach(domain ->
+                    names.add(name + "." + DomainNames.withoutFinalDot(domain) + "."));
         }
         long dots = name.chars().filter(c -> c == '.').count();
-        boolean asItIsFirst = dots >= Math.min(number("ndots", 1), MAX_DOTS);
-        names.add(asItIsFirst ? 0 : names.size(), DomainNames.relative(name) + ".");
+        boolean asItIsFirst = dots >= Math.min(intOption("ndots", 1), MAX_DOTS);
+        names.add(asItIsFirst ? 0 : names.size(), DomainNames.withoutFinalDot(name) + ".");
         // RFC 7686 keeps the names of Tor out of DNS.
-        return !DomainNames.valid(name) ? List.of() : names.stream().filter(DomainNames::valid)
+        return !DomainNames.isValid(name) ? List.of() : names.stream().filter(DomainNames::isValid)
                 .filter(full -> !full.toLowerCase(Locale.ROOT).endsWith(".onion.")).toList();
     }
 
     /// The time limit for one question to one server.
     int timeoutMs() {
-        return Math.max(number("timeout", TIMEOUT_S), 1) * 1_000;
+        return Math.max(intOption("timeout", DEFAULT_TIMEOUT_SECONDS), 1) * 1_000;
     }
 
     /// How often each server is asked.
     int attempts() {
-        return Math.max(number("attempts", ATTEMPTS), 1);
+        return Math.max(intOption("attempts", DEFAULT_ATTEMPTS), 1);
     }
 
     /// Whether successive lookups start with different name servers (option `rotate`).
-    boolean rotates() {
-        return has("rotate");
+    boolean rotatesServers() {
+        return hasAnyOption("rotate");
     }
 
     boolean usesTcp() {
-        return has("use-vc", "usevc", "tcp");
+        return hasAnyOption("use-vc", "usevc", "tcp");
     }
 
     /// Whether the questions for IPv4 and IPv6 addresses must not be sent at the same time.
-    boolean asksInTurn() {
-        return has("single-request", "single-request-reopen");
+    boolean queriesSequentially() {
+        return hasAnyOption("single-request", "single-request-reopen");
     }
 
-    private boolean has(String... names) {
+    private boolean hasAnyOption(String... names) {
         return Stream.of(names).anyMatch(options::containsKey);
     }
 
-    private int number(String option, int standard) {
+    private int intOption(String option, int standard) {
         String value = options.getOrDefault(option, "");
         return value.matches("[0-9]{1,9}")
-                ? Math.min(Integer.parseInt(value), MAX_NUMBER) : standard;
+                ? Math.min(Integer.parseInt(value), MAX_OPTION_VALUE) : standard;
     }
 }

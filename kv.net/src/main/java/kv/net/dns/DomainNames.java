@@ -8,20 +8,20 @@ final class DomainNames {
 
     private static final int MAX_LENGTH = 253;
     private static final Pattern LABEL = Pattern.compile("\\w([-\\w]{0,61}\\w)?");
-    private static final Pattern NUMBERS = Pattern.compile("[0-9.]*");
+    private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]*");
 
     private DomainNames() {
     }
 
     /// Whether DNS can be asked for a name, which may have a final dot.
-    static boolean valid(String name) {
-        String relative = relative(name);
-        return relative.length() <= MAX_LENGTH && !NUMBERS.matcher(relative).matches()
+    static boolean isValid(String name) {
+        String relative = withoutFinalDot(name);
+        return relative.length() <= MAX_LENGTH && !DIGITS_AND_DOTS.matcher(relative).matches()
                 && Arrays.stream(relative.split("\\.", -1)).allMatch(LABEL.asMatchPredicate());
     }
 
     /// Removes the final dot.
-    static String relative(String name) {
+    static String withoutFinalDot(String name) {
         return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
     }
 }

@@ -23,11 +23,12 @@ final class HostsFile {
 
     private void add(InetAddress address, String name) {
         addresses.computeIfAbsent(key(name), _ -> new ArrayList<>()).add(address);
-        names.computeIfAbsent(address, _ -> new ArrayList<>()).add(DomainNames.relative(name));
+        names.computeIfAbsent(address,
+                _ -> new ArrayList<>()).add(DomainNames.withoutFinalDot(name));
     }
 
     private static String key(String name) {
-        return DomainNames.relative(name).toLowerCase(Locale.ROOT);
+        return DomainNames.withoutFinalDot(name).toLowerCase(Locale.ROOT);
     }
 
     List<InetAddress> addresses(String name) {

@@ -28,11 +28,11 @@ final class DnsServer implements AutoCloseable {
 
     final List<Record> records = new CopyOnWriteArrayList<>();
     /// The names that were asked for, in order.
-    final List<String> questions = new CopyOnWriteArrayList<>();
+    final List<String> queriedNames = new CopyOnWriteArrayList<>();
     /// Names that get `SERVFAIL`.
-    final Set<String> failing = ConcurrentHashMap.newKeySet();
+    final Set<String> failingNames = ConcurrentHashMap.newKeySet();
     /// Names that get no response.
-    final Set<String> silent = ConcurrentHashMap.newKeySet();
+    final Set<String> unansweredNames = ConcurrentHashMap.newKeySet();
 
     private final ServerSocket tcp;
     private final DatagramSocket udp;
@@ -79,7 +79,7 @@ final class DnsServer implements AutoCloseable {
                 stray.getHeader().setRcode(Rcode.NXDOMAIN);
                 send(new byte[3], packet);
                 send(stray.toWire(), packet);
-                if (!silent.contains(response.getQuestion().getName().toString())) {
+                if (!unansweredNames.contains(response.getQuestion().getName().toString())) {
                     send(response.toWire(DATAGRAM_BYTES), packet);
                 }
             }
@@ -108,7 +108,7 @@ final class DnsServer implements AutoCloseable {
 
     private Message respond(Message query) {
         Record question = query.getQuestion();
-        questions.add(question.getName().toString());
+        queriedNames.add(question.getName().toString());
         var response = new Message(query.getHeader().getID());
         response.getHeader().setFlag(Flags.QR);
         response.getHeader().setFlag(Flags.RA);
@@ -117,7 +117,7 @@ final class DnsServer implements AutoCloseable {
                 .filter(record -> record.getName().equals(question.getName())).toList();
         known.stream().filter(record -> record.getType() == question.getType())
                 .forEach(record -> response.addRecord(record, Section.ANSWER));
-        response.getHeader().setRcode(failing.contains(question.getName().toString())
+        response.getHeader().setRcode(failingNames.contains(question.getName().toString())
                 ? Rcode.SERVFAIL : known.isEmpty() ? Rcode.NXDOMAIN : Rcode.NOERROR);
         return response;
     }

@@ -17,9 +17,9 @@ import kv.raft.model.Ready;
 import kv.raft.model.Ready.HardStateChange;
 import kv.raft.model.Ready.Persist;
 import kv.raft.model.SoftState;
+import kv.raft.testing.BoundedLoops;
 import kv.raft.testing.Member;
 import kv.raft.testing.MemoryLog;
-import kv.raft.testing.Rounds;
 import kv.raft.testing.Text;
 import kv.raft.testing.Words;
 
@@ -94,7 +94,7 @@ final class Cluster {
 
     /// Takes every `Ready` of a member, and prints the details on request.
     boolean ready(Member member, boolean detailed) {
-        return 0 < Rounds.repeatWhile(member.node()::hasReady, () -> {
+        return 0 < BoundedLoops.repeatWhile(member.node()::hasReady, () -> {
             Ready ready = member.takeReady();
             printSoftState(member.id(), ready.softState());
             if (detailed) {
@@ -202,7 +202,7 @@ final class Cluster {
 
     /// Runs these members until they have nothing more to do.
     void stabilize(List<Member> among, Predicate<Message> which) {
-        Rounds.repeatWhile(() -> runRound(among, which), () -> { });
+        BoundedLoops.repeatWhile(() -> runRound(among, which), () -> { });
     }
 
     private boolean runRound(List<Member> among, Predicate<Message> which) {

@@ -26,7 +26,7 @@ import kv.member.log.Logging;
 import kv.member.log.RecentRecords;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
-import kv.server.plugin.PluginUse;
+import kv.server.plugin.PluginSelection;
 import kv.server.port.TlsPorts;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.TlsFile;
@@ -44,7 +44,7 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
     private static final Log LOG = Log.of(ConsoleStart.class);
 
     /// What the member tells its own console. Any thread.
-    private record Self(RecentRecords recent, PluginUse use) implements OwnMember {
+    private record Self(RecentRecords recent, PluginSelection use) implements OwnMember {
 
         @Override
         public List<String> log() {
@@ -128,7 +128,8 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
                         ? Optional.of(TlsPorts.console(config, one -> assembly.add(Part.TLS, one)))
                         : Optional.empty();
-        var own = new Self(assembly.add(Part.CONSOLE, log.get()), new PluginUse(plugins, config));
+        var own = new Self(assembly.add(Part.CONSOLE, log.get()),
+                new PluginSelection(plugins, config));
         for (URI url : config.listen().admin()) {
             ListenConfig.Console asked = config.listen().console();
             var options = new ConsoleOptions(url, session, metrics,

@@ -16,27 +16,27 @@ public interface Host {
     /// Called when the configuration has been read, before anything is opened or logged.
     ///
     /// @param stop stops the server from any thread, even in the middle of its start
-    default void configured(ServerConfig config, Runnable stop) {
+    default void onConfigured(ServerConfig config, Runnable stop) {
     }
 
     /// Called periodically during a slow start, to show that the start is still running.
-    default void working() {
+    default void onStartProgress() {
     }
 
     /// Called when a member serves clients.
     ///
     /// @param client the URL at which clients on this machine reach it
     /// @param probe starts a read that needs no other member
-    default void serving(
+    default void onServing(
             URI client, Optional<URI> console, Supplier<CompletableFuture<Void>> probe) {
     }
 
     /// Called when an HTTP proxy serves clients.
-    default void proxying() {
+    default void onProxyServing() {
     }
 
     /// Called when the member has failed and no longer acknowledges requests, before the server
     /// stops its other parts.
-    default void failed(Throwable failure) {
+    default void onFailure(Throwable failure) {
     }
 }

@@ -24,7 +24,7 @@ import kv.server.http.LogLevelHandler;
 import kv.server.http.MembersText;
 import kv.server.http.PromoteHandler;
 import kv.server.http.VersionText;
-import kv.server.join.Join;
+import kv.server.join.JoinCoordinator;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
 import kv.transport.http.HttpProtocol;
@@ -36,7 +36,7 @@ import kv.transport.peer.ProbingHandler;
 /// @param plugins the handlers of plugins
 /// @param serves returns whether the member has passed all checks of its start, and serves clients
 record HttpPaths(ServerConfig config, PluginHandlers plugins,
-        OpenMetrics metrics, RunningMember member, BooleanSupplier serves, Join join) {
+        OpenMetrics metrics, RunningMember member, BooleanSupplier serves, JoinCoordinator join) {
 
     private static final int MAX_PEER_BYTES = 512 << 20;
     /// For ports whose requests count in no share of the memory.

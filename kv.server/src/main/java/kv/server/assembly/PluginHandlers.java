@@ -9,19 +9,19 @@ import kv.api.spi.http.HttpHandlerProvider;
 import kv.api.spi.http.Port;
 import kv.member.config.RefusedStart;
 import kv.server.plugin.Plugin;
-import kv.server.plugin.PluginUse;
+import kv.server.plugin.PluginSelection;
 
 /// The HTTP handlers of plugins. Each is created once, when the first of its ports needs it.
 /// Confined to the thread that starts the server.
 final class PluginHandlers {
 
-    private final PluginUse use;
+    private final PluginSelection selection;
     private final Assembly assembly;
     private final AssemblyPlan plan;
     private final Map<Plugin<?>, HttpHandler> created = new HashMap<>();
 
-    PluginHandlers(PluginUse use, Assembly assembly, AssemblyPlan plan) {
-        this.use = use;
+    PluginHandlers(PluginSelection selection, Assembly assembly, AssemblyPlan plan) {
+        this.selection = selection;
         this.assembly = assembly;
         this.plan = plan;
     }
@@ -33,8 +33,8 @@ final class PluginHandlers {
         List<HttpHandler> all = new ArrayList<>(own);
         Map<String, String> owners = new HashMap<>();
         own.forEach(handler -> handler.prefixes().forEach(path -> owners.put(path, "kvd")));
-        for (Plugin<HttpHandlerProvider> plugin : use.handlers()) {
-            if (plugin.declared().ports().contains(port)) {
+        for (Plugin<HttpHandlerProvider> plugin : selection.handlers()) {
+            if (plugin.uninitializedProvider().ports().contains(port)) {
                 all.add(created.computeIfAbsent(plugin, _ -> create(plugin)));
                 all.getLast().prefixes().forEach(path -> claim(path, plugin, owners));
             }

@@ -32,7 +32,7 @@ record PortBinding(ServerConfig config, TlsPorts tls, PortAssembler assembler) {
                 assembler.plugins(), loops, assembler.metrics(), assembler.owner()));
     }
 
-    private static Part part(Port port, PortAssembler.Piece piece) {
+    private static Part part(Port port, PortAssembler.PartKind piece) {
         boolean peer = port == Port.PEER;
         return switch (piece) {
             case ADDRESS -> peer ? Part.PEER_ADDRESSES : Part.CLIENT_ADDRESSES;

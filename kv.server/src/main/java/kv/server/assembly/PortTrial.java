@@ -8,7 +8,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.RecentRecords;
 import kv.net.Url;
-import kv.net.dns.Resolver;
+import kv.net.dns.DnsResolver;
 import kv.server.plugin.PluginCatalog;
 import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
@@ -33,7 +33,7 @@ final class PortTrial implements AutoCloseable {
     }
 
     /// Binds the addresses for peers and clients.
-    void member() {
+    void bindMemberPorts() {
         binding.peers();
         binding.clients("listen-client-urls", config.listen().client());
         binding.clients("listen-client-http-urls", config.listen().clientHttp());
@@ -41,7 +41,7 @@ final class PortTrial implements AutoCloseable {
 
     /// Binds one of the addresses for metrics. The metrics plugin is not asked, because its metrics
     /// are created only once.
-    void metrics(URI url) {
+    void bindMetricsPort(URI url) {
         OpenMetrics.require(config, plugins);
         if (!PortAssembler.leavesToMetricsPlugin(url)) {
             binding.metrics(url);
@@ -50,14 +50,14 @@ final class PortTrial implements AutoCloseable {
         try {
             Url parts = Url.of(url);
             opened.add(Part.METRICS, new ServerSocket(
-                    parts.port(), 0, Resolver.SYSTEM.addresses(parts.host()).getFirst()));
+                    parts.port(), 0, DnsResolver.SYSTEM.addresses(parts.host()).getFirst()));
         } catch (IOException | IllegalArgumentException e) {
             throw StartFailure.listening("listen-metrics-urls", url, e);
         }
     }
 
     /// Starts the console, if it has an address.
-    void console(URI clientUrl) {
+    void startConsole(URI clientUrl) {
         new ConsoleStart(plugins, opened, new AssemblyPlan(), RecentRecords::new)
                 .start(config, clientUrl, () -> "");
     }

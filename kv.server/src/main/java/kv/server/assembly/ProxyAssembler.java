@@ -23,7 +23,7 @@ import kv.server.port.NettyNetwork;
 import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
 import kv.transport.Listener;
-import kv.transport.forward.Forwarder;
+import kv.transport.forward.HttpForwarder;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
 import kv.transport.http.HttpProtocol;
@@ -45,7 +45,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         LOG.info("v2 API proxy starting");
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
-                EventLoops.open(ServerAssembler.memoryPlan(config).threads()));
+                EventLoops.open(ServerAssembler.memoryPlan(config).threadCount()));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         List<Listener> listeners = binding.clients("listen-client-urls", config.listen().client());
@@ -56,7 +56,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         var discovery = new ClusterDiscovery(
                 plugins::client, Clock.SYSTEM::delay);
         TlsContext toMembers = tls.toClientPorts();
-        var forwarder = new Forwarder(new Dialer(loops,
+        var forwarder = new HttpForwarder(new Dialer(loops,
                 Math.clamp(config.process().proxy().connectMs(), 0, Integer.MAX_VALUE),
                 () -> toMembers).over(plugins.byScheme()).throughSystemProxies());
         HttpProxy proxy = assembly.add(Part.MEMBER, HttpProxy.open(
@@ -65,7 +65,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         List<HttpHandler> handlers = new ArrayList<>(proxy.handlers());
         metrics.handler().ifPresent(handlers::add);
         var access = new AccessControl(true, config.listen().corsOrigins(), Set.of());
-        List<ConnectionProtocol> http = binding.assembler().only(Port.CLIENT,
+        List<ConnectionProtocol> http = binding.assembler().httpOnly(Port.CLIENT,
                 new HttpProtocol(HttpConfig.standard(access), handlers, metrics.registry()));
         for (Listener listener : listeners) {
             listener.serve(http);

@@ -21,9 +21,9 @@ import kv.member.MemberEnvironment;
 import kv.member.RunningMember;
 import kv.member.ThreadedMember;
 import kv.member.call.CallOrigin;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 import kv.member.cluster.ClusterBootstrap;
-import kv.member.cluster.StoredVoters;
+import kv.member.cluster.StoredVotersCheck;
 import kv.member.cluster.bootstrap.ClusterStart;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
@@ -39,10 +39,10 @@ import kv.member.storage.DirectoryEngines;
 import kv.member.storage.UnsyncedFiles;
 import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
-import kv.server.join.Join;
+import kv.server.join.JoinCoordinator;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
-import kv.server.plugin.PluginUse;
+import kv.server.plugin.PluginSelection;
 import kv.server.port.BoundPorts;
 import kv.server.port.NettyNetwork;
 import kv.server.port.PortAssembler;
@@ -57,15 +57,15 @@ import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.wal.WalDirectory;
 import kv.transport.Listener;
 import kv.transport.http.HttpProtocol;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.UnixTransport;
 
-/// Carries out the steps that start a member and its ports. [Startup] has their order, and calls
-/// them one after the other.
+/// Carries out the steps that start a member and its ports. [ServerLifecycle] has their order, and
+/// calls them one after the other.
 ///
 /// Each step throws [RefusedStart] if the configuration cannot be used. [StartFailure] converts
 /// other exceptions.
@@ -89,7 +89,7 @@ final class ServerAssembler {
     /// The listeners of `--listen-client-http-urls`.
     private List<Listener> http;
     private DirectoryEngines engines;
-    private Join join;
+    private JoinCoordinator join;
     private ThreadedMember member;
     private EtcdTakeover takeover;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
@@ -102,7 +102,7 @@ final class ServerAssembler {
         this.config = config;
         this.plugins = plugins;
         this.assembly = assembly;
-        this.handlers = new PluginHandlers(new PluginUse(plugins, config), assembly, plan);
+        this.handlers = new PluginHandlers(new PluginSelection(plugins, config), assembly, plan);
         this.files = config.storage().fsync()
                 ? DiskFiles.INSTANCE : new UnsyncedFiles(DiskFiles.INSTANCE);
     }
@@ -113,7 +113,8 @@ final class ServerAssembler {
     List<URI> openListeners() {
         metrics = OpenMetrics.open(config, plugins, assembly);
         memory = new MemberMemory(memoryPlan(config));
-        EventLoops loops = assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threads()));
+        EventLoops loops =
+                assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threadCount()));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         tls.bind(metrics.registry());
         binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
@@ -146,7 +147,7 @@ final class ServerAssembler {
         new WarmUp(new UnixTransport(), binding.assembler().loops(), Clock.SYSTEM,
                 System.getenv()).run(plugins.protocols().stream().map(Plugin::provider).toList(),
                         member.services(CallOrigin.PROCESS), limits());
-        member.forgetClients();
+        member.clearClientTraffic();
     }
 
     /// The bound URLs, in the order of the configured ones.
@@ -157,19 +158,19 @@ final class ServerAssembler {
     }
 
     /// Makes the checks that need no data.
-    StartChecks.Parts checkSettings() {
-        return new StartChecks(config, assembly, Findings.ofStart()).run(Optional.of(plugins));
+    StartChecks.Dependencies checkSettings() {
+        return new StartChecks(config, assembly, CheckResults.ofStart()).run(Optional.of(plugins));
     }
 
     /// Opens the data directory, checks it and has the cluster admit the member. Then opens the
     /// member, and compares it with the others.
     ///
     /// @param working called from time to time while this takes minutes
-    RunningMember openMember(StartChecks.Parts parts, Runnable working) {
+    RunningMember openMember(StartChecks.Dependencies parts, Runnable working) {
         parts.backup().ifPresent(BackupProbe::start);
-        final Trace.Starter traces = traces();
-        join = assembly.add(Part.JOIN, new Join(config, files, network, plugins::client,
-                memory.plan().bytes(Share.DATA)));
+        final CallTrace.Starter traces = traces();
+        join = assembly.add(Part.JOIN, new JoinCoordinator(config, files, network, plugins::client,
+                memory.plan().bytes(MemoryShare.DATA)));
         final Optional<ClusterBootstrap> named = checkCluster();
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         final boolean initialized = wal.holdsLog();
@@ -202,7 +203,7 @@ final class ServerAssembler {
                 files, directory, wal, engine.provider(), engineOptions(), working));
         engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
         if (converts && directory.engine().isPresent() && !forced) {
-            StoredVoters.check(wal, engines.current()); // once, for earlier releases of kvd
+            StoredVotersCheck.check(wal, engines.current()); // once, for earlier releases of kvd
         }
     }
 
@@ -218,8 +219,8 @@ final class ServerAssembler {
     /// Connects the member to plugins, the audit and the metrics.
     private void equipMember() {
         plugins.facilities().offer(member.services(CallOrigin.CLIENT),
-                member.services(CallOrigin.PROCESS), memory.clients());
-        new AuditStart(config, plugins, assembly).start(member);
+                member.services(CallOrigin.PROCESS), memory.clientMemory());
+        new AuditSetup(config, plugins, assembly).start(member);
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
@@ -232,7 +233,7 @@ final class ServerAssembler {
     /// @return empty if the member has yet to join
     private Optional<ClusterBootstrap> checkCluster() {
         boolean empty = !WalDirectory.of(files, config.member().walDirectory()).holdsLog();
-        if (empty && join.admits()) {
+        if (empty && join.usesJoin()) {
             return Optional.empty();
         }
         if (empty && config.cluster().initial().size() > 1) {
@@ -252,7 +253,7 @@ final class ServerAssembler {
 
     private boolean guarded() {
         try {
-            return EtcdGuard.is(files, EtcdGuard.path(config.member().dataDirectory()));
+            return EtcdGuard.isGuard(files, EtcdGuard.path(config.member().dataDirectory()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the data directory", e);
         }
@@ -268,16 +269,16 @@ final class ServerAssembler {
             makeClientProtocols();
         }
         takeover.commit();
-        join.claim(member);
+        join.bindIntent(member);
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
     }
 
     private void tryLaterPorts() {
         try (var trial = new PortTrial(
                 config, plugins, binding.assembler().loops(), binding.tls())) {
-            config.listen().metrics().forEach(trial::metrics);
+            config.listen().metrics().forEach(trial::bindMetricsPort);
             if (converts) { // too slow for every start
-                trial.console(clientUrl());
+                trial.startConsole(clientUrl());
             }
         }
     }
@@ -314,7 +315,7 @@ final class ServerAssembler {
     }
 
     static MemoryPlan memoryPlan(ServerConfig config) {
-        return MemoryPlan.ofProcess().within(config.limits().memoryBytes());
+        return MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
     }
 
     private StorageOptions engineOptions() {
@@ -340,7 +341,7 @@ final class ServerAssembler {
 
     void servePeers() {
         List<ConnectionProtocol> served = binding.assembler()
-                .only(Port.PEER, paths().peers(network.handlers()));
+                .httpOnly(Port.PEER, paths().peers(network.handlers()));
         for (Listener listener : peers) {
             listener.serve(served);
             plan.listens("peer", listener.url(), served.getFirst().name());
@@ -368,7 +369,7 @@ final class ServerAssembler {
 
     private URI serveMetrics(URI url) {
         Listener listener = binding.metrics(url);
-        listener.serve(binding.assembler().only(Port.METRICS, paths().metricsOnly()));
+        listener.serve(binding.assembler().httpOnly(Port.METRICS, paths().metricsOnly()));
         return listener.url();
     }
 
@@ -380,16 +381,16 @@ final class ServerAssembler {
                 config.timing().requestTimeoutMs());
     }
 
-    private Trace.Starter traces() {
-        return config.process().tracing().<Trace.Starter>map(tracing ->
+    private CallTrace.Starter traces() {
+        return config.process().tracing().<CallTrace.Starter>map(tracing ->
                 assembly.add(Part.METRICS, SpanExport.start(tracing, plugins.client()))
                         .bind(registry()).tracer(new SecureRandom()::nextLong))
-                .orElse(Trace.Starter.NONE);
+                .orElse(CallTrace.Starter.NONE);
     }
 
     private void makeClientProtocols() {
         protocols.addAll(binding.assembler()
-                .withPlugins(limits(), () -> paths().clients(memory.clients())));
+                .clientProtocols(limits(), () -> paths().clients(memory.clientMemory())));
     }
 
     /// Opens the client port and the console, and logs the start-up plan.
@@ -405,7 +406,7 @@ final class ServerAssembler {
                 protocols.stream().filter(HttpProtocol.class::isInstance).toList());
         List<URI> consoles = new ConsoleStart(plugins, assembly, plan, Logging::keep)
                 .start(config, clientUrl(), metrics::text);
-        plan.log(new PluginUse(plugins, config).leftOut());
+        plan.log(new PluginSelection(plugins, config).leftOutReasons());
         return consoles.stream().findFirst();
     }
 

@@ -4,7 +4,7 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.URI;
 import kv.api.process.LibraryConflict;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.process.SystemErrors;
 import kv.api.spi.storage.StorageException;
 import kv.member.cluster.UnlistedMember;
@@ -14,8 +14,8 @@ import kv.net.Url;
 import kv.server.plugin.jar.PluginFailure;
 import kv.server.port.PortHolder;
 import kv.store.file.BrokenStore;
+import kv.store.file.RecoveryAdvice;
 import kv.store.file.StoreRefusal;
-import kv.store.file.WaysOut;
 
 /// Converts the exceptions that can end a start into a [RefusedStart], which has a message and
 /// advice for the operator. Stateless.
@@ -30,7 +30,7 @@ final class StartFailure {
 
     /// Converts an exception that has ended the start of the server.
     static RefusedStart of(Throwable failure) {
-        return PluginFailure.in(failure).map(plugin -> ofPlugin(plugin, failure))
+        return PluginFailure.findIn(failure).map(plugin -> ofPlugin(plugin, failure))
                 .orElseGet(() -> convert(failure));
     }
 
@@ -60,10 +60,10 @@ final class StartFailure {
                     .because("the disk failed while starting", broken).advise(broken.nextStep());
             case StorageException engine -> RefusedStart
                     .because("the storage engine cannot be opened", engine)
-                    .advise(WaysOut.after(engine));
+                    .advise(RecoveryAdvice.forFailure(engine));
             case UnlistedMember unlisted -> RefusedStart
                     .because("cannot start on this data directory", unlisted)
-                    .advise(WaysOut.DAMAGE);
+                    .advise(RecoveryAdvice.FOR_DAMAGE);
             case UncheckedIOException files -> RefusedStart
                     .because(files.getMessage(), String.valueOf(files.getCause()))
                     .advise(unlessShortage(files, "check that user "
@@ -72,14 +72,14 @@ final class StartFailure {
                     .map(cause -> RefusedStart.because(LibraryConflict.SUMMARY,
                             new LinkageError(cause.toString(), failure)))
                     .orElseGet(() -> RefusedStart.because(UNEXPECTED, failure))
-                    .advise(WaysOut.after(failure));
+                    .advise(RecoveryAdvice.forFailure(failure));
         };
     }
 
     /// Advice about a file assumes that rights are what the process lacks.
     private static String unlessShortage(Throwable failure, String advice) {
-        return Shortage.in(failure).filter(lack -> lack != Shortage.RIGHTS)
-                .map(Shortage::nextStep).orElse(advice);
+        return ResourceShortage.in(failure).filter(lack -> lack != ResourceShortage.RIGHTS)
+                .map(ResourceShortage::nextStep).orElse(advice);
     }
 
     private static String withoutAdvice(StoreRefusal refused) {

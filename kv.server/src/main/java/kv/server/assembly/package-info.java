@@ -1,9 +1,9 @@
 /// Starts a server and stops it. This package depends on all others of the module.
 ///
-/// Read [Startup] first: one method has all steps of a start. [ServerAssembler] carries them out
-/// for a member, [ProxyAssembler] for an HTTP proxy. [Assembly] collects the started parts and
-/// stops them in [Assembly#STOP_ORDER], even after an incomplete start. [AssemblyPlan] logs which
-/// plugins are in use. [StartFailure] converts exceptions into a message with advice.
+/// Read [ServerLifecycle] first: one method has all steps of a start. [ServerAssembler] carries
+/// them out for a member, [ProxyAssembler] for an HTTP proxy. [Assembly] collects the started parts
+/// and stops them in [Assembly#STOP_ORDER], even after an incomplete start. [AssemblyPlan] logs
+/// which plugins are in use. [StartFailure] converts exceptions into a message with advice.
 ///
 /// The parts stop after `close()`, which `kv.daemon` calls at a signal, after a refused step, or
 /// when the member fails. `PortAssembler` puts the client, peer and metrics ports together, and
@@ -19,8 +19,8 @@
 ///    instead.
 /// 4. Open the listeners, before anything changes on disk (`kv.server.port`).
 /// 5. Without a log, find the cluster (`kv.server.discovery`, `kv.member.cluster.bootstrap`).
-/// 6. Run the [StartChecks], which `kvd check` runs too ([DryRun]). Then open the member, which
-///    checks the engine against the log, or loads a database of etcd.
+/// 6. Run the [StartChecks], which `kvd check` runs too ([TakeoverDryRun]). Then open the member,
+///    which checks the engine against the log, or loads a database of etcd.
 /// 7. Claim the directory (`kv.member.storage`). This is the first step that changes existing
 ///    files, and it adds the guard against etcd.
 /// 8. Serve peers and metrics (`kv.server.http`), and start the member, whose threads replay the

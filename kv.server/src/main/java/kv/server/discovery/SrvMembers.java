@@ -15,7 +15,7 @@ import kv.member.log.Log;
 import kv.net.HostPort;
 import kv.net.Url;
 import kv.net.dns.LookupFailure;
-import kv.net.dns.ServiceTarget;
+import kv.net.dns.SrvTarget;
 
 /// Reads the initial members from SRV records: `_etcd-server-ssl._tcp.DOMAIN` for https URLs and
 /// `_etcd-server._tcp.DOMAIN` for http URLs. The record with this member's address gets its name,
@@ -38,7 +38,7 @@ final class SrvMembers {
 
     /// Finds the records of a service in a domain.
     interface Records {
-        List<ServiceTarget> find(String service, String domain) throws LookupFailure;
+        List<SrvTarget> find(String service, String domain) throws LookupFailure;
     }
 
     /// @param records finds the records of a service in a domain
@@ -95,7 +95,7 @@ final class SrvMembers {
         List<String> members = new ArrayList<>();
         try {
             int number = 0;
-            for (ServiceTarget target : records.find(service, domain)) {
+            for (SrvTarget target : records.find(service, domain)) {
                 List<InetAddress> addresses = resolve(target);
                 boolean self = addresses.stream().anyMatch(
                         host -> own.contains(new InetSocketAddress(host, target.port())));
@@ -116,7 +116,7 @@ final class SrvMembers {
     }
 
     /// The addresses of a record's host; none if the record is skipped.
-    private List<InetAddress> resolve(ServiceTarget target) {
+    private List<InetAddress> resolve(SrvTarget target) {
         try {
             return hosts.of(target.host());
         } catch (UnknownHostException e) {

@@ -20,11 +20,11 @@ final class WebRegistry implements Registry {
     private static final int KEY_EXISTS = 105;
 
     private final String url;
-    private final WebClient client;
+    private final DiscoveryHttpClient client;
 
     WebRegistry(Discovery.Web settings) {
         this.url = settings.url().toString().replaceFirst("/+$", "");
-        this.client = new WebClient(settings.proxy());
+        this.client = new DiscoveryHttpClient(settings.proxy());
     }
 
     @Override

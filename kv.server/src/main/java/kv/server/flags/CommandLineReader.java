@@ -150,8 +150,9 @@ final class CommandLineReader {
 
     private static BadCommandLine unknown(UnmatchedArgumentException e) {
         String given = bare(e.getUnmatched().getFirst());
-        String nearest = NameSuggestion.to(given, FlagTable.all().stream().map(Flag::name).toList())
-                .map(name -> "\nDid you mean --" + name + "?").orElse("");
+        String nearest =
+                NameSuggestion.closest(given, FlagTable.all().stream().map(Flag::name).toList())
+                        .map(name -> "\nDid you mean --" + name + "?").orElse("");
         return new BadCommandLine("flag provided but not defined: -" + given + nearest);
     }
 

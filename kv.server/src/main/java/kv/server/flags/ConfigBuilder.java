@@ -174,7 +174,7 @@ final class ConfigBuilder {
 
     private ClusterConfig cluster(List<URI> advertisePeer) {
         Discovery discovery =
-                new JoinReader(values).read().orElseGet(new DiscoveryReader(values)::read);
+                new JoinFlagReader(values).read().orElseGet(new DiscoveryReader(values)::read);
         return new ClusterConfig(
                 initial(advertisePeer, discovery),
                 discovery instanceof Discovery.Keys keys
@@ -313,7 +313,7 @@ final class ConfigBuilder {
                 Math.min(defragMegabytes, MAX_MEGABYTES) << 20,
                 fsync(),
                 plugins(),
-                new BackupReader(values).read());
+                new BackupFlagReader(values).read());
     }
 
     private PluginConfig plugins() {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 import kv.member.config.RefusedStart;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
@@ -55,13 +55,14 @@ final class EnvironmentReader {
                 all.put(flag.name(), checked(flag, value));
                 notices.add(Notice.info("recognized and used environment variable",
                         "variable-name", flag.variable(),
-                        "variable-value", Secrets.inSetting(flag.name(), value)));
+                        "variable-value", SecretRedactor.redactSetting(flag.name(), value)));
             }
         }
         new ArrayList<>(left.entrySet()).forEach(entry -> notices.add(
                 Notice.warn("unrecognized environment variable",
                         "environment-variable", entry.getKey() + "="
-                                + Secrets.inUnknownVariable(entry.getKey(), entry.getValue()))));
+                                + SecretRedactor.redactUnknownVariable(entry.getKey(),
+                                        entry.getValue()))));
         return all;
     }
 

@@ -105,7 +105,7 @@ final class FileReader {
         String name = place.key().substring(place.key().lastIndexOf('.') + 1);
         String known = FlagTable.find(name).map(flag -> FileKeys.of(name))
                 .filter(key -> !key.equals(place.key()))
-                .or(() -> NameSuggestion.to(place.key(), Stream.concat(
+                .or(() -> NameSuggestion.closest(place.key(), Stream.concat(
                         FlagTable.all().stream().map(Flag::name).filter(flag ->
                                 FileKeys.flag(flag).isPresent()),
                         FileKeys.inAnySection().stream()).toList()))

@@ -123,7 +123,7 @@ public final class Flags {
             var cluster = new ClusterConfig(InitialCluster.parse(initialCluster), token,
                     ClusterState.NEW, true, UrlText.list(advertisePeer), List.of(),
                     new Discovery.Flags(), false);
-            new SchemeCheck(schemes).members(cluster);
+            new SchemeCheck(schemes).checkInitialCluster(cluster);
             return cluster;
         } catch (BadValue e) {
             throw RefusedStart.because("discovery failed", e.getMessage());
@@ -169,8 +169,8 @@ public final class Flags {
         new FlagRules(values).check();
         ServerConfig config = new ConfigBuilder(values, notices).build();
         var check = new SchemeCheck(scheme -> schemes.test(config, scheme));
-        check.flags(values, onCommandLine);
-        check.members(config.cluster());
+        check.checkFlags(values, onCommandLine);
+        check.checkInitialCluster(config.cluster());
         return new Request.Run(config, List.copyOf(notices));
     }
 }

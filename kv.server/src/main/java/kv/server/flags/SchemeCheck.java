@@ -16,8 +16,8 @@ import kv.server.flags.text.UrlText;
 /// Refuses URLs whose scheme neither etcd nor a plugin knows, with etcd's texts. This is the last
 /// check, because the other flags say which plugins there are.
 ///
-/// @param ofPlugin whether a plugin has a scheme; not asked about the schemes of etcd
-record SchemeCheck(Predicate<String> ofPlugin) {
+/// @param isPluginScheme whether a plugin has a scheme; not asked about the schemes of etcd
+record SchemeCheck(Predicate<String> isPluginScheme) {
 
     private static final String ADVICE =
             "correct the URL, or install a transport plugin that has its scheme";
@@ -25,7 +25,7 @@ record SchemeCheck(Predicate<String> ofPlugin) {
     /// Checks the flags that are lists of URLs.
     ///
     /// @param onCommandLine the flags that were set on the command line, not by variable or file
-    void flags(FlagValues values, Set<String> onCommandLine) {
+    void checkFlags(FlagValues values, Set<String> onCommandLine) {
         for (String name : values.names()) {
             Flag flag = FlagTable.find(name).orElseThrow();
             if (flag.type() != FlagType.URLS) {
@@ -48,7 +48,7 @@ record SchemeCheck(Predicate<String> ofPlugin) {
     }
 
     /// Checks the peer URLs of a new cluster.
-    void members(ClusterConfig cluster) {
+    void checkInitialCluster(ClusterConfig cluster) {
         try {
             cluster.initial().values().forEach(this::check);
             check(cluster.advertisePeer());
@@ -60,7 +60,7 @@ record SchemeCheck(Predicate<String> ofPlugin) {
 
     private void check(List<URI> urls) {
         for (URI url : urls) {
-            if (!Url.of(url).isOfEtcd() && !ofPlugin.test(url.getScheme())) {
+            if (!Url.of(url).hasEtcdScheme() && !isPluginScheme.test(url.getScheme())) {
                 throw UrlText.unknownScheme(url);
             }
         }

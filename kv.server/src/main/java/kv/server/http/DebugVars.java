@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.api.text.Secrets;
-import kv.member.call.OwnCall;
+import kv.api.text.SecretRedactor;
+import kv.member.call.InternalCall;
 import kv.transport.http.PlainText;
 
 /// `/debug/vars`: command line, memory and Raft status as JSON, with the names that etcd uses.
@@ -49,7 +49,7 @@ public final class DebugVars implements HttpHandler {
         } else if (!exchange.method().equals("GET")) {
             PlainText.methodNotAllowed(exchange, "GET");
         } else {
-            maintenance.status(new OwnCall(), StatusRequest.getDefaultInstance(),
+            maintenance.status(new InternalCall(), StatusRequest.getDefaultInstance(),
                     new Reply<>() {
                         @Override
                         public void complete(StatusResponse status) {
@@ -67,7 +67,7 @@ public final class DebugVars implements HttpHandler {
     private static void respond(HttpExchange exchange, Map<String, Object> raft) {
         Map<String, Object> variables = new TreeMap<>();
         variables.put("cmdline", commandLine());
-        variables.put("file_descriptor_limit", OpenFiles.soft().orElse(0));
+        variables.put("file_descriptor_limit", OpenFileLimit.softLimit().orElse(0));
         variables.put("memstats", memory());
         variables.put("raft.status", raft);
         exchange.respond(200, Map.of("Content-Type", "application/json; charset=utf-8"),
@@ -78,7 +78,7 @@ public final class DebugVars implements HttpHandler {
     private static List<String> commandLine() {
         ProcessHandle.Info process = ProcessHandle.current().info();
         Optional<String[]> arguments = process.arguments();
-        return Secrets.inArguments(Stream.concat(process.command().stream(),
+        return SecretRedactor.redactArguments(Stream.concat(process.command().stream(),
                 arguments.stream().flatMap(Stream::of)).toList());
     }
 

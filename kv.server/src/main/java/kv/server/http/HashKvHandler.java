@@ -13,7 +13,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
-import kv.member.call.OwnCall;
+import kv.member.call.InternalCall;
 import kv.transport.http.PlainText;
 import kv.transport.peer.PeerIdentity;
 
@@ -68,7 +68,7 @@ public final class HashKvHandler implements HttpHandler {
             PlainText.error(exchange, BAD_REQUEST, "error unmarshalling request");
             return;
         }
-        maintenance.hashKv(new OwnCall(), request, new Reply<>() {
+        maintenance.hashKv(new InternalCall(), request, new Reply<>() {
             @Override
             public void complete(HashKVResponse hash) {
                 exchange.respond(200, Map.of("Content-Type", "application/json",

@@ -12,7 +12,7 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.cluster.peer.LeaseMessages;
-import kv.member.cluster.peer.RenewalBatch;
+import kv.member.cluster.peer.LeaseRenewalBatch;
 import kv.member.service.lease.expiry.LeaderLeases;
 import kv.member.service.lease.expiry.Renewal;
 import kv.transport.http.PlainText;
@@ -20,7 +20,7 @@ import kv.transport.http.PlainText;
 /// `/leases` and `/leases/internal` on the peer port. Followers forward their clients' lease
 /// requests to the leader here. 404 means that the lease does not exist. The leader must therefore
 /// always serve these paths: otherwise followers would report live leases as expired.
-/// Followers that run kvd send their renewals as a [RenewalBatch].
+/// Followers that run kvd send their renewals as a [LeaseRenewalBatch].
 public final class LeaseHandler implements HttpHandler {
 
     private static final String RENEW = "/leases";
@@ -49,7 +49,7 @@ public final class LeaseHandler implements HttpHandler {
         try {
             switch (exchange.path()) {
                 case RENEW -> renew(exchange, LeaseKeepAliveRequest.parseFrom(exchange.body()));
-                case RenewalBatch.PATH -> renewAll(exchange);
+                case LeaseRenewalBatch.PATH -> renewAll(exchange);
                 case TIME_TO_LIVE -> timeToLive(exchange, LeaseTimeToLiveRequest.parseFrom(
                         LeaseMessages.unwrap(exchange.body())));
                 default -> PlainText.error(exchange, BAD_REQUEST,
@@ -81,9 +81,9 @@ public final class LeaseHandler implements HttpHandler {
 
     /// A refusal has a status of 500, because one of 400 means that batches are unknown here.
     private void renewAll(HttpExchange exchange) {
-        RenewalBatch.decode(exchange.body()).ifPresentOrElse(
+        LeaseRenewalBatch.decode(exchange.body()).ifPresentOrElse(
                 ids -> desk.renewAllHere(ids,
-                        ttls -> exchange.respond(200, Map.of(), RenewalBatch.encode(ttls)),
+                        ttls -> exchange.respond(200, Map.of(), LeaseRenewalBatch.encode(ttls)),
                         refusal -> PlainText.error(exchange, FAILED, refusal.getMessage())),
                 () -> PlainText.error(exchange, BAD_REQUEST, "error unmarshalling request"));
     }

@@ -3,7 +3,7 @@ package kv.server.http;
 import java.util.OptionalLong;
 import kv.member.RunningMember;
 import kv.member.cluster.peer.RemoteCluster;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.Version;
 
 /// The response of `/version`, as JSON.
@@ -27,13 +27,13 @@ public final class VersionText {
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
-                + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}";
+                + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL + "}";
     }
 
     private static String room(RunningMember member) {
-        Program.Room room = member.room();
+        ReportedProgram.Capacity room = member.room();
         OptionalLong released = member.releasedRevision();
-        Program.Room quota = member.quota();
+        ReportedProgram.Capacity quota = member.quota();
         return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
                 + ",\"" + RemoteCluster.KVD_QUOTA + "\":" + quota.limitBytes()

@@ -17,7 +17,7 @@ final class IncomingStreams {
     private static final int MAX_MEMBERS = 1_000;
     private static final int MAX_ID_CHARS = 16;
 
-    private final Set<String> members = ConcurrentHashMap.newKeySet();
+    private final Set<String> requesterIds = ConcurrentHashMap.newKeySet();
 
     /// Wraps the handler of Raft streams to record the requests addressed to `memberId`. Any other
     /// handler is returned unwrapped, because the snapshot handler's type decides how it receives a
@@ -34,23 +34,23 @@ final class IncomingStreams {
 
             @Override
             public void handle(HttpExchange exchange) {
-                note(exchange, Long.toHexString(memberId));
+                recordRequest(exchange, Long.toHexString(memberId));
                 link.handle(exchange);
             }
         };
     }
 
-    private void note(HttpExchange exchange, String self) {
+    private void recordRequest(HttpExchange exchange, String self) {
         String path = exchange.path();
         String from = path.substring(path.lastIndexOf('/') + 1);
-        if (from.length() <= MAX_ID_CHARS && members.size() < MAX_MEMBERS
+        if (from.length() <= MAX_ID_CHARS && requesterIds.size() < MAX_MEMBERS
                 && exchange.header(PeerIdentity.RAFT_TO).filter(self::equals).isPresent()) {
-            members.add(from);
+            requesterIds.add(from);
         }
     }
 
     /// Whether a member has requested a stream since this one started.
-    boolean requestedBy(long id) {
-        return members.contains(Long.toHexString(id));
+    boolean wasRequestedBy(long id) {
+        return requesterIds.contains(Long.toHexString(id));
     }
 }

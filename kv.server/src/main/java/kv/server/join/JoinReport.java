@@ -16,34 +16,34 @@ final class JoinReport {
 
     /// How long after catching up a joining member is reported as stuck. Catching up may take any
     /// time, but the promotion then normally takes seconds.
-    private static final long STUCK_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long STUCK_AFTER_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Clock clock;
-    private final BooleanSupplier joins;
+    private final BooleanSupplier joining;
     private final BooleanSupplier replica;
     private volatile OptionalLong servesSinceNs = OptionalLong.empty();
-    private volatile Optional<Obstacle> obstacle = Optional.empty();
+    private volatile Optional<JoinObstacle> lastObstacle = Optional.empty();
 
-    JoinReport(Clock clock, BooleanSupplier joins, BooleanSupplier replica) {
+    JoinReport(Clock clock, BooleanSupplier joining, BooleanSupplier replica) {
         this.clock = clock;
-        this.joins = joins;
+        this.joining = joining;
         this.replica = replica;
     }
 
     /// Called when the member has replayed the log, and serves clients.
-    void serves() {
+    void onServing() {
         servesSinceNs = OptionalLong.of(clock.nowNs());
     }
 
-    void waits(Obstacle latest) {
-        obstacle = Optional.of(latest);
+    void onObstacle(JoinObstacle latest) {
+        lastObstacle = Optional.of(latest);
     }
 
     private String state() {
-        if (!joins.getAsBoolean()) {
+        if (!joining.getAsBoolean()) {
             return replica.getAsBoolean() ? "replica" : "";
         }
-        return servesSinceNs.stream().anyMatch(sinceNs -> clock.nowNs() - sinceNs > STUCK_NS)
+        return servesSinceNs.stream().anyMatch(sinceNs -> clock.nowNs() - sinceNs > STUCK_AFTER_NS)
                 ? "stuck" : "joining";
     }
 
@@ -51,9 +51,9 @@ final class JoinReport {
     ///
     /// @param otherCluster the cluster that `--join` names, if the data belongs to another
     JoinStatusReport status(Optional<Long> otherCluster) {
-        Optional<Obstacle> shown = obstacle.filter(_ -> joins.getAsBoolean());
-        return new JoinStatusReport(state(), shown.map(Obstacle::getMessage).orElse(""),
-                shown.map(Obstacle::nextStep).orElse(""),
+        Optional<JoinObstacle> shown = lastObstacle.filter(_ -> joining.getAsBoolean());
+        return new JoinStatusReport(state(), shown.map(JoinObstacle::getMessage).orElse(""),
+                shown.map(JoinObstacle::nextStep).orElse(""),
                 otherCluster.map(Long::toHexString).orElse(null));
     }
 

@@ -13,8 +13,8 @@ import kv.store.schema.MemberRow;
 /// The settings that apply to the whole cluster while this member is leader. Operators change them
 /// one member at a time, so a new member with other values only logs a warning.
 ///
-/// @param own the values of this member, by the names of their flags
-record LeaderSettings(JsonObject own) {
+/// @param localValues the values of this member, by the names of their flags
+record LeaderSettings(JsonObject localValues) {
 
     /// The path at which the peer port serves these settings. etcd and kvd 0.4.0 do not have it.
     static final String PATH = "/members/settings";
@@ -37,8 +37,8 @@ record LeaderSettings(JsonObject own) {
         return new LeaderSettings(own);
     }
 
-    void warnIfDifferent(PeerPorts peers, List<MemberRow> voters) {
-        differences(peers.documents(voters, PATH)).forEach(difference -> LOG.warn(
+    void warnIfDifferent(PeerPortClient peers, List<MemberRow> voters) {
+        differences(peers.fetchDocuments(voters, PATH)).forEach(difference -> LOG.warn(
                 "a setting differs from that of the voters, and holds for the whole cluster"
                         + " whenever this member leads", "setting", difference,
                 "next-step", "unless that is intended, restart this member with their value"));
@@ -46,7 +46,7 @@ record LeaderSettings(JsonObject own) {
 
     /// Describes each setting for which some voters report a value, but none has the local value.
     List<String> differences(List<JsonObject> voters) {
-        return own.entrySet().stream().flatMap(setting -> {
+        return localValues.entrySet().stream().flatMap(setting -> {
             var theirs = voters.stream().map(voter -> voter.get(setting.getKey()))
                     .filter(Objects::nonNull).toList();
             return theirs.stream().limit(1).filter(_ -> !theirs.contains(setting.getValue()))

@@ -5,11 +5,11 @@ import java.util.List;
 /// The client calls that a joining member makes to the cluster. One thread calls them and waits;
 /// any thread may close.
 ///
-/// A call that fails throws an [Obstacle], and may still take effect. If repeating it cannot help,
-/// it throws a [kv.member.config.RefusedStart].
+/// A call that fails throws an [JoinObstacle], and may still take effect. If repeating it cannot
+/// help, it throws a [kv.member.config.RefusedStart].
 interface MemberApi extends AutoCloseable {
 
-    Roster list();
+    ClusterRoster list();
 
     /// Returns the id of the cluster. Unlike listing the members, this needs no quorum.
     long clusterId();
@@ -19,7 +19,7 @@ interface MemberApi extends AutoCloseable {
     void remove(long id);
 
     /// @param roster the member list of this round, which names the leader
-    void promote(long id, Roster roster);
+    void promote(long id, ClusterRoster roster);
 
     @Override
     void close();

@@ -31,7 +31,7 @@ import kv.api.service.Reply;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.member.config.Discovery;
 import kv.store.schema.MemberRow;
 
@@ -39,7 +39,7 @@ import kv.store.schema.MemberRow;
 /// and then the next. The password is sent only to these endpoints.
 final class RemoteMemberApi implements MemberApi {
 
-    private static final String CREDENTIALS = "give --join-user and --join-password-file, or"
+    private static final String CREDENTIALS_ADVICE = "give --join-user and --join-password-file, or"
             + " --join-cert and --join-key, of a user with the role root";
 
     private final Discovery.Join settings;
@@ -47,7 +47,7 @@ final class RemoteMemberApi implements MemberApi {
     private final Duration timeout;
     private ClientSession session;
     private boolean closed;
-    private int failures;
+    private int failureCount;
     private String token = "";
 
     @FunctionalInterface
@@ -62,23 +62,23 @@ final class RemoteMemberApi implements MemberApi {
     }
 
     @Override
-    public Roster list() {
+    public ClusterRoster list() {
         try {
             StatusResponse status = status();
             if (status.getVersion().startsWith("3.4.")) {
-                throw leave("it runs etcd 3.4, whose list of members may be stale",
+                throw switchEndpoint("it runs etcd 3.4, whose list of members may be stale",
                         "name a member with etcd 3.5 or later in --join, or use `member add`");
             }
             MemberListResponse list = ask(endpoint(), ClusterService.class,
                     ClusterService::memberList,
                     MemberListRequest.newBuilder().setLinearizable(true).build());
-            return new Roster(list.getHeader().getClusterId(), status.getLeader(),
+            return new ClusterRoster(list.getHeader().getClusterId(), status.getLeader(),
                     status.getRaftIndex(), list.getMembersList().stream().map(RemoteMemberApi::row)
                             .sorted(Comparator.comparing(MemberRow::id, Long::compareUnsigned))
                             .toList(),
-                    new Roster.Space(status.getDbSizeInUse(), status.getDbSizeQuota()));
+                    new ClusterRoster.DiskUsage(status.getDbSizeInUse(), status.getDbSizeQuota()));
         } catch (KvException failure) {
-            throw judge("cannot list the members", failure);
+            throw translateFailure("cannot list the members", failure);
         }
     }
 
@@ -87,7 +87,7 @@ final class RemoteMemberApi implements MemberApi {
         try {
             return status().getHeader().getClusterId();
         } catch (KvException failure) {
-            throw judge("cannot get the status", failure);
+            throw translateFailure("cannot get the status", failure);
         }
     }
 
@@ -108,7 +108,7 @@ final class RemoteMemberApi implements MemberApi {
             ask(endpoint(), ClusterService.class, ClusterService::memberAdd, MemberAddRequest
                     .newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true).build());
         } catch (KvException failure) {
-            throw judge("cannot add this member", failure);
+            throw translateFailure("cannot add this member", failure);
         }
     }
 
@@ -118,17 +118,17 @@ final class RemoteMemberApi implements MemberApi {
             ask(endpoint(), ClusterService.class, ClusterService::memberRemove,
                     MemberRemoveRequest.newBuilder().setID(id).build());
         } catch (KvException failure) {
-            throw judge("cannot remove the lost member", failure);
+            throw translateFailure("cannot remove the lost member", failure);
         }
     }
 
     @Override
-    public void promote(long id, Roster roster) {
+    public void promote(long id, ClusterRoster roster) {
         try {
             promoteAt(endpoint(), id);
         } catch (KvException failure) {
-            if (is(failure, ErrorCode.LEARNER_NOT_READY) || !promotedByLeader(id, roster)) {
-                throw judge("cannot promote this member", failure);
+            if (hasCode(failure, ErrorCode.LEARNER_NOT_READY) || !tryPromoteAtLeader(id, roster)) {
+                throw translateFailure("cannot promote this member", failure);
             }
         }
     }
@@ -136,8 +136,8 @@ final class RemoteMemberApi implements MemberApi {
     /// Retries a promotion directly at the leader, because with authentication on, older releases
     /// of etcd refuse a promotion that a follower forwards. The user has not chosen the leader's
     /// URL, so the token is sent there only over TLS.
-    private boolean promotedByLeader(long id, Roster roster) {
-        Optional<String> url = roster.find(roster.leader()).stream()
+    private boolean tryPromoteAtLeader(long id, ClusterRoster roster) {
+        Optional<String> url = roster.find(roster.leaderId()).stream()
                 .flatMap(leader -> leader.clientUrls().stream())
                 .filter(advertised -> advertised.startsWith("https://")).findFirst();
         try {
@@ -166,9 +166,9 @@ final class RemoteMemberApi implements MemberApi {
                     AuthenticateRequest.newBuilder().setName(settings.user())
                             .setPassword(passwords.getFirst()).build()).getToken();
         } catch (KvException failure) {
-            if (is(failure, ErrorCode.AUTH_FAILED) && passwords.size() > 1) {
+            if (hasCode(failure, ErrorCode.AUTH_FAILED) && passwords.size() > 1) {
                 logIn(passwords.subList(1, passwords.size()));
-            } else if (!is(failure, ErrorCode.AUTH_NOT_ENABLED)) {
+            } else if (!hasCode(failure, ErrorCode.AUTH_NOT_ENABLED)) {
                 throw failure;
             }
         }
@@ -179,17 +179,17 @@ final class RemoteMemberApi implements MemberApi {
     /// each login, so that a corrected file needs no restart.
     private List<String> passwords() {
         try {
-            byte[] bytes = SavedText.bytes(settings.passwordFile().orElseThrow());
-            String text = SavedText.decode(bytes);
-            if (SavedText.isDamaged(text)) {
-                throw Join.refused("the password is not in UTF-8",
+            byte[] bytes = TextFileReader.readBytes(settings.passwordFile().orElseThrow());
+            String text = TextFileReader.decode(bytes);
+            if (TextFileReader.hasInvalidBytes(text)) {
+                throw JoinCoordinator.refusal("the password is not in UTF-8",
                         "save --join-password-file as UTF-8");
             }
             ByteString exact = ByteString.copyFrom(bytes);
             return Stream.of(exact.isValidUtf8() ? exact.toStringUtf8() : text, text, text.strip())
                     .map(line -> line.replaceFirst("\\r?\\n\\z", "")).distinct().toList();
         } catch (IOException e) {
-            throw Join.refused("cannot read the password: " + e,
+            throw JoinCoordinator.refusal("cannot read the password: " + e,
                     "make --join-password-file readable");
         }
     }
@@ -203,51 +203,54 @@ final class RemoteMemberApi implements MemberApi {
         return reply.await();
     }
 
-    private RuntimeException judge(String what, KvException failure) {
+    private RuntimeException translateFailure(String what, KvException failure) {
         String reason = what + ": " + failure.getMessage();
-        if (is(failure, ErrorCode.TOO_MANY_LEARNERS)) {
-            return new Obstacle(reason, "wait for the member that joins; or promote or remove a"
+        if (hasCode(failure, ErrorCode.TOO_MANY_LEARNERS)) {
+            return new JoinObstacle(reason, "wait for the member that joins; or promote or remove a"
                     + " learner, or raise --max-learners on all members");
         }
-        if (is(failure, ErrorCode.LEARNER_NOT_READY)) {
-            return new Obstacle(reason, "check that this member keeps up with the writes");
+        if (hasCode(failure, ErrorCode.LEARNER_NOT_READY)) {
+            return new JoinObstacle(reason, "check that this member keeps up with the writes");
         }
-        if (is(failure, ErrorCode.UNHEALTHY)) {
-            return leave(reason, "start the voters that are down, or remove them if they are lost");
+        if (hasCode(failure, ErrorCode.UNHEALTHY)) {
+            return switchEndpoint(reason,
+                    "start the voters that are down, or remove them if they are lost");
         }
-        Obstacle obstacle = leave(reason, "check --join and its certificates, and that more than"
-                + " half of the voters run; if they are permanently lost, see docs/recovery.md");
+        JoinObstacle obstacle = switchEndpoint(reason,
+                "check --join and its certificates, and that more than half of the voters run; if"
+                        + " they are permanently lost, see docs/recovery.md");
         // With a user, this error means that authentication was turned on during the round.
-        boolean anonymous = is(failure, ErrorCode.USER_EMPTY) && settings.user().isEmpty();
-        if (anonymous || is(failure, ErrorCode.AUTH_FAILED)
-                || is(failure, ErrorCode.PERMISSION_DENIED)) {
-            return Join.refused(obstacle.getMessage(), CREDENTIALS);
+        boolean anonymous = hasCode(failure, ErrorCode.USER_EMPTY) && settings.user().isEmpty();
+        if (anonymous || hasCode(failure, ErrorCode.AUTH_FAILED)
+                || hasCode(failure, ErrorCode.PERMISSION_DENIED)) {
+            return JoinCoordinator.refusal(obstacle.getMessage(), CREDENTIALS_ADVICE);
         }
-        return !is(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle
-                : Join.refused(obstacle.getMessage(), "correct --initial-advertise-peer-urls");
+        return !hasCode(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle
+                : JoinCoordinator.refusal(obstacle.getMessage(),
+                        "correct --initial-advertise-peer-urls");
     }
 
-    private static boolean is(KvException failure, ErrorCode code) {
+    private static boolean hasCode(KvException failure, ErrorCode code) {
         return failure.code().equals(Optional.of(code));
     }
 
     /// Switches to the next endpoint after a failure. The new session also resets gRPC's long
     /// reconnect backoff.
-    private Obstacle leave(String reason, String nextStep) {
-        final var obstacle = new Obstacle(endpoint() + ": " + reason, nextStep);
+    private JoinObstacle switchEndpoint(String reason, String nextStep) {
+        final var obstacle = new JoinObstacle(endpoint() + ": " + reason, nextStep);
         disconnect();
         token = "";
-        failures++;
+        failureCount++;
         return obstacle;
     }
 
     private String endpoint() {
-        return settings.endpoints().get(failures % settings.endpoints().size()).toString();
+        return settings.endpoints().get(failureCount % settings.endpoints().size()).toString();
     }
 
     private synchronized ClientSession session() {
         if (closed) {
-            throw new Obstacle("the member stops", "");
+            throw new JoinObstacle("the member stops", "");
         }
         try {
             if (session == null) {
@@ -256,7 +259,8 @@ final class RemoteMemberApi implements MemberApi {
             }
             return session;
         } catch (IllegalArgumentException unusable) {
-            throw Join.refused(unusable.getMessage(), "correct --join or its certificates");
+            throw JoinCoordinator.refusal(unusable.getMessage(),
+                    "correct --join or its certificates");
         }
     }
 

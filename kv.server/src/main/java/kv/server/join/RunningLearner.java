@@ -7,13 +7,14 @@ import kv.api.service.AwaitedReply;
 import kv.api.service.MaintenanceService;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
-import kv.member.call.OwnCall;
+import kv.member.call.InternalCall;
 
 /// Adapts the local running member to the interface that its promotion needs.
 ///
-/// @param checked whether the member has replayed its log, and then passed the memory check
-record RunningLearner(RunningMember member, BooleanSupplier checked)
-        implements VoteRequest.Learner {
+/// @param passedCatchUpCheck whether the member has replayed its log, and then passed the memory
+///     check
+record RunningLearner(RunningMember member, BooleanSupplier passedCatchUpCheck)
+        implements LearnerPromotion.Learner {
 
     @Override
     public long id() {
@@ -29,19 +30,19 @@ record RunningLearner(RunningMember member, BooleanSupplier checked)
     public long appliedIndex() {
         var status = new AwaitedReply<StatusResponse>();
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow()
-                .status(new OwnCall(), StatusRequest.getDefaultInstance(), status);
+                .status(new InternalCall(), StatusRequest.getDefaultInstance(), status);
         return status.await().getRaftAppliedIndex();
     }
 
     @Override
     public boolean caughtUp() {
-        return checked.getAsBoolean()
+        return passedCatchUpCheck.getAsBoolean()
                 && member.probe(false).handle((_, failure) -> failure == null).join();
     }
 
     @Override
     public boolean votes() {
-        return checked.getAsBoolean() && member.members().stream()
+        return passedCatchUpCheck.getAsBoolean() && member.members().stream()
                 .anyMatch(row -> row.id() == id() && !row.learner());
     }
 }

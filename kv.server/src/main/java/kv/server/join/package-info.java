@@ -1,17 +1,17 @@
 /// How a member with `--join` gets into a running cluster by itself, as a client of etcd's member
 /// API.
 ///
-/// Read [Join] first. Before the member has a log, [Admission] adds it as a learner; once it runs,
-/// [VoteRequest] has it promoted. [Rounds] drives both: each round begins with a linearizable list
-/// of members, and takes one step or throws a [Obstacle]. So a crash or a lost response needs no
-/// special handling. The [IntentFile] records what the list cannot show. [Replacement] decides when
-/// a member whose data is lost may remove its former entry. [JoinReport] reports a learner's state
-/// to operators.
+/// Read [JoinCoordinator] first. Before the member has a log, [JoinAdmission] adds it as a learner;
+/// once it runs, [LearnerPromotion] has it promoted. [JoinRetryLoop] drives both: each round begins
+/// with a linearizable list of members, and takes one step or throws a [JoinObstacle]. So a crash
+/// or a lost response needs no special handling. The [JoinIntentFile] records what the list cannot
+/// show. [ReplacementCheck] decides when a member whose data is lost may remove its former entry.
+/// [JoinReport] reports a learner's state to operators.
 ///
-/// A new member must not hurt the cluster. [SharedLimits] refuses it if its memory or its quota is
-/// too small, and [LeaderSettings] warns of other differences. The member reports its limit to the
-/// others only after the last of these checks. It requests its promotion only when
-/// [IncomingStreams] shows that the leader reaches it. For a member with data, [ClusterComparison]
+/// A new member must not hurt the cluster. [JoinCapacityCheck] refuses it if its memory or its
+/// quota is too small, and [LeaderSettings] warns of other differences. The member reports its
+/// limit to the others only after the last of these checks. It requests its promotion only when
+/// [IncomingStreams] shows that the leader reaches it. For a member with data, [JoinClusterCheck]
 /// reports a `--join` that names another cluster.
 ///
 /// Before each step, the member syncs its intent, and it asks for a vote only with that record. It

@@ -41,7 +41,7 @@ public final class InstalledTransports implements Transports {
 
     private static String reason(RuntimeException failure) {
         return failure instanceof RefusedStart refusal ? refusal.reason()
-                : PluginFailure.in(failure).map(plugin -> plugin.getMessage() + ": " + failure)
+                : PluginFailure.findIn(failure).map(plugin -> plugin.getMessage() + ": " + failure)
                         .orElseGet(failure::getMessage);
     }
 }

@@ -9,37 +9,37 @@ import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.PluginProvider;
 import kv.member.config.PluginConfig;
 import kv.member.log.Logging;
-import kv.server.plugin.jar.PluginCalls;
+import kv.server.plugin.jar.PluginProxy;
 
 /// A plugin that has been found. It is initialized when it is first used. Any thread.
 ///
 /// @param <P> the interface of its kind
 public final class Plugin<P> {
 
-    private final Kind<P> kind;
+    private final PluginKind<P> kind;
     private final String name;
     private final String module;
     private final String packageName;
     private final Optional<Path> origin;
     private final P provider;
-    private final Settings settings;
+    private final PluginSettings settings;
     private final PluginContext context;
     private boolean initialized;
 
     /// @param origin the entry of the plugin directory; empty if the plugin is included
     /// @param loader the context class loader for calls into the plugin
-    Plugin(Kind<P> kind, P found, Optional<Path> origin, ClassLoader loader, PluginConfig config,
-            Facilities facilities) {
+    Plugin(PluginKind<P> kind, P found, Optional<Path> origin, ClassLoader loader,
+            PluginConfig config, PluginFacilities facilities) {
         this.kind = kind;
         this.origin = origin;
         Module own = found.getClass().getModule();
         module = origin.map(path -> path.getFileName().toString())
                 .orElse(own.isNamed() ? own.getName() : "class path");
-        name = kind.naming().apply(found);
-        provider = PluginCalls.around(kind.type(), found, loader, toString());
-        settings = new Settings(name, provider instanceof PluginProvider declaring
+        name = kind.nameGetter().apply(found);
+        provider = PluginProxy.wrap(kind.type(), found, loader, toString());
+        settings = new PluginSettings(name, provider instanceof PluginProvider declaring
                 ? declaring.settings() : List.of(), config.options().getOrDefault(name, Map.of()));
-        context = new OfferedContext(settings, facilities, loader,
+        context = new ServerPluginContext(settings, facilities, loader,
                 !(provider instanceof HttpHandlerProvider handler) || handler.measured());
         packageName = found.getClass().getPackageName();
     }
@@ -62,7 +62,7 @@ public final class Plugin<P> {
     }
 
     /// Returns the provider without initializing it, to read declarations such as its URL schemes.
-    public P declared() {
+    public P uninitializedProvider() {
         return provider;
     }
 
@@ -71,7 +71,7 @@ public final class Plugin<P> {
         return context;
     }
 
-    Kind<P> kind() {
+    PluginKind<P> kind() {
         return kind;
     }
 
@@ -83,7 +83,7 @@ public final class Plugin<P> {
         return origin;
     }
 
-    Settings settings() {
+    PluginSettings settings() {
         return settings;
     }
 

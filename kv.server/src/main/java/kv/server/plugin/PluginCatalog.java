@@ -31,7 +31,7 @@ import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 import kv.server.plugin.backup.BackupKey;
-import kv.server.plugin.backup.Encryption;
+import kv.server.plugin.backup.EncryptedBackupTarget;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.NettyTransport;
 import kv.transport.netty.Transports;
@@ -47,11 +47,11 @@ public final class PluginCatalog implements AutoCloseable {
     private static final Log LOG = Log.of(PluginCatalog.class);
 
     private final PluginConfig config;
-    private final Facilities facilities = new Facilities();
+    private final PluginFacilities facilities = new PluginFacilities();
     private final ClassLoader application = applicationLoader();
     private final PluginDirectory directory;
     private final List<TransportProvider> givenTransports = new ArrayList<>();
-    private final Map<Kind<?>, List<? extends Plugin<?>>> loaded = new LinkedHashMap<>();
+    private final Map<PluginKind<?>, List<? extends Plugin<?>>> loaded = new LinkedHashMap<>();
 
     private PluginCatalog(PluginConfig config) {
         this.config = config;
@@ -95,7 +95,7 @@ public final class PluginCatalog implements AutoCloseable {
     }
 
     /// Takes what the plugins get in their contexts.
-    public Facilities facilities() {
+    public PluginFacilities facilities() {
         return facilities;
     }
 
@@ -107,7 +107,7 @@ public final class PluginCatalog implements AutoCloseable {
 
     /// Whether a transport has a scheme. None is initialized for this.
     public boolean hasScheme(String scheme) {
-        return Transports.of(allTransports(Plugin::declared)).find(scheme).isPresent();
+        return Transports.of(allTransports(Plugin::uninitializedProvider)).find(scheme).isPresent();
     }
 
     /// Finds the transports by their schemes.
@@ -135,8 +135,8 @@ public final class PluginCatalog implements AutoCloseable {
     ///
     /// @throws RefusedStart if there is none; the message lists the available ones
     public Plugin<StorageProvider> engine(String name) {
-        List<Plugin<StorageProvider>> present = usable(Kind.STORAGE);
-        Optional<String> reason = all(Kind.STORAGE).stream()
+        List<Plugin<StorageProvider>> present = usable(PluginKind.STORAGE);
+        Optional<String> reason = all(PluginKind.STORAGE).stream()
                 .filter(plugin -> plugin.name().equals(name)).findFirst().flatMap(this::unusable);
         if (reason.isPresent()) {
             throw RefusedStart.because("unusable storage engine",
@@ -156,7 +156,7 @@ public final class PluginCatalog implements AutoCloseable {
     /// @param keyFile has the keys if the objects are encrypted
     /// @throws RefusedStart if no plugin takes the URL, or the key file is unusable
     public BackupTarget backupTarget(URI url, Optional<Path> keyFile) {
-        List<Plugin<BackupProvider>> present = usable(Kind.BACKUP);
+        List<Plugin<BackupProvider>> present = usable(PluginKind.BACKUP);
         Plugin<BackupProvider> plugin = present.stream()
                 .filter(found -> found.name().equals(url.getScheme())).findFirst()
                 .orElseThrow(() -> RefusedStart.because("unknown backup target",
@@ -165,7 +165,7 @@ public final class PluginCatalog implements AutoCloseable {
                                 + "kvd plugins tells which plugins are left out, and why"));
         List<BackupKey> keys = keyFile.map(BackupKey::readAll).orElse(List.of());
         try {
-            return new Encryption(plugin.provider().open(url), keys);
+            return new EncryptedBackupTarget(plugin.provider().open(url), keys);
         } catch (IllegalArgumentException e) {
             throw RefusedStart.because("invalid backup URL", e.getMessage());
         }
@@ -201,7 +201,7 @@ public final class PluginCatalog implements AutoCloseable {
     /// @param started receives each one at once, so that it is closed if a later one fails
     public Map<String, Authenticator> createAuthenticators(Consumer<Authenticator> started) {
         Map<String, Authenticator> created = new LinkedHashMap<>();
-        for (var plugin : usable(Kind.AUTHENTICATOR)) {
+        for (var plugin : usable(PluginKind.AUTHENTICATOR)) {
             Authenticator authenticator = plugin.provider().create(plugin.context());
             started.accept(authenticator);
             created.put(plugin.name(), authenticator);
@@ -211,35 +211,35 @@ public final class PluginCatalog implements AutoCloseable {
     }
 
     public List<Plugin<AuditProvider>> audits() {
-        return usable(Kind.AUDIT);
+        return usable(PluginKind.AUDIT);
     }
 
     public List<Plugin<ProtocolProvider>> protocols() {
-        return usable(Kind.PROTOCOL);
+        return usable(PluginKind.PROTOCOL);
     }
 
     public List<Plugin<HttpHandlerProvider>> handlers() {
-        return usable(Kind.HANDLER);
+        return usable(PluginKind.HANDLER);
     }
 
     public List<Plugin<MetricsProvider>> metrics() {
-        return usable(Kind.METRICS);
+        return usable(PluginKind.METRICS);
     }
 
     public List<Plugin<TransportProvider>> transports() {
-        return usable(Kind.TRANSPORT);
+        return usable(PluginKind.TRANSPORT);
     }
 
     public List<Plugin<ClientProvider>> clients() {
-        return usable(Kind.CLIENT);
+        return usable(PluginKind.CLIENT);
     }
 
     public List<Plugin<ConsoleProvider>> consoles() {
-        return usable(Kind.CONSOLE);
+        return usable(PluginKind.CONSOLE);
     }
 
     public List<Plugin<ProgramProvider>> programs() {
-        return usable(Kind.PROGRAM);
+        return usable(PluginKind.PROGRAM);
     }
 
     /// The plugins for a program that runs in place of a member.
@@ -248,18 +248,18 @@ public final class PluginCatalog implements AutoCloseable {
                 () -> metrics().stream().limit(1).map(Plugin::provider).toList());
     }
 
-    <P> List<Plugin<P>> usable(Kind<P> kind) {
+    <P> List<Plugin<P>> usable(PluginKind<P> kind) {
         return all(kind).stream().filter(plugin -> unusable(plugin).isEmpty()).toList();
     }
 
     /// Why nothing may use a plugin.
     Optional<String> unusable(Plugin<?> plugin) {
-        return new PluginRules(config, all(plugin.kind())).unusable(plugin);
+        return new PluginRules(config, all(plugin.kind())).unusableReason(plugin);
     }
 
     /// The plugins of all kinds, usable or not.
     List<Plugin<?>> everything() {
-        return Kind.ALL.stream().<Plugin<?>>flatMap(kind -> all(kind).stream()).toList();
+        return PluginKind.ALL.stream().<Plugin<?>>flatMap(kind -> all(kind).stream()).toList();
     }
 
     /// The plugins of the kinds that are installed or have been requested.
@@ -273,7 +273,7 @@ public final class PluginCatalog implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked") // a plugin has the type of its kind
-    private synchronized <P> List<Plugin<P>> all(Kind<P> kind) {
+    private synchronized <P> List<Plugin<P>> all(PluginKind<P> kind) {
         if (!loaded.containsKey(kind)) {
             loaded.put(kind, Stream.<Plugin<?>>concat(
                     directory.plugins().stream().filter(plugin -> plugin.kind() == kind),

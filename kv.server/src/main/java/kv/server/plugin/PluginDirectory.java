@@ -29,7 +29,7 @@ record PluginDirectory(
     /// Loads all plugins of the configured directory, or of that of the installation.
     ///
     /// @throws UncheckedIOException if the directory cannot be read
-    static PluginDirectory read(PluginConfig config, Facilities facilities) {
+    static PluginDirectory read(PluginConfig config, PluginFacilities facilities) {
         var read = new PluginDirectory(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
         for (Path entry : entries(config)) {
             String name = entry.getFileName().toString();
@@ -53,12 +53,12 @@ record PluginDirectory(
         }
     }
 
-    private void add(Path entry, PluginConfig config, Facilities facilities) {
+    private void add(Path entry, PluginConfig config, PluginFacilities facilities) {
         String name = entry.getFileName().toString();
         try {
             InstalledJars jars = InstalledJars.open(entry);
             List<Plugin<?>> found = new ArrayList<>();
-            for (Kind<?> kind : Kind.ALL) {
+            for (PluginKind<?> kind : PluginKind.ALL) {
                 found.addAll(load(kind, jars, config, facilities));
             }
             plugins.addAll(found);
@@ -74,8 +74,8 @@ record PluginDirectory(
         }
     }
 
-    private static <P> List<Plugin<P>> load(Kind<P> kind, InstalledJars jars, PluginConfig config,
-            Facilities facilities) throws ReflectiveOperationException {
+    private static <P> List<Plugin<P>> load(PluginKind<P> kind, InstalledJars jars,
+            PluginConfig config, PluginFacilities facilities) throws ReflectiveOperationException {
         List<Plugin<P>> found = new ArrayList<>();
         for (String provider : jars.services().getOrDefault(kind.type().getName(), List.of())) {
             found.add(new Plugin<>(kind, jars.create(kind.type(), provider),
@@ -87,13 +87,13 @@ record PluginDirectory(
     private void describe(InstalledJars jars, boolean withoutPlugin) {
         String name = jars.path().getFileName().toString();
         List<String> unknown = jars.services().keySet().stream().filter(InstalledJars::isPlugin)
-                .filter(service -> Kind.ALL.stream()
+                .filter(service -> PluginKind.ALL.stream()
                         .noneMatch(kind -> kind.type().getName().equals(service)))
                 .sorted().toList();
-        if (jars.jars().isEmpty()) {
+        if (jars.jarUses().isEmpty()) {
             files.put(name, UNUSED + ": it is neither a jar nor a folder of jars");
         }
-        jars.jars().forEach((jar, use) -> files.put(jar, !withoutPlugin ? use : UNUSED
+        jars.jarUses().forEach((jar, use) -> files.put(jar, !withoutPlugin ? use : UNUSED
                 + ": no plugin is declared in module-info or META-INF/services; a library belongs"
                 + " into the folder of its plugin"));
         if (!unknown.isEmpty()) {

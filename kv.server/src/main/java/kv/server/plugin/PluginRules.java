@@ -15,15 +15,16 @@ import kv.member.config.RefusedStart;
 record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
 
     /// The reason why a plugin is unusable: disabled, replaced or not configured. Empty if usable.
-    Optional<String> unusable(Plugin<?> plugin) {
+    Optional<String> unusableReason(Plugin<?> plugin) {
         if (config.disabled().contains(plugin.name())) {
             return Optional.of("--disable-plugin=" + plugin.name());
         }
-        Plugin<?> first = firstLike(plugin);
-        return first == plugin ? plugin.settings().lacking() : Optional.of("replaced by " + first);
+        Plugin<?> first = firstOfSameKindAndName(plugin);
+        return first == plugin
+                ? plugin.settings().unconfiguredReason() : Optional.of("replaced by " + first);
     }
 
-    private Plugin<?> firstLike(Plugin<?> plugin) {
+    private Plugin<?> firstOfSameKindAndName(Plugin<?> plugin) {
         return named(plugin.name()).filter(other -> other.kind() == plugin.kind()).findFirst()
                 .orElseThrow();
     }
@@ -38,15 +39,16 @@ record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
     Stream<RefusedStart> problems(Set<String> files) {
         Stream<RefusedStart> unknown = Stream.concat(
                 config.disabled().stream().filter(name -> !files.contains(name))
-                        .flatMap(name -> unknown("--disable-plugin", name)),
+                        .flatMap(name -> unknownNameProblems("--disable-plugin", name)),
                 config.options().keySet().stream().flatMap(name -> Stream.concat(
-                        unknown("--plugin-option", name), unknownKeys(name))));
+                        unknownNameProblems("--plugin-option", name), unknownKeyProblems(name))));
         return Stream.concat(unknown, plugins.stream()
                 .filter(plugin -> !config.disabled().contains(plugin.name()))
-                .flatMap(plugin -> Stream.concat(twice(plugin), invalid(plugin))));
+                .flatMap(plugin ->
+                        Stream.concat(duplicateProblems(plugin), settingProblems(plugin))));
     }
 
-    private Stream<RefusedStart> unknown(String flag, String name) {
+    private Stream<RefusedStart> unknownNameProblems(String flag, String name) {
         return named(name).findAny().isPresent() ? Stream.empty() : Stream.of(RefusedStart
                 .because("unknown plugin", flag + " names \"" + name + "\"; present: "
                         + list(plugins.stream().map(Plugin::name)))
@@ -54,8 +56,8 @@ record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
     }
 
     /// Plugins of different kinds may have the same name, and then share its options.
-    private Stream<RefusedStart> unknownKeys(String name) {
-        List<String> known = named(name).filter(plugin -> firstLike(plugin) == plugin)
+    private Stream<RefusedStart> unknownKeyProblems(String name) {
+        List<String> known = named(name).filter(plugin -> firstOfSameKindAndName(plugin) == plugin)
                 .flatMap(plugin -> plugin.settings().declared().stream()).map(Setting::key)
                 .toList();
         return config.options().get(name).keySet().stream()
@@ -65,17 +67,17 @@ record PluginRules(PluginConfig config, List<? extends Plugin<?>> plugins) {
                         .advise("correct or omit --plugin-option " + name + "." + key));
     }
 
-    private Stream<RefusedStart> twice(Plugin<?> plugin) {
-        Plugin<?> first = firstLike(plugin);
+    private Stream<RefusedStart> duplicateProblems(Plugin<?> plugin) {
+        Plugin<?> first = firstOfSameKindAndName(plugin);
         return first == plugin || plugin.origin().isEmpty() ? Stream.empty()
                 : Stream.of(RefusedStart.because("a plugin is installed twice",
                         first + " and " + plugin + " have the same kind and name")
                         .advise("remove one, or start with --disable-plugin=" + plugin.module()));
     }
 
-    private Stream<RefusedStart> invalid(Plugin<?> plugin) {
+    private Stream<RefusedStart> settingProblems(Plugin<?> plugin) {
         try {
-            if (unusable(plugin).isEmpty()) {
+            if (unusableReason(plugin).isEmpty()) {
                 plugin.settings().check();
             }
             return Stream.empty();

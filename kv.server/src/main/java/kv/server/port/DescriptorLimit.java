@@ -1,6 +1,6 @@
 package kv.server.port;
 
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.member.config.RefusedStart;
 
 /// The lowest limit for open files with which a server starts.
@@ -14,7 +14,7 @@ final class DescriptorLimit {
 
     /// @throws RefusedStart with etcd's text if the limit of this process is lower
     static void require() {
-        int limit = OpenFiles.ofProcess().limit();
+        int limit = OpenFileLimit.ofProcess().limit();
         if (limit < MINIMUM) {
             throw RefusedStart.because(
                     "file descriptor limit of etcd process is too low; please set higher",

@@ -31,16 +31,16 @@ import kv.transport.tls.TlsPort;
 public record PortAssembler(
         PluginCatalog plugins, EventLoops loops, MetricRegistry metrics, Owner owner) {
 
-    private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(2);
     /// The heap budgeted per client connection. An idle client takes up to 8 KB, so idle clients
     /// together take at most a quarter of the heap.
-    private static final long HEAP_FOR_CLIENT = 32 << 10;
+    private static final long CLIENT_CONNECTION_HEAP_BYTES = 32 << 10;
     /// The heap budgeted per connection on the other ports, where partly received requests are not
     /// counted in any share of the memory plan.
-    private static final long HEAP_FOR_OTHER = 256 << 10;
+    private static final long OTHER_CONNECTION_HEAP_BYTES = 256 << 10;
 
     /// The parts of a port, in the order in which they must be closed.
-    public enum Piece {
+    public enum PartKind {
         /// The listening socket.
         ADDRESS,
         /// A protocol, which finishes its responses.
@@ -54,7 +54,7 @@ public record PortAssembler(
     public interface Owner {
 
         /// Takes a part of a port.
-        void add(Port port, Piece piece, AutoCloseable part);
+        void add(Port port, PartKind piece, AutoCloseable part);
     }
 
     /// Whether the metrics plugin serves a metrics URL with an HTTP server of its own, which
@@ -73,19 +73,21 @@ public record PortAssembler(
     public Listener bind(Port port, URI url, Optional<TlsPort> tls, boolean shared)
             throws IOException {
         DescriptorLimit.require();
-        ConnectionLimits limits = ConnectionLimits.standard().withMaxConnections(connections(port));
+        ConnectionLimits limits =
+                ConnectionLimits.standard().withMaxConnections(maxConnections(port));
         Listener listener = Listener.bind(new ListenerConfig(port.name().toLowerCase(Locale.ROOT),
                 url, plugins.transport(url), limits, tls, shared), loopsOf(port), metrics);
-        owner.add(port, Piece.CONNECTIONS, () -> listener.close(GRACE));
-        owner.add(port, Piece.ADDRESS, listener::stopAccepting);
+        owner.add(port, PartKind.CONNECTIONS, () -> listener.close(CLOSE_GRACE_PERIOD));
+        owner.add(port, PartKind.ADDRESS, listener::stopAccepting);
         return listener;
     }
 
     /// The number of connections that fit into the heap. The listener itself enforces the limit of
     /// file descriptors.
-    private static int connections(Port port) {
+    private static int maxConnections(Port port) {
         return Math.clamp(Runtime.getRuntime().maxMemory()
-                / (port == Port.CLIENT ? HEAP_FOR_CLIENT : HEAP_FOR_OTHER), 1, Integer.MAX_VALUE);
+                / (port == Port.CLIENT ? CLIENT_CONNECTION_HEAP_BYTES
+                        : OTHER_CONNECTION_HEAP_BYTES), 1, Integer.MAX_VALUE);
     }
 
     /// The event loops for a port. A metrics port has its own loop, so that probes get a response
@@ -95,25 +97,25 @@ public record PortAssembler(
             return loops;
         }
         EventLoops own = EventLoops.openOne("kvd-metrics");
-        owner.add(port, Piece.CONNECTIONS, own);
+        owner.add(port, PartKind.CONNECTIONS, own);
         return own;
     }
 
     /// Creates the protocols of a client port: those of all plugins, and HTTP/1.1.
-    public List<ConnectionProtocol> withPlugins(
+    public List<ConnectionProtocol> clientProtocols(
             ProtocolLimits limits, Supplier<HttpProtocol> http) {
         List<ConnectionProtocol> protocols = new ArrayList<>();
         plugins.createProtocols(limits, protocol -> {
-            owner.add(Port.CLIENT, Piece.PROTOCOL, protocol);
+            owner.add(Port.CLIENT, PartKind.PROTOCOL, protocol);
             protocols.add(protocol);
         });
-        protocols.addAll(only(Port.CLIENT, http.get()));
+        protocols.addAll(httpOnly(Port.CLIENT, http.get()));
         return protocols;
     }
 
     /// The protocols of a port that serves nothing but HTTP/1.1.
-    public List<ConnectionProtocol> only(Port port, HttpProtocol http) {
-        owner.add(port, Piece.PROTOCOL, http);
+    public List<ConnectionProtocol> httpOnly(Port port, HttpProtocol http) {
+        owner.add(port, PartKind.PROTOCOL, http);
         return List.of(http);
     }
 }

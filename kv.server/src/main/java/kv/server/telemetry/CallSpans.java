@@ -4,13 +4,13 @@ import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 
 /// The span of one call, and within it one for the execution of each request, which ends with the
 /// next response. Any thread.
-final class CallSpans implements Trace {
+final class CallSpans implements CallTrace {
 
-    private static final String STATUS = "rpc.response.status_code";
+    private static final String STATUS_ATTRIBUTE = "rpc.response.status_code";
 
     private final Span call;
     private final boolean streamed;
@@ -24,14 +24,14 @@ final class CallSpans implements Trace {
     }
 
     @Override
-    public synchronized void request(MessageLite request) {
-        response();
+    public synchronized void onRequest(MessageLite request) {
+        onResponse();
         execution = Execution.of(request, streamed)
                 .map(what -> call.child(what.name(), what.attributes()));
     }
 
     @Override
-    public synchronized void response() {
+    public synchronized void onResponse() {
         execution.ifPresent(Span::end);
         execution = Optional.empty();
     }
@@ -42,9 +42,9 @@ final class CallSpans implements Trace {
             return;
         }
         ended = true;
-        response();
+        onResponse();
         StatusCode status = refusal == null ? StatusCode.OK : refusal.status();
-        call.set(STATUS, status == StatusCode.CANCELED ? "CANCELLED" : status.name());
+        call.set(STATUS_ATTRIBUTE, status == StatusCode.CANCELED ? "CANCELLED" : status.name());
         call.fail(status, refusal == null ? "" : refusal.getMessage());
         call.end();
     }

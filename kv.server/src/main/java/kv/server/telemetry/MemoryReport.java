@@ -14,7 +14,7 @@ import kv.api.text.SizeText;
 import kv.member.log.Log;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.transport.netty.EventLoops;
 
 /// Shows the memory plan of a member in the log, and its use in metrics. Any thread.
@@ -29,11 +29,11 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
     public void log() {
         MemoryPlan plan = memory.plan();
         List<Object> fields = new ArrayList<>(List.of("limit", SizeText.binary(plan.totalBytes()),
-                "heap", SizeText.binary(plan.heapBytes()), "threads", plan.threads()));
+                "heap", SizeText.binary(plan.heapBytes()), "threads", plan.threadCount()));
         long sum = 0;
-        for (Share share : Share.values()) {
-            fields.addAll(List.of(share.label(), SizeText.binary(planned(share))));
-            sum += planned(share);
+        for (MemoryShare share : MemoryShare.values()) {
+            fields.addAll(List.of(share.label(), SizeText.binary(plannedBytes(share))));
+            sum += plannedBytes(share);
         }
         LOG.info("memory plan", fields.toArray());
         if (sum > plan.totalBytes()) {
@@ -49,33 +49,33 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
     public void bind(MetricRegistry registry, Supplier<StorageEngine> engine) {
         registry.gauge("kvd_memory_limit_bytes", "The memory that this member may use.", Map.of(),
                 memory.plan()::totalBytes);
-        for (Share share : Share.values()) {
+        for (MemoryShare share : MemoryShare.values()) {
             Map<String, String> labels = Map.of("share", share.label());
             registry.gauge("kvd_memory_planned_bytes", "The size of a share of the memory plan.",
-                    labels, () -> planned(share));
+                    labels, () -> plannedBytes(share));
             registry.gauge("kvd_memory_used_bytes", "The used part of a share of the memory plan.",
-                    labels, () -> used(share, engine.get()));
+                    labels, () -> usedBytes(share, engine.get()));
         }
     }
 
-    private long planned(Share share) {
+    private long plannedBytes(MemoryShare share) {
         return switch (share) {
-            case ENGINE_CACHE -> setting(EngineSizes.CACHE_SIZE, memory.bytes(share));
+            case ENGINE_CACHE -> settingBytes(EngineSizes.CACHE_SIZE, memory.plannedBytes(share));
             case ENGINE_WRITES ->
-                    2 * setting(EngineSizes.WRITE_BUFFER_SIZE, memory.bytes(share) / 2);
-            default -> memory.bytes(share);
+                    2 * settingBytes(EngineSizes.WRITE_BUFFER_SIZE, memory.plannedBytes(share) / 2);
+            default -> memory.plannedBytes(share);
         };
     }
 
-    private long setting(String name, long standard) {
+    private long settingBytes(String name, long standard) {
         return SizeText.parse(settings.getOrDefault(name, "")).orElse(standard);
     }
 
     /// The used bytes of a share. Java measures the heap, the buffers and its runtime only for the
     /// whole process, not per member.
-    private long used(Share share, StorageEngine engine) {
+    private long usedBytes(MemoryShare share, StorageEngine engine) {
         return switch (share) {
-            case COLLECTOR -> uncountedHeap();
+            case COLLECTOR -> uncountedHeapBytes();
             case BUFFERS -> EventLoops.bufferBytes();
             case ENGINE_CACHE -> memoryOf(engine).cacheBytes();
             case ENGINE_WRITES -> memoryOf(engine).writeBytes();
@@ -84,9 +84,9 @@ public record MemoryReport(MemberMemory memory, Map<String, String> settings) {
         };
     }
 
-    private long uncountedHeap() {
-        long counted = Arrays.stream(Share.values())
-                .filter(Share::inHeap).mapToLong(memory::usedBytes).sum();
+    private long uncountedHeapBytes() {
+        long counted = Arrays.stream(MemoryShare.values())
+                .filter(MemoryShare::inHeap).mapToLong(memory::usedBytes).sum();
         Runtime runtime = Runtime.getRuntime();
         return Math.max(0, runtime.totalMemory() - runtime.freeMemory() - counted);
     }

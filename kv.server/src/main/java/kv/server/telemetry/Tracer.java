@@ -12,11 +12,11 @@ import kv.api.method.Method;
 import kv.api.method.Methods;
 import kv.api.service.CallContext;
 import kv.api.service.HealthService;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 
 /// Decides which requests are traced: those whose caller traces them, and a share of those whose
 /// caller sends no trace. Any thread.
-public final class Tracer implements Trace.Starter {
+public final class Tracer implements CallTrace.Starter {
 
     private static final double MILLION = 1e6;
     private static final long NS_PER_SECOND = 1_000_000_000;
@@ -41,10 +41,11 @@ public final class Tracer implements Trace.Starter {
     }
 
     @Override
-    public Trace start(CallContext call, String method, boolean streamed) {
-        return !METHODS.contains(method) ? Trace.NONE
+    public CallTrace start(CallContext call, String method, boolean streamed) {
+        return !METHODS.contains(method) ? CallTrace.NONE
                 : call(method, call.metadata(TraceParent.KEY))
-                        .<Trace>map(span -> new CallSpans(span, streamed)).orElse(Trace.NONE);
+                        .<CallTrace>map(span -> new CallSpans(span, streamed))
+                        .orElse(CallTrace.NONE);
     }
 
     /// Begins the span of a call; empty if it is not traced.

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.net.dns.LookupFailure;
-import kv.net.dns.ServiceTarget;
+import kv.net.dns.SrvTarget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 class SrvMembersTest {
 
-    private static final Map<String, List<ServiceTarget>> RECORDS = Map.of(
-            "etcd-server", List.of(new ServiceTarget("127.0.0.3", 2380, 0, 1),
-                    new ServiceTarget("127.0.0.1", 2380, 1, 1),
-                    new ServiceTarget("127.0.0.2", 2380, 1, 1)),
-            "etcd-server-ssl-b", List.of(new ServiceTarget("127.0.0.2", 2380, 1, 1)));
+    private static final Map<String, List<SrvTarget>> RECORDS = Map.of(
+            "etcd-server", List.of(new SrvTarget("127.0.0.3", 2380, 0, 1),
+                    new SrvTarget("127.0.0.1", 2380, 1, 1),
+                    new SrvTarget("127.0.0.2", 2380, 1, 1)),
+            "etcd-server-ssl-b", List.of(new SrvTarget("127.0.0.2", 2380, 1, 1)));
 
     private static String find(String own, String suffix) {
         return new SrvMembers((service, domain) -> RECORDS.getOrDefault(service, List.of()),
@@ -45,7 +45,7 @@ class SrvMembersTest {
             if (service.endsWith("-ssl")) {
                 throw withTls;
             }
-            return Stream.of(hosts).map(host -> new ServiceTarget(host, 1, 0, 1)).toList();
+            return Stream.of(hosts).map(host -> new SrvTarget(host, 1, 0, 1)).toList();
         }, SrvMembersTest::resolve, "m", List.of(URI.create("http://127.0.0.1:1")))
                 .find(new Discovery.Srv("example.test", ""));
     }

@@ -34,7 +34,7 @@ class DiagnosticsHandlerTest {
             operators.start();
             new DiagnosticsHandler(_ -> assertThrows(NumberFormatException.class,
                     () -> Integer.parseInt("s3cret")), directory).handle(profile);
-            profile.ended();
+            profile.awaitEnd();
         }
         Set<String> events = RecordingFile
                 .readAllEvents(Files.write(directory.resolve("kvd.jfr"), profile.bytes())).stream()

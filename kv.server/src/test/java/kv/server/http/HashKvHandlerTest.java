@@ -47,7 +47,8 @@ class HashKvHandlerTest {
     }
 
     private String ask(String method, String path, String cluster, String body) {
-        var exchange = new TestExchange(method, path, body).with("X-Etcd-Cluster-ID", cluster);
+        var exchange =
+                new TestExchange(method, path, body).withHeader("X-Etcd-Cluster-ID", cluster);
         handler.handle(exchange);
         return exchange.status() + " " + exchange.text();
     }

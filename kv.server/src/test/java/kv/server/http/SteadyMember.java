@@ -13,8 +13,8 @@ import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
-import kv.member.call.local.LocalCalls;
-import kv.member.cluster.version.Program;
+import kv.member.call.local.LocalCallHandler;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.service.lease.expiry.LeaderLeases;
 import kv.store.schema.MemberRow;
 
@@ -77,7 +77,7 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
-    public LocalCalls localCalls() {
+    public LocalCallHandler localCalls() {
         throw new UnsupportedOperationException();
     }
 
@@ -97,13 +97,13 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
-    public Program.Room room() {
-        return new Program.Room(2_000, 1_000);
+    public ReportedProgram.Capacity room() {
+        return new ReportedProgram.Capacity(2_000, 1_000);
     }
 
     @Override
-    public Program.Room quota() {
-        return new Program.Room(9_000, 3_000);
+    public ReportedProgram.Capacity quota() {
+        return new ReportedProgram.Capacity(9_000, 3_000);
     }
 
     @Override

@@ -3,7 +3,7 @@ package kv.server.http;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import org.junit.jupiter.api.Test;
 
 class VersionTextTest {
@@ -12,7 +12,7 @@ class VersionTextTest {
     void onlyPeersAreToldTheLevel() {
         SteadyMember member = SteadyMember.in("normal");
         assertTrue(VersionText.forPeers(member, false, true)
-                .endsWith("\",\"kvdLevel\":" + Program.LEVEL + "}"));
+                .endsWith("\",\"kvdLevel\":" + ReportedProgram.LEVEL + "}"));
         assertFalse(VersionText.of(member).contains("kvd"));
     }
 

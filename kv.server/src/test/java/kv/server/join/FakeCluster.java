@@ -25,9 +25,9 @@ final class FakeCluster implements MemberApi, Network {
     final List<String> changes = new ArrayList<>();
     /// The extra JSON fields in each running member's `/version`, by peer URL. Other members do not
     /// answer.
-    final Map<String, String> running = new HashMap<>();
+    final Map<String, String> versionFieldsByUrl = new HashMap<>();
     long clusterId = ID;
-    Roster.Space space = new Roster.Space(0, 0);
+    ClusterRoster.DiskUsage space = new ClusterRoster.DiskUsage(0, 0);
     String version = "3.7.0";
     Runnable beforeChange = () -> { };
     Runnable afterChange = () -> { };
@@ -35,7 +35,7 @@ final class FakeCluster implements MemberApi, Network {
 
     FakeCluster(int voters) {
         for (int id = 1; id <= voters; id++) {
-            run(id, false, "");
+            addRunningMember(id, false, "");
         }
     }
 
@@ -43,22 +43,22 @@ final class FakeCluster implements MemberApi, Network {
         return "http://m" + number + ":2380";
     }
 
-    void run(long id, boolean learner, String fields) {
+    void addRunningMember(long id, boolean learner, String fields) {
         members.add(new MemberRow(id, List.of(url(id)), learner, "m" + id, List.of("http://c")));
-        running.put(url(id), fields);
+        versionFieldsByUrl.put(url(id), fields);
     }
 
     void stop(long id) {
-        running.remove(url(id));
+        versionFieldsByUrl.remove(url(id));
     }
 
-    PeerPorts peers() {
-        return new PeerPorts(this, 1);
+    PeerPortClient peers() {
+        return new PeerPortClient(this, 1);
     }
 
     @Override
-    public Roster list() {
-        return new Roster(clusterId, 1, 100, List.copyOf(members), space);
+    public ClusterRoster list() {
+        return new ClusterRoster(clusterId, 1, 100, List.copyOf(members), space);
     }
 
     @Override
@@ -78,7 +78,7 @@ final class FakeCluster implements MemberApi, Network {
     }
 
     @Override
-    public void promote(long id, Roster roster) {
+    public void promote(long id, ClusterRoster roster) {
         change("promote " + id, () -> members.replaceAll(
                 member -> member.id() == id ? member.withLearner(false) : member));
     }
@@ -92,7 +92,7 @@ final class FakeCluster implements MemberApi, Network {
 
     @Override
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
-        String fields = running.get(request.url().toString());
+        String fields = versionFieldsByUrl.get(request.url().toString());
         if (fields == null) {
             return CompletableFuture.failedFuture(new IOException("connection refused"));
         }

@@ -32,8 +32,8 @@ class JoinReportTest implements Clock {
     void aJoinIsStuckAMinuteAfterItHasCaughtUp() {
         seconds = 1_000;
         assertReport("joining", "");
-        report.serves();
-        report.waits(new Obstacle("m1 is down", "start it"));
+        report.onServing();
+        report.onObstacle(new JoinObstacle("m1 is down", "start it"));
         seconds += 60;
         assertReport("joining", "m1 is down");
         seconds++;

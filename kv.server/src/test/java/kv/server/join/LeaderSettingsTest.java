@@ -13,16 +13,16 @@ class LeaderSettingsTest {
     private List<String> differences() {
         return new LeaderSettings(JsonParser.parseString("{'election-timeout':500}")
                 .getAsJsonObject())
-                .differences(cluster.peers().documents(cluster.members, LeaderSettings.PATH));
+                .differences(cluster.peers().fetchDocuments(cluster.members, LeaderSettings.PATH));
     }
 
     @Test
     void aSettingDiffersIfVotersTellItAndNoneHasThisValue() {
         cluster.stop(1);
         assertEquals(List.of(), differences());
-        cluster.running.put(FakeCluster.url(2), ",'election-timeout':1000");
+        cluster.versionFieldsByUrl.put(FakeCluster.url(2), ",'election-timeout':1000");
         assertEquals(List.of("--election-timeout is 500 here, and 1000 there"), differences());
-        cluster.running.put(FakeCluster.url(3), ",'election-timeout':500");
+        cluster.versionFieldsByUrl.put(FakeCluster.url(3), ",'election-timeout':500");
         assertEquals(List.of(), differences());
     }
 }

@@ -54,7 +54,7 @@ class RemoteMemberApiTest {
                 List.of(URI.create("http://old:1"), URI.create("http://follower:1")),
                 ClientTls.NONE, "root", Optional.of(Files.writeString(temp.resolve("p"), " a\r\n")),
                 false), () -> fake(ClientProvider.class, (_, _, _) -> session), Duration.ZERO);
-        assertTrue(assertThrows(Obstacle.class, api::list).getMessage().contains("etcd 3.4"));
+        assertTrue(assertThrows(JoinObstacle.class, api::list).getMessage().contains("etcd 3.4"));
         api.list();
         calls.clear();
     }
@@ -93,9 +93,9 @@ class RemoteMemberApiTest {
     }
 
     private void promote(String... leaderUrls) {
-        api.promote(9, new Roster(1, 1, 0,
+        api.promote(9, new ClusterRoster(1, 1, 0,
                 List.of(new MemberRow(1, List.of(), false, "leader", List.of(leaderUrls))),
-                new Roster.Space(0, 0)));
+                new ClusterRoster.DiskUsage(0, 0)));
     }
 
     @Test
@@ -108,14 +108,15 @@ class RemoteMemberApiTest {
 
     @Test
     void aClusterThatAddsNoMemberWhileAVoterIsDownIsToldToStartIt() {
-        var obstacle = assertThrows(Obstacle.class, () -> api.addLearner(List.of("http://m:2")));
+        var obstacle =
+                assertThrows(JoinObstacle.class, () -> api.addLearner(List.of("http://m:2")));
 
         assertTrue(obstacle.nextStep().startsWith("start the voters"), obstacle.nextStep());
     }
 
     @Test
     void nothingGoesWithoutTlsToAnUrlThatTheUserHasNotChosen() {
-        assertThrows(Obstacle.class, () -> promote("http://leader:1"));
+        assertThrows(JoinObstacle.class, () -> promote("http://leader:1"));
 
         assertEquals(List.of("http://follower:1 memberPromote [ a]"), calls);
     }

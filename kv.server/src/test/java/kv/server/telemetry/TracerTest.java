@@ -14,7 +14,7 @@ import kv.api.method.HealthMethods;
 import kv.api.method.KvMethods;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.ClientCall;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 import org.junit.jupiter.api.Test;
 
 class TracerTest {
@@ -31,9 +31,9 @@ class TracerTest {
 
     /// Reports a put as the gate does. The key `bad` is refused.
     private static void put(Tracer tracer, String key, Map<String, String> metadata) {
-        Trace trace = tracer.start(
+        CallTrace trace = tracer.start(
                 ClientCall.unlimited().with(metadata), KvMethods.PUT.fullName(), false);
-        trace.request(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+        trace.onRequest(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
         trace.end(key.equals("bad") ? new KvException(ErrorCode.EMPTY_KEY) : null);
     }
 

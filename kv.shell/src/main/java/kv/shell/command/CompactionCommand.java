@@ -8,9 +8,9 @@ import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
-import kv.shell.command.history.Moments;
+import kv.shell.command.history.MomentArguments;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Confirmation;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +50,8 @@ final class CompactionCommand implements Callable<Integer> {
                 .setPhysical(physical)
                 .build();
         if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
-            Confirmation.require(kvsh.streams().input(), "Remove the history of all keys before"
+            ConfirmationPrompt.require(kvsh.streams().input(),
+                    "Remove the history of all keys before"
                     + " revision " + request.getRevision() + "? Earlier changes can then no longer"
                     + " be undone.", "nothing was removed");
         }
@@ -67,7 +68,7 @@ final class CompactionCommand implements Callable<Integer> {
                             call, StatusRequest.getDefaultInstance(), reply))
                     .getHeader().getRevision();
         }
-        Moments typed = Moments.of(List.of(text), 0);
+        MomentArguments typed = MomentArguments.of(List.of(text), 0);
         if (typed.names().isEmpty()) {
             return typed.revision(kvsh, 0);
         }

@@ -11,11 +11,11 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
-import kv.client.history.Period;
-import kv.shell.command.history.RevertLine;
+import kv.client.history.RevisionPeriod;
+import kv.shell.command.history.RevertCommandLine;
 import kv.shell.render.GoText;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Confirmation;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,8 +66,8 @@ final class DelCommand implements Callable<Integer> {
         kvsh.format().delete(deleted);
         if (kvsh.interactive() && !request.getRangeEnd().isEmpty() && deleted.getDeleted() > 0) {
             long revision = deleted.getHeader().getRevision();
-            kvsh.err().println("To undo: " + RevertLine.of(
-                    kvsh.place(), arguments, scope.flag(), Period.of(revision)));
+            kvsh.err().println("To undo: " + RevertCommandLine.of(
+                    kvsh.place(), arguments, scope.flag(), RevisionPeriod.of(revision)));
         }
         return 0;
     }
@@ -100,7 +100,7 @@ final class DelCommand implements Callable<Integer> {
                 .map(pair -> GoText.quoted(pair.getKey())).collect(Collectors.joining(", "));
         String question = "Delete " + found.getCount()
                 + (found.getCount() == 1 ? " key: " : " keys, such as ") + names + "?";
-        Confirmation.require(kvsh.streams().input(), question, "nothing was deleted");
+        ConfirmationPrompt.require(kvsh.streams().input(), question, "nothing was deleted");
     }
 
     private void warn() {

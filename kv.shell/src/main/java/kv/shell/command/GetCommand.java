@@ -8,8 +8,8 @@ import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.KvService;
-import kv.shell.command.history.Moments;
-import kv.shell.flags.Consistency;
+import kv.shell.command.history.MomentArguments;
+import kv.shell.flags.ConsistencyOption;
 import kv.shell.render.Format;
 import kv.shell.session.StreamedRange;
 import picocli.CommandLine.Command;
@@ -44,7 +44,7 @@ final class GetCommand implements Callable<Integer> {
     private boolean valuesAlone;
 
     @Mixin
-    private Consistency consistency = new Consistency();
+    private ConsistencyOption consistency = new ConsistencyOption();
 
     @Option(names = "--stream", description = "receive a large result in parts")
     private boolean stream;
@@ -161,8 +161,10 @@ final class GetCommand implements Callable<Integer> {
     /// argument is always the end of a range.
     private void takeRevision() {
         if (kvsh.streams().source() != Kvsh.Source.COMMAND_LINE) {
-            Moments typed = arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]*")
-                    ? Moments.of(arguments, 1) : Moments.afterKey(arguments);
+            MomentArguments typed =
+                    arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]*")
+                            ? MomentArguments.of(arguments, 1)
+                            : MomentArguments.afterKey(arguments);
             selection.revision = typed.revision(kvsh, selection.revision);
             arguments = typed.names();
         }

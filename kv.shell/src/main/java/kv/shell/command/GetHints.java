@@ -18,7 +18,7 @@ record GetHints(Kvsh kvsh, RangeRequest request) {
 
     void print(RangeResponse response) {
         if (response.getCount() == 0 && response.getKvsCount() == 0) {
-            kvsh.err().println(request.getRangeEnd().isEmpty() ? missing()
+            kvsh.err().println(request.getRangeEnd().isEmpty() ? missingKeyHint()
                     : "There are no keys in this range.");
         } else if (kvsh.formatName().equals("simple") && response.getKvsList().stream()
                 .anyMatch(pair -> ValueForms.kubernetesTitle(pair.getValue()).isPresent())) {
@@ -26,7 +26,7 @@ record GetHints(Kvsh kvsh, RangeRequest request) {
         }
     }
 
-    private String missing() {
+    private String missingKeyHint() {
         ByteString key = request.getKey();
         ByteString slash = Separator.SLASH.text();
         String name = KeyText.of(key);

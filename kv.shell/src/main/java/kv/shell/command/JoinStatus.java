@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
-import kv.client.safety.OtherCluster;
+import kv.client.safety.WrongClusterCheck;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 
@@ -24,7 +24,7 @@ final class JoinStatus {
     private static List<Verdict> otherClusters(Connection connection, ClusterView view) {
         try {
             return view.leaderId() == 0 ? List.of()
-                    : connection.atMembers(calls -> OtherCluster.read(calls, view));
+                    : connection.atMembers(calls -> WrongClusterCheck.read(calls, view));
         } catch (KvException | CommandFailure _) {
             return List.of();
         }

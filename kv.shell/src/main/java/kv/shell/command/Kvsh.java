@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
-import kv.api.text.SavedText;
-import kv.api.text.Terminal;
+import kv.api.text.TerminalDetector;
+import kv.api.text.TextFileReader;
 import kv.shell.command.access.Invocation;
 import kv.shell.flags.EndpointOptions;
 import kv.shell.render.Format;
@@ -184,7 +184,7 @@ public final class Kvsh implements Invocation {
     /// Whether a person reads the results, in the shell or from a single command.
     boolean onTerminal() {
         return interactive()
-                || streams.source() == Source.COMMAND_LINE && Terminal.onStandardOutput();
+                || streams.source() == Source.COMMAND_LINE && TerminalDetector.isStdoutTerminal();
     }
 
     String formatName() {
@@ -352,7 +352,7 @@ public final class Kvsh implements Invocation {
                 throw new IOException("use either -c or -f");
             }
             if (file != null) {
-                return Optional.of(SavedText.of(Files.newInputStream(file)));
+                return Optional.of(TextFileReader.of(Files.newInputStream(file)));
             }
             return commands == null || commands.isEmpty() ? Optional.empty()
                     : Optional.of(new BufferedReader(

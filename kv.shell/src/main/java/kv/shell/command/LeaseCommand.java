@@ -12,7 +12,7 @@ import kv.api.service.LeaseService;
 import kv.shell.render.GoText;
 import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Confirmation;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,7 +76,7 @@ final class LeaseCommand {
         LeaseTimeToLiveResponse lease = kvsh.connection().call(LeaseService.class,
                 (service, call, reply) -> service.leaseTimeToLive(call, request, reply));
         if (lease.getKeysCount() > 0) {
-            Confirmation.require(kvsh.streams().input(), "Revoke the lease and delete "
+            ConfirmationPrompt.require(kvsh.streams().input(), "Revoke the lease and delete "
                     + Counted.keys(lease.getKeysCount())
                     + (lease.getKeysCount() == 1 ? ": " : ", such as ")
                     + GoText.quoted(lease.getKeys(0)) + "?", "nothing was revoked");

@@ -10,7 +10,7 @@ import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.KeepAlive;
-import kv.shell.session.Outage;
+import kv.shell.session.OutageRetry;
 
 /// Renews a lease whenever a third of its TTL has passed, like etcd's client, and prints each
 /// response. After the first one, it survives the loss of the server. An instance renews one lease.
@@ -48,11 +48,11 @@ final class LeaseRenewal {
                 pauseMs = ttl.toMillis() / SHARE;
             } catch (KvException | CommandFailure failure) {
                 failingMs += pauseMs;
-                if (!Outage.passes(connection, failure) || failingMs > ttl.toMillis()) {
+                if (!OutageRetry.isTransient(connection, failure) || failingMs > ttl.toMillis()) {
                     throw failure;
                 }
                 connection.forgetToken();
-                pauseMs = Outage.RETRY_MS;
+                pauseMs = OutageRetry.RETRY_MS;
             }
         }
         return ttl.isPositive();

@@ -5,8 +5,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kv.api.text.SizeText;
-import kv.client.limit.Limit;
-import kv.client.limit.Limits;
+import kv.client.limit.ClientLimit;
+import kv.client.limit.ClusterLimits;
 import kv.client.local.MemberCalls;
 import kv.shell.command.access.Invocation;
 import kv.shell.render.Listing;
@@ -46,10 +46,10 @@ final class LimitCommand {
         if (requests == null ? bytes == null : requests < 0) {
             throw Invocation.badArguments("limit set needs --requests of at least 0, or --bytes");
         }
-        Limit limit = new Limit(subject(kind, name),
+        ClientLimit limit = new ClientLimit(subject(kind, name),
                 requests == null ? OptionalLong.empty() : OptionalLong.of(requests),
                 bytes == null ? OptionalLong.empty() : OptionalLong.of(size(bytes)));
-        return change("Limited " + limit.subject(), calls -> Limits.set(calls, limit));
+        return change("Limited " + limit.subject(), calls -> ClusterLimits.set(calls, limit));
     }
 
     private static long size(String text) {
@@ -57,9 +57,9 @@ final class LimitCommand {
                 "\"" + text + "\" is not a size, such as 512KiB or 4MiB"));
     }
 
-    private static Limit.Subject subject(String kind, String name) {
-        return Stream.of(Limit.Kind.values()).filter(known -> known.toString().equals(kind))
-                .findFirst().map(known -> new Limit.Subject(known, name))
+    private static ClientLimit.Subject subject(String kind, String name) {
+        return Stream.of(ClientLimit.Kind.values()).filter(known -> known.toString().equals(kind))
+                .findFirst().map(known -> new ClientLimit.Subject(known, name))
                 .orElseThrow(() -> Invocation.badArguments(
                         "a limit is for a \"user\" or an \"address\", not for \"" + kind + "\""));
     }
@@ -73,39 +73,40 @@ final class LimitCommand {
             throw Invocation.badArguments("limit lift needs user NAME, address NAME or --all");
         }
         if (all) {
-            return change("No limits", Limits::liftAll);
+            return change("No limits", ClusterLimits::liftAll);
         }
-        Limit.Subject subject = subject(kind, name);
-        return change("No limit for " + subject, calls -> Limits.lift(calls, subject));
+        ClientLimit.Subject subject = subject(kind, name);
+        return change("No limit for " + subject, calls -> ClusterLimits.lift(calls, subject));
     }
 
-    private int change(String result, Function<MemberCalls, Limits> change) {
-        Limits limits = kvsh.connection().atMembers(change);
+    private int change(String result, Function<MemberCalls, ClusterLimits> change) {
+        ClusterLimits limits = kvsh.connection().atMembers(change);
         if (!kvsh.formatName().equals("simple")) {
             print(limits);
         } else if (!limits.members().isEmpty()) {
             kvsh.out().println(result + " at " + String.join(", ", limits.members()) + ".");
         }
-        return end(limits, "the change may be missing at these members; repeat it later");
+        return exitCodeOrFail(limits,
+                "the change may be missing at these members; repeat it later");
     }
 
     @Command(name = "list", description = "Lists the limits, and the calls that they have refused.")
     int list() {
-        Limits limits = kvsh.connection().atMembers(Limits::read);
+        ClusterLimits limits = kvsh.connection().atMembers(ClusterLimits::read);
         if (!limits.entries().isEmpty() || !kvsh.formatName().equals("simple")) {
             print(limits);
         } else if (!limits.members().isEmpty()) {
             kvsh.out().println("No limits at " + String.join(", ", limits.members()) + ".");
         }
-        return end(limits, "the limits of these members are unknown");
+        return exitCodeOrFail(limits, "the limits of these members are unknown");
     }
 
-    private void print(Limits limits) {
+    private void print(ClusterLimits limits) {
         kvsh.format().list(new Listing(COLUMNS, limits.entries().stream().map(entry -> {
-            Limit limit = entry.limit();
+            ClientLimit limit = entry.limit();
             return List.<Object>of(limit.subject().kind().toString(), limit.subject().name(),
-                    cell(limit.requestsPerSecond()), cell(limit.bytesPerSecond()), entry.refused(),
-                    String.join(",", entry.members()));
+                    cell(limit.requestsPerSecond()), cell(limit.bytesPerSecond()),
+                    entry.refusedCount(), String.join(",", entry.members()));
         }).toList()));
     }
 
@@ -113,9 +114,9 @@ final class LimitCommand {
         return rate.isPresent() ? (Object) rate.getAsLong() : "any";
     }
 
-    private int end(Limits limits, String consequence) {
-        limits.unknown().forEach(kvsh.err()::println);
-        if (!limits.unknown().isEmpty()) {
+    private int exitCodeOrFail(ClusterLimits limits, String consequence) {
+        limits.missingAnswers().forEach(kvsh.err()::println);
+        if (!limits.missingAnswers().isEmpty()) {
             throw new CommandFailure(ExitCode.ERROR, consequence);
         }
         return 0;

@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.client.audit.AuditTrail;
-import kv.client.audit.Deletion;
+import kv.client.audit.PrefixDeletion;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
-import kv.client.history.Period;
+import kv.client.history.RevisionPeriod;
 import kv.client.keys.KeySpace;
-import kv.client.limit.Flood;
-import kv.client.limit.Limits;
-import kv.client.traffic.Clients;
-import kv.shell.command.history.RevertLine;
+import kv.client.limit.ClientFlood;
+import kv.client.limit.ClusterLimits;
+import kv.client.traffic.ClientTraffic;
+import kv.shell.command.history.RevertCommandLine;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.Place;
@@ -24,7 +24,7 @@ import kv.shell.session.Place;
 /// What `status` says about clients: a flood, the limits that are set, and a deleted prefix.
 final class LoadStatus {
 
-    private static final int NAMED = 3;
+    private static final int MAX_NAMED_LIMITS = 3;
 
     private LoadStatus() {
     }
@@ -37,7 +37,8 @@ final class LoadStatus {
         }
         try {
             return connection.atMembers(calls -> Stream.of(
-                    Flood.find(Clients.read(calls)).map(Flood::verdict), limits(Limits.read(calls)),
+                    ClientFlood.find(ClientTraffic.read(calls)).map(ClientFlood::verdict),
+                    limits(ClusterLimits.read(calls)),
                     deletion(connection, place, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
                     .flatMap(Optional::stream).toList());
         } catch (KvException | CommandFailure _) {
@@ -48,19 +49,21 @@ final class LoadStatus {
     private static Optional<Verdict> deletion(
             Connection connection, Place place, AuditTrail trail) {
         Instant now = InstantSource.system().instant();
-        return connection.read(true, caller -> Deletion.find(trail, KeySpace.of(caller), now))
+        return connection.read(true, caller -> PrefixDeletion.find(trail, KeySpace.of(caller), now))
                 .map(found -> new Verdict(Verdict.Level.HEALTHY, found.sentence(),
                         "If that was a mistake, undo it before the next compaction:",
-                        List.of(RevertLine.ofPrefix(place, found.prefix(),
-                                Period.of(found.entry().revision())))));
+                        List.of(RevertCommandLine.ofPrefix(place, found.prefix(),
+                                RevisionPeriod.of(found.entry().revision())))));
     }
 
-    private static Optional<Verdict> limits(Limits limits) {
+    private static Optional<Verdict> limits(ClusterLimits limits) {
         List<String> names = limits.entries().stream()
                 .map(entry -> entry.limit().subject().toString()).distinct().toList();
-        String more = names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "";
+        String more = names.size() > MAX_NAMED_LIMITS
+                ? " and " + (names.size() - MAX_NAMED_LIMITS) + " more" : "";
         return names.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Verdict.Level.HEALTHY,
-                "Limited: " + names.stream().limit(NAMED).collect(Collectors.joining(", "))
+                "Limited: "
+                        + names.stream().limit(MAX_NAMED_LIMITS).collect(Collectors.joining(", "))
                         + more + ".", "", List.of("limit list")));
     }
 }

@@ -32,8 +32,8 @@ import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
-import kv.client.safety.Backup;
-import kv.client.safety.Safety;
+import kv.client.safety.BackupStatus;
+import kv.client.safety.DataSafety;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -104,12 +104,12 @@ final class MaintenanceCommands {
             }
         }
 
-        private Safety safety(ClusterView view) {
+        private DataSafety safety(ClusterView view) {
             try {
-                return view.leaderId() == 0 ? Safety.UNKNOWN
-                        : kvsh.connection().atMembers(calls -> Safety.read(calls, view));
+                return view.leaderId() == 0 ? DataSafety.UNKNOWN
+                        : kvsh.connection().atMembers(calls -> DataSafety.read(calls, view));
             } catch (KvException | CommandFailure _) {
-                return Safety.UNKNOWN;
+                return DataSafety.UNKNOWN;
             }
         }
     }
@@ -220,7 +220,7 @@ final class MaintenanceCommands {
         @Command(name = "order", description = "Tells the leader to store a snapshot in the"
                 + " continuous backup now. It needs the role root.")
         int order() {
-            if (!kvsh.connection().atMembers(Backup::orderSnapshot)) {
+            if (!kvsh.connection().atMembers(BackupStatus::orderSnapshot)) {
                 throw new CommandFailure(ExitCode.ERROR,
                         "no member writes a continuous backup: see status, or use snapshot save");
             }

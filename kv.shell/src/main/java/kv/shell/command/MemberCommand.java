@@ -18,7 +18,7 @@ import kv.api.pb.etcdserverpb.MemberUpdateRequest;
 import kv.api.pb.etcdserverpb.MemberUpdateResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClusterService;
-import kv.shell.flags.Consistency;
+import kv.shell.flags.ConsistencyOption;
 import kv.shell.session.CommandFailure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +43,7 @@ final class MemberCommand {
             description = "linearizable, or serializable from one member")
             String consistency) {
         MemberListRequest request = MemberListRequest.newBuilder()
-                .setLinearizable(!Consistency.serializable(consistency))
+                .setLinearizable(!ConsistencyOption.serializable(consistency))
                 .build();
         kvsh.format().members(kvsh.connection().call(ClusterService.class,
                 (service, call, reply) -> service.memberList(call, request, reply)));

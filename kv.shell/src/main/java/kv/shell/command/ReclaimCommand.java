@@ -3,8 +3,8 @@ package kv.shell.command;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import kv.client.cluster.ClusterView;
-import kv.client.cluster.Reclaim;
-import kv.shell.session.Confirmation;
+import kv.client.cluster.NoSpaceRecovery;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         + " the alarm NOSPACE. Current values stay. Cannot be undone.")
 final class ReclaimCommand implements Callable<Integer> {
 
-    private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
     private final Kvsh kvsh;
 
@@ -29,13 +29,15 @@ final class ReclaimCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Connection connection = kvsh.connection();
-        ClusterView view = connection.cluster(STATUS_LIMIT);
+        ClusterView view = connection.cluster(STATUS_TIMEOUT);
         if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
-            Confirmation.require(kvsh.streams().input(), Reclaim.QUESTION, "nothing was removed");
+            ConfirmationPrompt.require(kvsh.streams().input(), NoSpaceRecovery.QUESTION,
+                    "nothing was removed");
         }
         return connection.read(false, cluster -> {
-            new Reclaim(cluster, connection::servicesOf,
-                    id -> connection.atMembers(calls -> Reclaim.keptTombstoneBytes(calls, id)))
+            new NoSpaceRecovery(cluster, connection::servicesOf,
+                    id -> connection.atMembers(calls ->
+                            NoSpaceRecovery.keptTombstoneBytes(calls, id)))
                     .run(view, this::print);
             return 0;
         });

@@ -11,7 +11,7 @@ import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
-import kv.shell.command.history.Moments;
+import kv.shell.command.history.MomentArguments;
 import kv.shell.command.txn.TxnText;
 import kv.shell.flags.Arguments;
 import kv.shell.render.Format;
@@ -132,8 +132,8 @@ final class WatchCommand implements Callable<Integer> {
 
     private WatchCreateRequest request(List<String> keys) {
         // In etcdctl, the second argument is always the end of a range.
-        Moments typed = kvsh.streams().source() == Kvsh.Source.COMMAND_LINE
-                ? Moments.of(keys, keys.size()) : Moments.afterKey(keys);
+        MomentArguments typed = kvsh.streams().source() == Kvsh.Source.COMMAND_LINE
+                ? MomentArguments.of(keys, keys.size()) : MomentArguments.afterKey(keys);
         KeyScope.Range range = scope.range(kvsh.place().keys(typed.names()));
         return WatchCreateRequest.newBuilder()
                 .setKey(range.key())

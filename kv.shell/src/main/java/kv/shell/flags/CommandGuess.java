@@ -9,7 +9,7 @@ import kv.api.text.NameSuggestion;
 public final class CommandGuess {
 
     /// What other shells and databases call our commands.
-    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
+    private static final Map<String, String> FOREIGN_ALIASES = Map.ofEntries(
             Map.entry("rm", "del"), Map.entry("rmdir", "del"), Map.entry("delete", "del"),
             Map.entry("remove", "del"), Map.entry("cat", "get"), Map.entry("set", "put"),
             Map.entry("grep", "find"), Map.entry("keys", "ls"), Map.entry("list", "ls"),
@@ -24,11 +24,11 @@ public final class CommandGuess {
     /// Returns the commands that the user may mean: the one that other tools call by this word,
     /// those that begin with the word, or the one that differs by a typing error.
     public static List<String> of(String word, Collection<String> commands) {
-        if (commands.contains(ELSEWHERE.getOrDefault(word, ""))) {
-            return List.of(ELSEWHERE.get(word));
+        if (commands.contains(FOREIGN_ALIASES.getOrDefault(word, ""))) {
+            return List.of(FOREIGN_ALIASES.get(word));
         }
         List<String> longer =
                 commands.stream().filter(name -> !word.isEmpty() && name.startsWith(word)).toList();
-        return longer.isEmpty() ? NameSuggestion.to(word, commands).stream().toList() : longer;
+        return longer.isEmpty() ? NameSuggestion.closest(word, commands).stream().toList() : longer;
     }
 }

@@ -20,7 +20,7 @@ import kv.shell.line.Words.Word;
 /// @param end index of the text after the command
 /// @param losses what the words lack
 public record Command(List<String> words, Optional<String> input, String program,
-        boolean background, int end, Set<Loss> losses) {
+        boolean background, int end, Set<QuotingLoss> losses) {
 
     /// Quoted text and `>&`, which are skipped, or a separator with the word after it.
     private static final Pattern LATER = Pattern.compile(
@@ -36,7 +36,7 @@ public record Command(List<String> words, Optional<String> input, String program
         List<Word> all = Words.from(line, start, variables, typed).list();
         List<String> words = new ArrayList<>();
         Optional<String> input = Optional.empty();
-        Set<Loss> losses = EnumSet.noneOf(Loss.class);
+        Set<QuotingLoss> losses = EnumSet.noneOf(QuotingLoss.class);
         for (int i = 0; i < all.size(); i++) {
             Word word = all.get(i);
             if (words.isEmpty() && word.isOperator("#")) {
@@ -50,8 +50,8 @@ public record Command(List<String> words, Optional<String> input, String program
                         line.length(), losses);
             }
             losses.addAll(word.losses());
-            if (losses.contains(Loss.LINES)) {
-                throw new IllegalArgumentException(Loss.LINES.message());
+            if (losses.contains(QuotingLoss.LINES)) {
+                throw new IllegalArgumentException(QuotingLoss.LINES.message());
             }
             if (isOne(word, ";") || typed && isOne(word, "&")) {
                 return new Command(words, input, "", isOne(word, "&"), word.start() + 1, losses);

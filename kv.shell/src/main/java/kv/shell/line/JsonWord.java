@@ -50,7 +50,7 @@ public record JsonWord(int end, int depth) {
     }
 
     /// The number of brackets that a further line can close; 0 if the JSON ends before the text.
-    public int openAfter(String text) {
+    public int openBracketCount(String text) {
         return end == text.length() ? depth : 0;
     }
 

@@ -44,7 +44,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
     /// @param start index of its first character
     /// @param plain whether it has neither quotes nor escapes; only then it can be an operator
     /// @param losses what the text lacks, probably against the intention
-    public record Word(String text, int start, boolean plain, Set<Loss> losses) {
+    public record Word(String text, int start, boolean plain, Set<QuotingLoss> losses) {
 
         /// Whether the word consists of empty variables without quotes.
         boolean isMissing() {
@@ -107,7 +107,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         private final boolean typed;
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
-        private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
+        private final Set<QuotingLoss> losses = EnumSet.noneOf(QuotingLoss.class);
         private int brackets;
         private int at;
         /// Start of the current word; -1 between words.
@@ -146,9 +146,9 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             boolean value = start >= 0 || isValue();
             Optional<String> json = JsonWord.at(text, at, value);
             if (json.isEmpty() && value) {
-                brackets = Math.max(brackets, JsonWord.scan(text, at, 0).openAfter(text));
+                brackets = Math.max(brackets, JsonWord.scan(text, at, 0).openBracketCount(text));
                 if (continuesBelow()) {
-                    losses.add(Loss.LINES);
+                    losses.add(QuotingLoss.LINES);
                     json = Optional.of(text.substring(at));
                 }
             }
@@ -164,22 +164,23 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         private boolean continuesBelow() {
             int lineFeed = text.indexOf('\n', at);
             String rest = lineFeed < 0 ? "" : text.substring(at, lineFeed);
-            return JsonWord.scan(rest, 0, 0).openAfter(rest) > 0
+            return JsonWord.scan(rest, 0, 0).openBracketCount(rest) > 0
                     && JSON_LINE.matcher(text).region(lineFeed, text.length()).lookingAt();
         }
 
-        /// Reads quotes with [Escapes], if they begin here.
+        /// Reads quotes with [BackslashEscapes], if they begin here.
         private boolean takeEscaped(char c) {
             if (quote != NONE || c != '$' && !(typed && c == '"' && !isValue())) {
                 return false;
             }
-            Matcher found = (c == '$' ? Escapes.DOLLAR_QUOTES : Escapes.PRINTED_KEY)
-                    .matcher(text).region(at, text.length());
-            if (!found.lookingAt() || c == '"' && !Escapes.isUnprintable(found.group(1))) {
+            Matcher found =
+                    (c == '$' ? BackslashEscapes.DOLLAR_QUOTES : BackslashEscapes.PRINTED_KEY)
+                            .matcher(text).region(at, text.length());
+            if (!found.lookingAt() || c == '"' && !BackslashEscapes.isUnprintable(found.group(1))) {
                 return false;
             }
             begin(false);
-            word.append(Escapes.replace(found.group(1)));
+            word.append(BackslashEscapes.replace(found.group(1)));
             at = found.end() - 1;
             return true;
         }
@@ -217,7 +218,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         private void openQuote(char c) {
             if (!word.isEmpty() && JsonWord.isBracket(word.charAt(0)) && isValue()) {
-                losses.add(Loss.QUOTES);
+                losses.add(QuotingLoss.QUOTES);
             }
             begin(false);
             quote = c;
@@ -266,7 +267,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             }
             begin(false);
             if (quote == NONE && Character.isLetter(next)) {
-                losses.add(Loss.BACKSLASH);
+                losses.add(QuotingLoss.BACKSLASH);
             }
             if (quote == NONE || next == '"' || next == '\\'
                     || next == '$' && variables.at(text, at + 1).isPresent()) {
@@ -288,9 +289,9 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         private void endWord() {
             if (start >= 0) {
                 // Whoever has protected the first quote knows the rules.
-                if (losses.contains(Loss.QUOTES) && word.indexOf("\"") >= 0
+                if (losses.contains(QuotingLoss.QUOTES) && word.indexOf("\"") >= 0
                         && !BARE_QUOTE.matcher(text).region(start, text.length()).lookingAt()) {
-                    losses.remove(Loss.QUOTES);
+                    losses.remove(QuotingLoss.QUOTES);
                 }
                 words.add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
                 losses.clear();

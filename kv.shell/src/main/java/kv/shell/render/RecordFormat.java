@@ -78,12 +78,12 @@ final class RecordFormat extends MessageFormat {
 
     /// Creates the CSV format for programs, with keys and values as they are.
     static RecordFormat csv(PrintStream out, PrintStream err) {
-        return csv("csv", out, Formulas.warning(err));
+        return csv("csv", out, SpreadsheetFormulas.warnOnce(err));
     }
 
     /// Creates the CSV format in which no cell is a formula.
     static RecordFormat spreadsheet(PrintStream out) {
-        return csv("spreadsheet", out, Formulas::asText);
+        return csv("spreadsheet", out, SpreadsheetFormulas::asText);
     }
 
     private static RecordFormat csv(String name, PrintStream out, UnaryOperator<String> cells) {

@@ -7,8 +7,8 @@ import kv.api.text.GoDuration;
 /// The value of `--command-timeout`.
 ///
 /// @param limit the time limit of a call
-/// @param given whether the user has set the timeout
-public record CommandTimeout(Duration limit, boolean given) {
+/// @param setByUser whether the user has set the timeout
+public record CommandTimeout(Duration limit, boolean setByUser) {
 
     /// The timeout if neither the flag nor its environment variable is set.
     public static final CommandTimeout DEFAULT = new CommandTimeout(Duration.ofSeconds(5), false);
@@ -21,7 +21,7 @@ public record CommandTimeout(Duration limit, boolean given) {
     /// Creates the context of a call whose time grows with the data, such as a snapshot. No default
     /// fits all sizes, so the call has a timeout only if the user has set one.
     public ClientCall longCall() {
-        return given ? call() : ClientCall.unlimited();
+        return setByUser ? call() : ClientCall.unlimited();
     }
 
     @Override

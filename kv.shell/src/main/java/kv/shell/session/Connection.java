@@ -30,7 +30,7 @@ import kv.client.access.AccessReader;
 import kv.client.call.Caller;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
-import kv.client.cluster.Diagnosis;
+import kv.client.cluster.QuorumDiagnosis;
 import kv.client.cluster.Verdict;
 import kv.client.keys.KeyRange;
 import kv.client.local.MemberCalls;
@@ -238,7 +238,8 @@ public final class Connection implements AutoCloseable {
             return Verdict.of(
                     new ClusterReader(session(), () -> signed(ClientCall.within(limit))).read());
         }
-        return Diagnosis.read(session(), endpoints(), limit.plus(options.dialTimeout())).verdict();
+        return QuorumDiagnosis.read(session(), endpoints(), limit.plus(options.dialTimeout()))
+                .verdict();
     }
 
     private synchronized boolean lacksToken() {
@@ -281,7 +282,7 @@ public final class Connection implements AutoCloseable {
             ClientCall call = signedForMembers();
             return calls.apply(new MemberCalls(
                     session(), options.endpoints(), () -> call, login().isPresent(),
-                    timeout.given() ? timeout.limit() : MemberCalls.DEFAULT_LIMIT));
+                    timeout.setByUser() ? timeout.limit() : MemberCalls.DEFAULT_TIMEOUT));
         });
     }
 
@@ -290,7 +291,8 @@ public final class Connection implements AutoCloseable {
             return signed(ClientCall.unlimited());
         } catch (CommandFailure noLogin) {
             Login user = login.orElseThrow(() -> noLogin);
-            return ClientCall.unlimited().with(MemberCalls.password(user.user(), user.password()));
+            return ClientCall.unlimited()
+                    .with(MemberCalls.passwordMetadata(user.user(), user.password()));
         }
     }
 

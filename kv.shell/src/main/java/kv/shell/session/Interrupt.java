@@ -5,7 +5,8 @@ import org.jline.utils.Signals;
 
 /// Handles Ctrl-C for a command that has to clean up before it ends. Without this handler, Ctrl-C
 /// ends the process; in the interactive shell it only cancels the running call. For a command in
-/// the background, `kill` has the same effect as Ctrl-C. So has a [Termination] for all commands.
+/// the background, `kill` has the same effect as Ctrl-C. So has a [SignalShutdown] for all
+/// commands.
 public final class Interrupt implements AutoCloseable {
 
     private final AtomicBoolean pressed = new AtomicBoolean();
@@ -32,7 +33,7 @@ public final class Interrupt implements AutoCloseable {
             Object before = Signals.register("INT", this::press);
             end = () -> Signals.unregister("INT", before);
         }
-        Termination.add(this);
+        SignalShutdown.add(this);
     }
 
     /// Creates the handler of `lock` or `elect`. As in etcdctl, SIGTERM is a regular way to end
@@ -63,7 +64,7 @@ public final class Interrupt implements AutoCloseable {
 
     @Override
     public void close() {
-        Termination.remove(this);
+        SignalShutdown.remove(this);
         end.run();
     }
 }

@@ -137,7 +137,8 @@ public final class WatchSession implements AutoCloseable {
     /// Whether to reconnect after an error. Before the first success this is false, so that a wrong
     /// endpoint is reported immediately.
     private synchronized boolean resumesAfter(KvException failure) {
-        return served && !call.cancelled() && !end.isDone() && Outage.passes(connection, failure);
+        return served && !call.cancelled() && !end.isDone()
+                && OutageRetry.isTransient(connection, failure);
     }
 
     private synchronized void resumeLater() {

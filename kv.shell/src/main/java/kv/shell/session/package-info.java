@@ -2,7 +2,7 @@
 /// which Ctrl-C cancels.
 ///
 /// Read [Connection], then [CommandFailure] and [ExitCode], which determine how a failed command
-/// ends. [Interrupt] and [Termination] handle signals, and [Outage] the loss of a server.
+/// ends. [Interrupt] and [SignalShutdown] handle signals, and [OutageRetry] the loss of a server.
 ///
 /// Not here: the protocol, which is a plugin (`kv.api.spi.client`).
 package kv.shell.session;

@@ -35,7 +35,7 @@ class ConnectionTest {
         connection.target(ClientOptions.to(List.of("http://127.0.0.1:1")), Duration.ofSeconds(5));
         connection.logInAs(Optional.of(new Login("root", "pw")));
 
-        assertEquals(MemberCalls.password("root", "pw"),
+        assertEquals(MemberCalls.passwordMetadata("root", "pw"),
                 connection.atMembers(members -> members.context().get().metadata()));
     }
 

@@ -14,16 +14,17 @@ public final class WiderPermission {
     }
 
     /// Whether the role would still have a wider permission for the same range after the grant.
-    public static boolean wouldStay(AuthState before, AuthRoleGrantPermissionRequest grant) {
-        return isAmong(PermissionList.with(permissions(before, grant), grant.getPerm()),
+    public static boolean wouldSurviveGrant(AuthState before,
+            AuthRoleGrantPermissionRequest grant) {
+        return containsWider(PermissionList.with(permissions(before, grant), grant.getPerm()),
                 grant.getPerm());
     }
 
     /// Whether the role has both the granted permission and a wider one for the same range. False
     /// if the granted permission is gone, because a later change has then replaced it.
-    public static boolean hasStayed(AuthState after, AuthRoleGrantPermissionRequest grant) {
+    public static boolean hasSurvivedGrant(AuthState after, AuthRoleGrantPermissionRequest grant) {
         List<Permission> permissions = permissions(after, grant);
-        return permissions.contains(grant.getPerm()) && isAmong(permissions, grant.getPerm());
+        return permissions.contains(grant.getPerm()) && containsWider(permissions, grant.getPerm());
     }
 
     private static List<Permission> permissions(
@@ -31,7 +32,7 @@ public final class WiderPermission {
         return users.role(grant.getName()).map(Role::getKeyPermissionList).orElse(List.of());
     }
 
-    private static boolean isAmong(List<Permission> permissions, Permission granted) {
+    private static boolean containsWider(List<Permission> permissions, Permission granted) {
         return permissions.stream().anyMatch(other -> other.getKey().equals(granted.getKey())
                 && other.getRangeEnd().equals(granted.getRangeEnd())
                 && allowsMore(other.getPermType(), granted.getPermType()));

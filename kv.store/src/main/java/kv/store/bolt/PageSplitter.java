@@ -11,7 +11,7 @@ import java.util.function.ObjLongConsumer;
 final class PageSplitter extends OutputStream {
 
     private final Path name;
-    private final ObjLongConsumer<Page> pages;
+    private final ObjLongConsumer<Page> pageConsumer;
     /// Collects the current page, which begins at `offset` in the file. Its limit is the number of
     /// bytes expected.
     private ByteBuffer buffer = allocate(Meta.SIZE);
@@ -20,10 +20,11 @@ final class PageSplitter extends OutputStream {
     private Meta meta;
 
     /// @param name the file's name in error messages
-    /// @param pages receives each page with its number; the page is only valid during the call
-    PageSplitter(Path name, ObjLongConsumer<Page> pages) {
+    /// @param pageConsumer receives each page with its number; the page is only valid during the
+    ///     call
+    PageSplitter(Path name, ObjLongConsumer<Page> pageConsumer) {
         this.name = name;
-        this.pages = pages;
+        this.pageConsumer = pageConsumer;
     }
 
     private static ByteBuffer allocate(int length) {
@@ -43,7 +44,7 @@ final class PageSplitter extends OutputStream {
             buffer.put(bytes, from + done, count);
             done += count;
             if (!buffer.hasRemaining()) {
-                onFull();
+                onBufferFull();
             }
         }
     }
@@ -61,7 +62,7 @@ final class PageSplitter extends OutputStream {
 
     /// Passes on the buffered page, or extends the buffer if the page's header shows that the page
     /// is longer. So this runs twice for a page with overflow.
-    private void onFull() {
+    private void onBufferFull() {
         int length = offset == 0 ? metaPagesLength() : treePageLength();
         if (length > buffer.limit()) {
             buffer = length <= buffer.capacity() ? buffer.limit(length)
@@ -69,7 +70,7 @@ final class PageSplitter extends OutputStream {
             return;
         }
         if (offset > 0) {
-            pages.accept(new Page(name, offset, buffer), offset / meta.pageSize());
+            pageConsumer.accept(new Page(name, offset, buffer), offset / meta.pageSize());
         }
         offset += length;
         buffer.clear().limit(meta.pageSize());

@@ -11,7 +11,7 @@ public final class CompactionHashes {
     private static final int MAX = 10;
 
     private final ArrayDeque<KvHash> hashes = new ArrayDeque<>();
-    private final ArrayDeque<Digest> digests = new ArrayDeque<>();
+    private final ArrayDeque<CompactionDigest> digests = new ArrayDeque<>();
     private final ArrayDeque<Long> withoutKeys = new ArrayDeque<>();
 
     /// @param hasKeys whether any key exists at the hash's revision
@@ -22,7 +22,7 @@ public final class CompactionHashes {
         }
     }
 
-    synchronized void add(Digest digest) {
+    synchronized void add(CompactionDigest digest) {
         add(digests, digest);
     }
 
@@ -46,12 +46,12 @@ public final class CompactionHashes {
     }
 
     /// All digests, the newest first.
-    public synchronized List<Digest> digests() {
+    public synchronized List<CompactionDigest> digests() {
         return List.copyOf(digests.reversed());
     }
 
     /// The digest of the compaction at this revision.
-    public synchronized Optional<Digest> digest(long compactRevision) {
+    public synchronized Optional<CompactionDigest> digest(long compactRevision) {
         return digests.stream().filter(one -> one.compactRevision() == compactRevision).findFirst();
     }
 

@@ -34,11 +34,11 @@ public final class CompactionPass {
     /// The published tree that the current step reads.
     private IndexRoot tree;
     /// Null if no hash is ordered.
-    private final HashScan hash;
+    private final CompactionHashScan hash;
     /// Null when the tombstones of the previous compaction are deleted.
     private byte[] nextTombstone;
-    private LowestRows dead;
-    private IndexWalk walk;
+    private BoundedRowKeySorter dead;
+    private CompactionIndexWalk walk;
     private long deletedRows;
     private OptionalLong pauseEndNs = OptionalLong.empty();
     private volatile boolean hurries;
@@ -70,15 +70,16 @@ public final class CompactionPass {
         this.order = order;
         this.index = index;
         indexFloor = index.floor();
-        hash = hashed ? new HashScan(order.revision(), order.previous()) : null;
+        hash = hashed ? new CompactionHashScan(order.revision(), order.previous()) : null;
         nextTombstone = order.previous() < 0 ? null : RevisionKey.of(order.previous(), 0);
         // A growing array exists twice for a moment.
-        search(new LowestRows(Math.clamp(memoryBytes / (2 * Long.BYTES), 2, MAX_SORTED_ROWS)));
+        search(new BoundedRowKeySorter(
+                Math.clamp(memoryBytes / (2 * Long.BYTES), 2, MAX_SORTED_ROWS)));
     }
 
-    private void search(LowestRows rows) {
+    private void search(BoundedRowKeySorter rows) {
         dead = rows;
-        walk = new IndexWalk(indexFloor, order.revision(), order.acceptedAt().orElse(0),
+        walk = new CompactionIndexWalk(indexFloor, order.revision(), order.acceptedAt().orElse(0),
                 (version, _, _) -> rows.offer(version));
     }
 
@@ -142,7 +143,7 @@ public final class CompactionPass {
     /// @return whether these were the last rows
     private boolean deleteDead(StorageEngine engine, int batchRows) {
         List<byte[]> keys = dead.take(batchRows);
-        Optional<LowestRows> higher = dead.successor();
+        Optional<BoundedRowKeySorter> higher = dead.successor();
         boolean last = dead.isEmpty() && higher.isEmpty();
         delete(engine, keys, last);
         if (dead.isEmpty()) {

@@ -14,14 +14,14 @@ import kv.store.schema.RevisionKey;
 public final class KeptTombstones {
 
     /// The time that an engine has to release the space of a compaction.
-    private static final long RELEASE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long RELEASE_DELAY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final LongSupplier nowNs;
-    private volatile Count count;
+    private volatile ByteCounts byteCounts;
 
     /// @param deletedBytes the size of an earlier compaction's tombstones, which are deleted but
     ///     may still take space
-    private record Count(long keptBytes, long deletedBytes, long releasedNs) {
+    private record ByteCounts(long keptBytes, long deletedBytes, long releaseDeadlineNs) {
     }
 
     /// Reads the rows of the compact revision, because the key index lacks its tombstones.
@@ -39,31 +39,32 @@ public final class KeptTombstones {
                         return true;
                     });
         }
-        count = new Count(bytes[0], 0, 0);
+        byteCounts = new ByteCounts(bytes[0], 0, 0);
     }
 
     /// Called when a compaction has deleted the previous compaction's tombstones, and has kept
     /// `keptBytes` of its own.
     public void onCompaction(long keptBytes) {
-        Count last = count;
-        count = last.keptBytes >= unreleasedBytes(last)
-                ? new Count(keptBytes, last.keptBytes, nowNs.getAsLong() + RELEASE_NS)
-                : new Count(keptBytes, last.deletedBytes, last.releasedNs);
+        ByteCounts last = byteCounts;
+        byteCounts = last.keptBytes >= unreleasedBytes(last)
+                ? new ByteCounts(keptBytes, last.keptBytes, nowNs.getAsLong() + RELEASE_DELAY_NS)
+                : new ByteCounts(keptBytes, last.deletedBytes, last.releaseDeadlineNs);
     }
 
     /// The size of the tombstones that the next compaction will delete.
     public long keptBytes() {
-        return count.keptBytes;
+        return byteCounts.keptBytes;
     }
 
     /// The size of the kept tombstones, plus that of recently deleted ones whose space the engine
     /// may still count as in use.
     public long storedBytes() {
-        Count now = count;
+        ByteCounts now = byteCounts;
         return now.keptBytes + unreleasedBytes(now);
     }
 
-    private long unreleasedBytes(Count of) {
-        return of.deletedBytes > 0 && nowNs.getAsLong() - of.releasedNs < 0 ? of.deletedBytes : 0;
+    private long unreleasedBytes(ByteCounts of) {
+        return of.deletedBytes > 0 && nowNs.getAsLong() - of.releaseDeadlineNs < 0
+                ? of.deletedBytes : 0;
     }
 }

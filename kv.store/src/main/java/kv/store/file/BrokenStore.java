@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 
 /// A disk failure in a running server. The process must stop before it acknowledges anything else.
 /// The operation must not be retried: after a failed fsync the kernel may have dropped the dirty
@@ -84,7 +84,7 @@ public final class BrokenStore extends Error {
     public static BrokenStore naming(Path file, IOException cause) {
         return new BrokenStore(isFull(cause) ? Cause.DISK_FULL : Cause.NAME_FAILED, file, NO_OFFSET,
                 "Creating, opening or renaming " + file + " failed: " + cause.getMessage() + ".",
-                Shortage.in(cause).map(Shortage::nextStep).orElse(
+                ResourceShortage.in(cause).map(ResourceShortage::nextStep).orElse(
                         "check space, permissions and the kernel log, then start again."),
                 cause);
     }
@@ -94,7 +94,7 @@ public final class BrokenStore extends Error {
     public static BrokenStore corrupt(Path file, long offset, String problem) {
         return new BrokenStore(Cause.CORRUPT, file, offset,
                 file + " is damaged at offset " + offset + ": " + problem + ".",
-                "check the disk and the kernel log, and " + WaysOut.DAMAGE, null);
+                "check the disk and the kernel log, and " + RecoveryAdvice.FOR_DAMAGE, null);
     }
 
     private static final String CHECK_DISK =
@@ -122,6 +122,6 @@ public final class BrokenStore extends Error {
 
     /// Whether a write failed because the disk is full.
     private static boolean isFull(IOException cause) {
-        return Shortage.in(cause).equals(Optional.of(Shortage.SPACE));
+        return ResourceShortage.in(cause).equals(Optional.of(ResourceShortage.SPACE));
     }
 }

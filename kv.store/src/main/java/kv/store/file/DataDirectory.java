@@ -302,7 +302,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private void refuseEtcdDatabase() throws IOException {
-        if (EtcdGuard.databaseIn(files, root)) {
+        if (EtcdGuard.hasEtcdDatabase(files, root)) {
             throw new StoreRefusal(root, "contains an etcd database (member/snap/db),"
                     + " which was not taken over",
                     "start a server on it, or use another --data-dir.");

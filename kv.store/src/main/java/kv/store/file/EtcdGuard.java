@@ -27,7 +27,7 @@ public final class EtcdGuard {
     }
 
     /// Whether this file exists and is a guard.
-    public static boolean is(FileAccess files, Path file) throws IOException {
+    public static boolean isGuard(FileAccess files, Path file) throws IOException {
         if (!files.exists(file)) {
             return false;
         }
@@ -43,7 +43,7 @@ public final class EtcdGuard {
     ///
     /// @throws StoreRefusal if the file is a guard
     public static void refuseAsDatabase(FileAccess files, Path file) throws IOException {
-        if (is(files, file)) {
+        if (isGuard(files, file)) {
             throw new StoreRefusal(file, "is the guard that keeps etcd from starting in a directory"
                     + " of kvd, and has no data", "make a snapshot from the whole directory with"
                     + " kvd snapshot save FILE --data-dir DIR.");
@@ -51,15 +51,15 @@ public final class EtcdGuard {
     }
 
     /// Whether a data directory has another file than the guard in the place of etcd's database.
-    public static boolean databaseIn(FileAccess files, Path dataDirectory) throws IOException {
-        return files.exists(path(dataDirectory)) && !is(files, path(dataDirectory));
+    public static boolean hasEtcdDatabase(FileAccess files, Path dataDirectory) throws IOException {
+        return files.exists(path(dataDirectory)) && !isGuard(files, path(dataDirectory));
     }
 
     /// Writes the guard unless it is there. It atomically replaces any other file, which the caller
     /// must have kept if it has data. Durable on return.
     public static void write(FileAccess files, Path dataDirectory) throws IOException {
         Path guard = path(dataDirectory);
-        if (is(files, guard)) {
+        if (isGuard(files, guard)) {
             return;
         }
         Path unfinished = dataDirectory.resolve("member").resolve("guard.tmp");

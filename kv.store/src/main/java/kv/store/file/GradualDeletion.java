@@ -43,7 +43,7 @@ final class GradualDeletion implements Runnable {
 
     /// Like [#delete], but unlinks the file with the given operation.
     static void unlink(Path path, Unlinking how, Executor beside) throws IOException {
-        if (!mayShorten(path)) {
+        if (!mayTruncate(path)) {
             how.run();
             return;
         }
@@ -59,7 +59,7 @@ final class GradualDeletion implements Runnable {
 
     /// Whether the file is large and may be truncated. A file with another hard link, such as a
     /// segment that a takeover has kept for etcd, must keep its content.
-    private static boolean mayShorten(Path path) throws IOException {
+    private static boolean mayTruncate(Path path) throws IOException {
         return path.getFileSystem().supportedFileAttributeViews().contains("unix")
                 && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(path)
                 && Files.size(path) > STEP_BYTES

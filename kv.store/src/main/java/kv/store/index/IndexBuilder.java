@@ -116,8 +116,8 @@ final class IndexBuilder implements SortedVersions {
     }
 
     private void addVersion(Key key, Hit version) {
-        if (key.versions == OldVersions.CHUNK_VERSIONS) {
-            key.old = key.old.with(bytes, key.oldest, key.newest, used);
+        if (key.versions == OldVersions.MAX_CHUNK_VERSIONS) {
+            key.old = key.old.withChunk(bytes, key.oldest, key.newest, used);
             key.versions = 0;
             key.newest = Versions.NONE;
             used = key.oldest;

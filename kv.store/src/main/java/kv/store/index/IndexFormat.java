@@ -45,7 +45,7 @@ public final class IndexFormat {
     private static Copy copy(IndexRoot tree, byte[] from, long revision) {
         Path path = new Path();
         path.descend(tree.root(), from);
-        return new Copy(EarlierLeaf.of(path.leaf, from, revision), path.end());
+        return new Copy(LeafAtRevision.of(path.leaf, from, revision), path.end());
     }
 
     private static void writeLeaf(Leaf leaf, DataOutput out) throws IOException {

@@ -16,7 +16,7 @@ public final class IndexRoot {
         return root;
     }
 
-    /// Continues with nodes that give the same results, see [Publications].
+    /// Continues with nodes that give the same results, see [IndexPublisher].
     void renew(Node equivalent) {
         root = equivalent;
     }

@@ -3,7 +3,7 @@ package kv.store.index;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
-import kv.store.memory.Footprint;
+import kv.store.memory.HeapFootprint;
 
 /// The key index, for its writer: a persistent B+-tree of all keys that have a version.
 /// Publications share the nodes that did not change between them. Confined to kvd-apply; readers
@@ -37,7 +37,7 @@ public final class KeyIndex {
 
     private Node root;
     private int live;
-    private final Publications publications = new Publications();
+    private final IndexPublisher publications = new IndexPublisher();
     private long floor = -1;
     private Pages pages;
     private final LeafPacker packer = new LeafPacker();
@@ -117,8 +117,8 @@ public final class KeyIndex {
     }
 
     /// Both [#heapBytes] and [#neededBytes].
-    public Footprint footprint() {
-        return new Footprint(heapBytes(), neededBytes());
+    public HeapFootprint footprint() {
+        return new HeapFootprint(heapBytes(), neededBytes());
     }
 
     /// Returns the current tree for reads by the writer itself. It is valid until the next change.
@@ -225,7 +225,7 @@ public final class KeyIndex {
         }
         for (Node leaf : leaves.children) {
             pages.added((Leaf) leaf);
-            publications.packed((Leaf) leaf);
+            publications.onLeafPacked((Leaf) leaf);
         }
         Branch others = leaves;
         int replaced = count;
@@ -264,7 +264,7 @@ public final class KeyIndex {
     /// Adds `change` to the number of existing keys in each branch of the path.
     private void countLive(int change, long main) {
         int parent = path.depth - 1;
-        publications.counted(path.leaf,
+        publications.beforeKeyCountChange(path.leaf,
                 parent < 0 ? live : path.branches[parent].live[path.places[parent]], main);
         live += change;
         copyPublishedBranches();
@@ -275,7 +275,7 @@ public final class KeyIndex {
 
     /// Replaces the branches of the path that readers may see by copies.
     private void copyPublishedBranches() {
-        long edit = publications.edit();
+        long edit = publications.editToken();
         for (int level = 0; level < path.depth; level++) {
             if (path.branches[level].edit != edit) {
                 path.branches[level] = path.branches[level].copy(edit);

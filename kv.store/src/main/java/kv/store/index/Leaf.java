@@ -34,8 +34,8 @@ final class Leaf extends LeafLayout implements Node {
         Arrays.setAll(IN_ORDER, slot -> slot);
     }
 
-    /// For [Publications]: the edit in which the leaf was packed or its count has changed, and its
-    /// count before that edit; -1 if that is not known yet.
+    /// For [IndexPublisher]: the edit in which the leaf was packed or its count has changed, and
+    /// its count before that edit; -1 if that is not known yet.
     long edit;
     int publishedLive;
 
@@ -81,7 +81,7 @@ final class Leaf extends LeafLayout implements Node {
     OldVersions oldAfter(int slot, long compacted) {
         OldVersions all = old(slot);
         return all == OldVersions.NONE || newestAt(slot, compacted) != Versions.NONE
-                ? OldVersions.NONE : all.after(compacted);
+                ? OldVersions.NONE : all.afterCompaction(compacted);
     }
 
     /// The heap that the old versions of all keys take.

@@ -57,7 +57,7 @@ final class LeafPacker {
     static Leaf enlarged(Leaf full, long compacted) {
         boolean large = full.used() > MAX_BYTES;
         boolean reducible =
-                large && (full.size() > 1 || full.versions(0) > OldVersions.CHUNK_VERSIONS);
+                large && (full.size() > 1 || full.versions(0) > OldVersions.MAX_CHUNK_VERSIONS);
         return full.floor() != compacted || reducible ? null
                 : full.larger(Math.max(full.used() / (large ? 2 : GROWTH_SHARE), MIN_SPARE_BYTES));
     }
@@ -134,7 +134,7 @@ final class LeafPacker {
 
     /// How many of a key's versions stay in its leaf. The others become [OldVersions].
     private static int staying(int versions) {
-        return (versions - 1) % OldVersions.CHUNK_VERSIONS + 1;
+        return (versions - 1) % OldVersions.MAX_CHUNK_VERSIONS + 1;
     }
 
     private int prefix(int from, int to, byte[] added) {
@@ -213,8 +213,8 @@ final class LeafPacker {
         }
         int oldest = used;
         for (int i = 0; i < count; i++) {
-            if (i > 0 && i % OldVersions.CHUNK_VERSIONS == 0) {
-                old = old.with(bytes, oldest, newest, used);
+            if (i > 0 && i % OldVersions.MAX_CHUNK_VERSIONS == 0) {
+                old = old.withChunk(bytes, oldest, newest, used);
                 used = oldest;
                 newest = Versions.NONE;
             }

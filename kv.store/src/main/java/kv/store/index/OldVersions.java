@@ -12,24 +12,24 @@ import java.util.function.Consumer;
 final class OldVersions {
 
     /// Maximum number of versions in a chunk, and of one key in a freshly packed leaf.
-    static final int CHUNK_VERSIONS = 2048;
+    static final int MAX_CHUNK_VERSIONS = 2048;
 
     /// The empty instance, for the many keys whose versions all fit into their leaf.
     static final OldVersions NONE = new OldVersions(new Chunk[0], 0);
 
     /// The heap that a chunk takes apart from its records.
-    private static final int CHUNK_BYTES = 48;
+    private static final int CHUNK_OVERHEAD_BYTES = 48;
     private static final byte[] NO_RECORDS = {};
 
     private final Chunk[] chunks;
     private final long heapBytes;
 
     /// @param bytes records of [Versions], of which the oldest is at offset 0
-    /// @param newest offset of the newest record
-    private record Chunk(byte[] bytes, int newest) {
+    /// @param newestOffset offset of the newest record
+    private record Chunk(byte[] bytes, int newestOffset) {
 
         long heapBytes() {
-            return CHUNK_BYTES + bytes.length;
+            return CHUNK_OVERHEAD_BYTES + bytes.length;
         }
     }
 
@@ -52,7 +52,7 @@ final class OldVersions {
     /// @param oldest offset of the first record, which has no previous version
     /// @param newest offset of the last record
     /// @param end offset after the last record
-    OldVersions with(byte[] records, int oldest, int newest, int end) {
+    OldVersions withChunk(byte[] records, int oldest, int newest, int end) {
         Chunk added = new Chunk(Arrays.copyOfRange(records, oldest, end), newest - oldest);
         Chunk[] more = Arrays.copyOf(chunks, chunks.length + 1);
         more[chunks.length] = added;
@@ -61,49 +61,49 @@ final class OldVersions {
 
     /// The newest version at or before a revision, which may be a tombstone; null if there is none.
     Hit newestAt(long revision, byte[] key) {
-        int found = chunkAt(revision);
+        int found = chunkIndexAt(revision);
         if (found < 0) {
             return null;
         }
         Chunk chunk = chunks[found];
         return Versions.read(
-                chunk.bytes, Versions.newestAt(chunk.bytes, chunk.newest, revision), key);
+                chunk.bytes, Versions.newestAt(chunk.bytes, chunk.newestOffset, revision), key);
     }
 
     /// Reads all versions without their key, the newest first.
     void forEach(Consumer<Hit> action) {
         for (int i = chunks.length - 1; i >= 0; i--) {
-            Versions.forEach(chunks[i].bytes, chunks[i].newest, action);
+            Versions.forEach(chunks[i].bytes, chunks[i].newestOffset, action);
         }
     }
 
     /// Returns the chunks that remain readable after a compaction at this revision; this instance
     /// if all do.
-    OldVersions after(long compacted) {
-        int first = chunkAt(compacted);
+    OldVersions afterCompaction(long compacted) {
+        int first = chunkIndexAt(compacted);
         return first <= 0 ? this : of(Arrays.copyOfRange(chunks, first, chunks.length));
     }
 
     /// The records of the chunk with the newest version at or before a revision, which must not be
     /// changed; empty if there is no such version.
     byte[] lastChunk(long revision) {
-        int found = chunkAt(revision);
+        int found = chunkIndexAt(revision);
         return found < 0 ? NO_RECORDS : chunks[found].bytes;
     }
 
     /// The offset, within [#lastChunk], of the newest version at or before a revision.
     int offsetInLastChunk(long revision) {
-        Chunk chunk = chunks[chunkAt(revision)];
-        return Versions.newestAt(chunk.bytes, chunk.newest, revision);
+        Chunk chunk = chunks[chunkIndexAt(revision)];
+        return Versions.newestAt(chunk.bytes, chunk.newestOffset, revision);
     }
 
     /// Returns the chunks before [#lastChunk].
     OldVersions beforeLastChunk(long revision) {
-        return of(Arrays.copyOf(chunks, chunkAt(revision)));
+        return of(Arrays.copyOf(chunks, chunkIndexAt(revision)));
     }
 
     /// The position of the last chunk that begins at or before a revision; -1 if there is none.
-    private int chunkAt(long revision) {
+    private int chunkIndexAt(long revision) {
         int low = 0;
         int high = chunks.length;
         while (low < high) {
@@ -122,7 +122,7 @@ final class OldVersions {
         out.writeInt(chunks.length);
         for (Chunk chunk : chunks) {
             out.writeInt(chunk.bytes.length);
-            out.writeInt(chunk.newest);
+            out.writeInt(chunk.newestOffset);
             out.write(chunk.bytes);
         }
     }

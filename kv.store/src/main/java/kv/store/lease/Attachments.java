@@ -12,7 +12,7 @@ import kv.store.index.IndexLoader;
 import kv.store.index.IndexRoot;
 import kv.store.index.KeyIndex;
 import kv.store.index.VersionSorter;
-import kv.store.memory.Footprint;
+import kv.store.memory.HeapFootprint;
 import kv.store.schema.BigEndian;
 
 /// The keys of all leases, packed in the same way as the key index. An entry of this index is the
@@ -116,8 +116,8 @@ final class Attachments {
         return null;
     }
 
-    synchronized Footprint footprint() {
-        return new Footprint(index.heapBytes(),
+    synchronized HeapFootprint footprint() {
+        return new HeapFootprint(index.heapBytes(),
                 index.neededBytes(index.current().liveKeys() / TOMBSTONE_SHARE));
     }
 

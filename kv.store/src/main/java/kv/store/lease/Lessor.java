@@ -12,7 +12,7 @@ import kv.api.KvException;
 import kv.store.column.Slots;
 import kv.store.index.Hit;
 import kv.store.index.KeyIndex;
-import kv.store.memory.Footprint;
+import kv.store.memory.HeapFootprint;
 import kv.store.schema.LeaseRow;
 
 /// All leases by id. Changed by kvd-apply only. Any thread may read, and sees changes as soon as
@@ -88,9 +88,9 @@ public final class Lessor {
 
     /// The heap that the leases and their keys take. The rows of revoked leases count too, because
     /// they are kept for new ones. Called on kvd-apply.
-    public Footprint footprint() {
+    public HeapFootprint footprint() {
         long rowsBytes = (long) table.slots.end() * LEASE_BYTES;
-        return attachments.footprint().plus(new Footprint(rowsBytes / 2, rowsBytes));
+        return attachments.footprint().plus(new HeapFootprint(rowsBytes / 2, rowsBytes));
     }
 
     /// See [KeyIndex#tighten]. Called on kvd-apply.

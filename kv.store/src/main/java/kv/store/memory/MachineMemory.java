@@ -11,12 +11,13 @@ final class MachineMemory {
 
     /// The lowest memory limit that the process can see. Java knows the limits of control groups,
     /// but in a system container only `/proc/meminfo` may show the limit.
-    static final long BYTES = Math.min(bytesOfJava(), totalBytesIn(Path.of("/proc/meminfo")));
+    static final long TOTAL_BYTES =
+            Math.min(totalBytesFromJvm(), totalBytesIn(Path.of("/proc/meminfo")));
 
     private MachineMemory() {
     }
 
-    private static long bytesOfJava() {
+    private static long totalBytesFromJvm() {
         long bytes = ManagementFactory.getOperatingSystemMXBean()
                 instanceof OperatingSystemMXBean system ? system.getTotalMemorySize() : 0;
         return bytes > 0 ? bytes : Long.MAX_VALUE;

@@ -11,20 +11,20 @@ import kv.api.spi.memory.MemoryBudget;
 /// The memory plan of one member, and how much of each share is used. Thread-safe.
 ///
 /// Components that compete for a share count their bytes in its [#budget]. A component that limits
-/// itself, and knows its size anyway, reports the size with [#measure].
+/// itself, and knows its size anyway, reports the size with [#addUsageMeter].
 public final class MemberMemory {
 
-    private record Meter(Share share, LongSupplier bytes) {
+    private record Meter(MemoryShare share, LongSupplier bytes) {
     }
 
     private final MemoryPlan plan;
-    private final Map<Share, MemoryBudget> budgets = new EnumMap<>(Share.class);
+    private final Map<MemoryShare, MemoryBudget> budgets = new EnumMap<>(MemoryShare.class);
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
 
     /// Creates an empty budget for each share of the plan.
     public MemberMemory(MemoryPlan plan) {
         this.plan = plan;
-        for (Share share : Share.values()) {
+        for (MemoryShare share : MemoryShare.values()) {
             budgets.put(share, new MemoryBudget(plan.bytes(share)));
         }
     }
@@ -40,30 +40,31 @@ public final class MemberMemory {
     }
 
     /// The planned size of a share.
-    public long bytes(Share share) {
+    public long plannedBytes(MemoryShare share) {
         return budget(share).limitBytes();
     }
 
     /// The budget of a share, which all consumers of that share use together.
-    public MemoryBudget budget(Share share) {
+    public MemoryBudget budget(MemoryShare share) {
         return budgets.get(share);
     }
 
     /// The budgets that protocols use for the requests and responses of clients.
-    public ClientMemory clients() {
+    public ClientMemory clientMemory() {
         return new ClientMemory(
-                budget(Share.REQUESTS), budget(Share.UNREAD), budget(Share.RESPONSES));
+                budget(MemoryShare.REQUESTS), budget(MemoryShare.UNREAD),
+                budget(MemoryShare.RESPONSES));
     }
 
     /// Registers a meter for memory that belongs to a share but is not counted in its budget.
     ///
     /// @param bytes called on any thread, as long as the member runs; must not block
-    public void measure(Share share, LongSupplier bytes) {
+    public void addUsageMeter(MemoryShare share, LongSupplier bytes) {
         meters.add(new Meter(share, bytes));
     }
 
     /// How much of a share is used now.
-    public long usedBytes(Share share) {
+    public long usedBytes(MemoryShare share) {
         return budget(share).usedBytes() + meters.stream().filter(meter -> meter.share() == share)
                 .mapToLong(meter -> meter.bytes().getAsLong()).sum();
     }

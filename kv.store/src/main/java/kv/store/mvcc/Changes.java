@@ -9,7 +9,7 @@ import kv.store.index.Hit;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.rows.PendingBatch;
-import kv.store.rows.RevisionParts;
+import kv.store.rows.RevisionSplitter;
 import kv.store.schema.KeyValueCodec;
 
 /// The key changes of one log entry. They share a main revision and have sub revisions in the order
@@ -24,19 +24,19 @@ final class Changes {
     private static final int KEY_BYTES_AT_ONCE = 256 << 10;
 
     private final StoreState state;
-    private final RevisionParts parts;
-    private LongEntry store;
+    private final RevisionSplitter parts;
+    private LargeEntryHooks store;
     private long main;
     private long subs;
     private long writtenBytes;
 
     Changes(StoreState state) {
         this.state = state;
-        parts = new RevisionParts(state.batches);
+        parts = new RevisionSplitter(state.batches);
     }
 
     /// Begins the changes of a log entry.
-    void begin(long index, long term, LongEntry ifLong) {
+    void begin(long index, long term, LargeEntryHooks ifLong) {
         parts.begin(index, term);
         store = ifLong;
         main = state.revision + 1;
@@ -138,7 +138,7 @@ final class Changes {
 
     /// Limits the memory of the changes so far. Called between two of them.
     private void releaseMemory() {
-        if (parts.full()) {
+        if (parts.isPartFull()) {
             parts.sealPart(main, subs - 1);
             store.awaitEngine(() -> !state.batches.backlogged());
             store.renewView();

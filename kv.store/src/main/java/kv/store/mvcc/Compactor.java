@@ -10,7 +10,7 @@ import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
 import kv.store.engine.KeptTombstones;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.watch.WatchFeed;
 
 /// Removes compacted history, one compaction after the other: first from the engine with a
@@ -169,7 +169,7 @@ final class Compactor {
         next = new byte[0];
         sealBatch();
         pass = new CompactionPass(current.order(), state.index, hashed && current.hashable(),
-                state.memory.bytes(Share.RECOVERY));
+                state.memory.plannedBytes(MemoryShare.RECOVERY));
         committer.add(pass);
     }
 

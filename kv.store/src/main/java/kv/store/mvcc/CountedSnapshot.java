@@ -18,7 +18,7 @@ final class CountedSnapshot implements StorageSnapshot {
 
     CountedSnapshot(StorageSnapshot snapshot, Runnable onClose) {
         this.snapshot = snapshot;
-        rows = UnfinishedRevision.hiddenIn(snapshot);
+        rows = UnfinishedRevision.hideIn(snapshot);
         this.onClose = onClose;
     }
 

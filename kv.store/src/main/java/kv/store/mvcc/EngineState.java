@@ -9,10 +9,10 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
 import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
-import kv.store.memory.Footprint;
-import kv.store.memory.Share;
+import kv.store.memory.HeapFootprint;
+import kv.store.memory.MemoryShare;
 import kv.store.range.KeyReads;
-import kv.store.restore.BuiltIndex;
+import kv.store.restore.PrebuiltKeyIndex;
 import kv.store.restore.Restored;
 import kv.store.rows.PendingBatch;
 import kv.store.rows.PendingBatches;
@@ -57,7 +57,7 @@ public final class EngineState {
     ///
     /// @param lessor receives the leases when this state replaces the current one; null to create a
     ///     new lessor
-    static EngineState open(StorageEngine engine, Optional<? extends BuiltIndex> saved,
+    static EngineState open(StorageEngine engine, Optional<? extends PrebuiltKeyIndex> saved,
             MvccOptions options, Headers headers, Lessor lessor) {
         Restored restored = Restored.from(
                 engine, saved, options.minLeaseTtlSeconds(), options.memory().plan());
@@ -106,11 +106,11 @@ public final class EngineState {
     }
 
     /// Counts the heap that the data takes, and packs it tightly above half of its share.
-    Footprint measure() {
+    HeapFootprint measure() {
         long tablesBytes = keys.tables.heapBytes();
-        Footprint all = keys.index.footprint().plus(keys.lessor.footprint())
-                .plus(new Footprint(tablesBytes, tablesBytes));
-        boolean tight = all.neededBytes() > keys.memory.bytes(Share.DATA) / 2;
+        HeapFootprint all = keys.index.footprint().plus(keys.lessor.footprint())
+                .plus(new HeapFootprint(tablesBytes, tablesBytes));
+        boolean tight = all.worstCaseBytes() > keys.memory.plannedBytes(MemoryShare.DATA) / 2;
         keys.index.tighten(tight);
         keys.lessor.tighten(tight);
         return all;

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.function.BooleanSupplier;
 import kv.store.file.CheckedFile;
 import kv.store.index.IndexRoot;
-import kv.store.restore.IndexOrigin;
 import kv.store.restore.SavedIndex;
+import kv.store.restore.SavedIndexOrigin;
 import kv.store.rows.RowCount;
 
 /// A published state of the store whose key index is to be saved to a file. It keeps no read view,
@@ -15,16 +15,16 @@ import kv.store.rows.RowCount;
 public final class IndexCheckpoint {
 
     private final EngineState state;
-    private final IndexOrigin origin;
+    private final SavedIndexOrigin origin;
 
     IndexCheckpoint(EngineState state, ReadView view, String owner) {
         this.state = state;
-        origin = new IndexOrigin(
+        origin = new SavedIndexOrigin(
                 owner, view.appliedIndex(), view.term(), view.revision(), view.compactRevision());
     }
 
     /// Identifies the state by its owner, log position and revisions.
-    public IndexOrigin origin() {
+    public SavedIndexOrigin origin() {
         return origin;
     }
 
@@ -35,7 +35,7 @@ public final class IndexCheckpoint {
     }
 
     /// Whether the engine is known to keep this state in a power failure.
-    public boolean synced() {
+    public boolean isSynced() {
         return state.committer().syncedIndex() >= origin.appliedIndex();
     }
 
@@ -45,16 +45,16 @@ public final class IndexCheckpoint {
     }
 
     /// Whether the engine has committed this state. The engine must still be open.
-    public boolean committed() {
+    public boolean isCommitted() {
         return state.engine().lastCommit().consistentIndex() >= origin.appliedIndex();
     }
 
     /// Whether a snapshot has replaced the state. Its engine may then be closed.
-    public boolean replaced() {
+    public boolean isReplaced() {
         return state.keys().pins.retired();
     }
 
-    /// Writes the [SavedIndex] of a state that is [#committed]. Later compactions wait meanwhile.
+    /// Writes the [SavedIndex] of a state that is [#isCommitted]. Later compactions wait meanwhile.
     ///
     /// @param canceled polled during the write; true aborts it
     /// @return false if it was canceled, or a compaction or a snapshot has removed the state
@@ -66,7 +66,7 @@ public final class IndexCheckpoint {
             SavedIndex.write(file, origin, state.engine(), () -> newestTree(canceled));
             return true;
         } catch (IOException failed) {
-            if (canceled.getAsBoolean() || replaced()) {
+            if (canceled.getAsBoolean() || isReplaced()) {
                 return false;
             }
             throw failed;
@@ -76,7 +76,7 @@ public final class IndexCheckpoint {
     }
 
     private IndexRoot newestTree(BooleanSupplier canceled) {
-        return state.keys().index.published().filter(_ -> !canceled.getAsBoolean() && !replaced())
+        return state.keys().index.published().filter(_ -> !canceled.getAsBoolean() && !isReplaced())
                 .orElseThrow(() -> new UncheckedIOException(new IOException("canceled")));
     }
 }

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import kv.store.engine.CompactionTimes;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.rows.PendingBatches.SealLimits;
 
 /// Settings of the store, which are not replicated.
@@ -37,14 +37,15 @@ public record MvccOptions(long minLeaseTtlSeconds, long valueCacheBytes, int max
     /// Creates the default options. Where etcd has such a default, it is the same.
     public static MvccOptions defaults(MemberMemory memory) {
         long batchBytes = batchBytes(memory.plan());
-        return new MvccOptions(2, memory.bytes(Share.VALUE_CACHE), 1_572_864,
+        return new MvccOptions(2, memory.plannedBytes(MemoryShare.VALUE_CACHE), 1_572_864,
                 new SealLimits(TimeUnit.MILLISECONDS.toNanos(100), 10_000, batchBytes), 1000,
-                Math.min(16L << 20, memory.bytes(Share.EVENTS) / 4), CompactionTimes.NONE, memory);
+                Math.min(16L << 20, memory.plannedBytes(MemoryShare.EVENTS) / 4),
+                CompactionTimes.NONE, memory);
     }
 
     /// The size of a batch: one is open, two wait for the engine, and the engine copies one.
     public static long batchBytes(MemoryPlan plan) {
-        return plan.bytes(Share.BATCHES) / 4;
+        return plan.bytes(MemoryShare.BATCHES) / 4;
     }
 
     /// Returns these options with another size of a batch.

@@ -11,12 +11,12 @@ import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
 import kv.store.engine.KeptTombstones;
 import kv.store.lease.Lessor;
-import kv.store.memory.Footprint;
-import kv.store.memory.Share;
+import kv.store.memory.HeapFootprint;
+import kv.store.memory.MemoryShare;
 import kv.store.range.InconsistentStore;
 import kv.store.range.Pins;
-import kv.store.restore.BuiltIndex;
-import kv.store.restore.LoadedKeys;
+import kv.store.restore.LoadingIndexBuilder;
+import kv.store.restore.PrebuiltKeyIndex;
 import kv.store.restore.Restored;
 import kv.store.restore.SavedIndex;
 import kv.store.rows.PendingBatch;
@@ -49,13 +49,13 @@ public final class MvccStore {
     private final Headers headers;
     private final WatchFeed watch;
     private final Supplier<ReadView> newest = this::readableView;
-    private final LongEntry longEntry = new InLongEntry();
+    private final LargeEntryHooks longEntry = new InLongEntry();
     private Consumer<BooleanSupplier> engineWait = this::commitUntil;
     private volatile BooleanSupplier hurry = () -> false;
     private volatile BooleanSupplier hashed = () -> true;
     private volatile EngineState state;
     private volatile ReadView view;
-    private volatile Footprint footprint;
+    private volatile HeapFootprint footprint;
     private volatile long writtenBytes;
 
     private MvccStore(StorageEngine engine, Optional<SavedIndex> saved, MvccOptions options,
@@ -66,10 +66,11 @@ public final class MvccStore {
         watch = new WatchFeed(state.keys().revision, () -> view().reads(), headers::at,
                 options.watchRingBytes());
         publish();
-        options.memory().measure(Share.BATCHES, () -> view.reads().rows().batches().stream()
+        options.memory()
+                .addUsageMeter(MemoryShare.BATCHES, () -> view.reads().rows().batches().stream()
                 .mapToLong(PendingBatch::heldBytes).sum());
-        options.memory().measure(Share.EVENTS, watch::heldBytes);
-        options.memory().measure(Share.VALUE_CACHE, () -> state.cachedBytes());
+        options.memory().addUsageMeter(MemoryShare.EVENTS, watch::heldBytes);
+        options.memory().addUsageMeter(MemoryShare.VALUE_CACHE, () -> state.cachedBytes());
     }
 
     /// Loads the state from the engine's tables. A compaction that was accepted but not finished
@@ -90,7 +91,7 @@ public final class MvccStore {
     /// The newest published state, for saving its key index; empty while a snapshot replaces it.
     /// Any thread.
     ///
-    /// @param owner returns the [kv.store.restore.IndexOrigin#owner] for an engine
+    /// @param owner returns the [kv.store.restore.SavedIndexOrigin#owner] for an engine
     public Optional<IndexCheckpoint> checkpoint(Function<StorageEngine, String> owner) {
         EngineState current = state;
         ReadView shown = view;
@@ -114,24 +115,24 @@ public final class MvccStore {
 
     /// Begins the key index of a snapshot from another member, if the current state is so small
     /// that the heap has room for both. Any thread.
-    public Optional<LoadedKeys> secondIndex() {
-        return footprint.usedBytes() <= options.memory().bytes(Share.RECOVERY)
-                ? Optional.of(new LoadedKeys(options.memory().plan())) : Optional.empty();
+    public Optional<LoadingIndexBuilder> secondIndex() {
+        return footprint.usedBytes() <= options.memory().plannedBytes(MemoryShare.RECOVERY)
+                ? Optional.of(new LoadingIndexBuilder(options.memory().plan())) : Optional.empty();
     }
 
     /// Checks an engine that will replace the current one. Any thread; takes long.
     ///
     /// @param engine an engine that contains a snapshot from another member and nothing else
     /// @param keys the [#secondIndex] with all its rows; without it, the state is loaded later
-    public Prepared prepare(StorageEngine engine, Optional<LoadedKeys> keys) {
+    public Prepared prepare(StorageEngine engine, Optional<LoadingIndexBuilder> keys) {
         if (keys.isPresent()) {
-            return new Prepared(engine, load(engine, keys.map(LoadedKeys::finish)));
+            return new Prepared(engine, load(engine, keys.map(LoadingIndexBuilder::finish)));
         }
         Restored.check(engine);
         return new Prepared(engine, null);
     }
 
-    private EngineState load(StorageEngine engine, Optional<BuiltIndex> index) {
+    private EngineState load(StorageEngine engine, Optional<PrebuiltKeyIndex> index) {
         return EngineState.open(engine, index, options, headers, lessor());
     }
 
@@ -174,12 +175,12 @@ public final class MvccStore {
     }
 
     /// The heap that the stored data takes, as of the last publication or compaction. Any thread.
-    public Footprint footprint() {
+    public HeapFootprint footprint() {
         return footprint;
     }
 
     /// The weight of the published changes since the start or the last snapshot, in the unit of
-    /// [kv.store.engine.HistoryWeights]. Any thread.
+    /// [kv.store.engine.HistorySizeEstimate]. Any thread.
     public long writtenBytes() {
         return writtenBytes;
     }
@@ -379,7 +380,7 @@ public final class MvccStore {
         return state.engine().sizes().totalBytes();
     }
 
-    private final class InLongEntry implements LongEntry {
+    private final class InLongEntry implements LargeEntryHooks {
 
         @Override
         public void renewView() {

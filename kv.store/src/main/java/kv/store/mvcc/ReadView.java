@@ -13,11 +13,10 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
-import kv.store.engine.HistoryWeights;
-import kv.store.engine.RowCheck;
+import kv.store.engine.HistorySizeEstimate;
+import kv.store.engine.RowScrubber;
 import kv.store.index.IndexCursor;
 import kv.store.lease.Lessor;
-import kv.store.range.ExpectedRows;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.RangeAnswer;
@@ -26,6 +25,7 @@ import kv.store.range.RangeParts;
 import kv.store.range.RangeResult;
 import kv.store.range.RangeSize;
 import kv.store.range.ReadBudget;
+import kv.store.range.ResponseSizeEstimator;
 import kv.store.rows.RowSource;
 import kv.store.rows.TableRows;
 
@@ -200,8 +200,8 @@ public final class ReadView {
     }
 
     /// Estimates the responses to writes.
-    public ExpectedRows expectedRows() {
-        return new ExpectedRows(reads);
+    public ResponseSizeEstimator expectedRows() {
+        return new ResponseSizeEstimator(reads);
     }
 
     /// Estimates the size of a range.
@@ -264,8 +264,8 @@ public final class ReadView {
                 tables, users, lessor, newest);
     }
 
-    /// Runs a [RowCheck#step] on this state. Reads from disk.
-    public boolean verify(RowCheck check, int bytes) {
+    /// Runs a [RowScrubber#step] on this state. Reads from disk.
+    public boolean verify(RowScrubber check, int bytes) {
         return check.step(reads(), bytes);
     }
 
@@ -274,7 +274,7 @@ public final class ReadView {
     }
 
     /// Lets the weights visit some more keys, and returns whether they have visited all.
-    public boolean weigh(HistoryWeights weights) {
+    public boolean weigh(HistorySizeEstimate weights) {
         return weights.step(reads.index());
     }
 }

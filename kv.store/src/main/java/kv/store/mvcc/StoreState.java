@@ -9,7 +9,7 @@ import kv.store.auth.AuthState;
 import kv.store.index.KeyIndex;
 import kv.store.lease.Lessor;
 import kv.store.memory.MemberMemory;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
 import kv.store.restore.Restored;
@@ -79,6 +79,6 @@ final class StoreState {
     }
 
     MemoryBudget responses() {
-        return memory.budget(Share.RESPONSES);
+        return memory.budget(MemoryShare.RESPONSES);
     }
 }

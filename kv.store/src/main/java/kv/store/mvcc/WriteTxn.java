@@ -63,7 +63,7 @@ public final class WriteTxn {
         auth = new AuthEdits(() -> state.auth, state::change);
     }
 
-    void begin(long index, long term, LongEntry ifLong) {
+    void begin(long index, long term, LargeEntryHooks ifLong) {
         changes.begin(index, term, ifLong);
         auth.storeFirstRevision();
         rows.begin();

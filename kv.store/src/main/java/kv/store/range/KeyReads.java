@@ -208,7 +208,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if (hit == null) {
             return new RangeResult(List.of(), 0, false, revision);
         }
-        budget.take(hit.rowBytes() + ReadBudget.OBJECT_BYTES);
+        budget.take(hit.rowBytes() + ReadBudget.ROW_OVERHEAD_BYTES);
         return new RangeResult(List.of(row(hit)), 1, false, revision);
     }
 
@@ -220,14 +220,15 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
             long wholeBytes, ReadBudget budget) {
         if (request.getCountOnly() || request.getRangeEnd().isEmpty()) {
             Hit hit = request.getCountOnly() ? null : find(request.getKey().toByteArray(), at);
-            budget.need(hit == null ? 0 : sizeInResponse(hit, request));
+            budget.takeUncapped(hit == null ? 0 : sizeInResponse(hit, request));
             return range(request, at, ReadBudget.UNLIMITED);
         }
         RangeParts parts = parts(request, at, newest, budget);
         boolean sent = false;
         try {
             if (parts.rowBytes() <= wholeBytes) {
-                budget.need(parts.rowBytes() + parts.rowCount() * ReadBudget.OBJECT_BYTES);
+                budget.takeUncapped(
+                        parts.rowBytes() + parts.rowCount() * ReadBudget.ROW_OVERHEAD_BYTES);
                 return parts.whole(this, ReadBudget.UNLIMITED);
             }
             parts.outlive(budget, responses.scarce());
@@ -345,7 +346,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     /// @throws KvException if the rows exceed the budget
     public List<KeyValue> pairs(List<Hit> hits, ReadBudget budget) {
         for (Hit hit : hits) {
-            budget.take(hit.rowBytes() + ReadBudget.OBJECT_BYTES);
+            budget.take(hit.rowBytes() + ReadBudget.ROW_OVERHEAD_BYTES);
         }
         List<KeyValue> pairs = new ArrayList<>(hits.size());
         for (Hit hit : hits) {

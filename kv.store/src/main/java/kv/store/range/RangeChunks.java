@@ -123,10 +123,10 @@ public final class RangeChunks {
                 return true;
             }
             int rowBytes = KeyReads.sizeInResponse(hit, request);
-            long heapBytes = rowBytes + hit.key().length + 2L * ReadBudget.OBJECT_BYTES;
+            long heapBytes = rowBytes + hit.key().length + 2L * ReadBudget.ROW_OVERHEAD_BYTES;
             bytes += rowBytes;
             if (mayEndEarly()) {
-                budget.need(heapBytes);
+                budget.takeUncapped(heapBytes);
             } else {
                 budget.take(heapBytes);
             }

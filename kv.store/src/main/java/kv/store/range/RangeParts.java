@@ -47,10 +47,11 @@ public final class RangeParts implements RangeAnswer {
     /// Called before the parts are read. A large selection keeps its memory until [#close]. It then
     /// also reserves that of a part, because it must not wait while it holds memory.
     void outlive(ReadBudget budget, boolean scarce) {
-        budget.need(2L * selection.longestKey());
-        if (budget.counts()) {
-            budget.need(Math.min(rowBytes(), Math.max(LARGEST_BYTES, selection.longestRow())));
-            budget.keep();
+        budget.takeUncapped(2L * selection.longestKey());
+        if (budget.holdsSharedMemory()) {
+            budget.takeUncapped(
+                    Math.min(rowBytes(), Math.max(LARGEST_BYTES, selection.longestRow())));
+            budget.keepBeyondRead();
             held = budget;
         }
         if (scarce) {
@@ -132,7 +133,7 @@ public final class RangeParts implements RangeAnswer {
     public List<Slice> rows(int maxBytes, ReadBudget budget) {
         int partBytes = Math.min(usualBytes, maxBytes);
         if (held == ReadBudget.UNLIMITED) {
-            budget.need(Math.max(partBytes, selection.longestRow()));
+            budget.takeUncapped(Math.max(partBytes, selection.longestRow()));
         }
         begun = true;
         KeyReads reads = KeyReads.pinned(newest, at);

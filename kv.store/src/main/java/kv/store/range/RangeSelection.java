@@ -50,7 +50,7 @@ record RangeSelection(SelectedRows rows, long rowCount, long rowBytes, long coun
     ///
     /// @throws kv.api.KvException if they exceed the budget; then none was read
     RangeResult whole(KeyReads reads, ReadBudget budget) {
-        budget.take(rowBytes + rowCount * ReadBudget.OBJECT_BYTES);
+        budget.take(rowBytes + rowCount * ReadBudget.ROW_OVERHEAD_BYTES);
         return new RangeResult(rows.first(rowCount, reads), count, more, reads.revision());
     }
 }

@@ -9,40 +9,40 @@ import kv.api.spi.memory.MemoryBudget;
 /// responses share. One thread at a time.
 ///
 /// A read cannot wait in the middle, because it holds a state and a thread. So if the memory is not
-/// free, it ends with a [Shortage]; its caller waits with [#await] and then repeats it.
+/// free, it ends with a [MustWaitForMemory]; its caller waits with [#await] and then repeats it.
 public final class ReadBudget implements AutoCloseable {
 
     /// A budget without a limit, for reads whose size is limited in another way.
     public static final ReadBudget UNLIMITED = new ReadBudget(null, Long.MAX_VALUE, 1);
 
     /// Heap memory that a row takes in addition to its bytes.
-    static final int OBJECT_BYTES = 64;
+    static final int ROW_OVERHEAD_BYTES = 64;
 
     /// Maximum size of a response, whose length must fit into an `int`.
     private static final long MAX_BYTES = Integer.MAX_VALUE - (1L << 20);
 
     private final MemoryBudget.Reservation reservation;
     private final long maxBytes;
-    private final int cost;
-    private long used;
+    private final int memoryPerByte;
+    private long countedBytes;
     private boolean mayWait = true;
-    private boolean kept;
+    private boolean keptBeyondRead;
 
     /// Aborts a read for which there is not enough free memory. The caller waits for the memory and
     /// repeats the read.
-    public static final class Shortage extends RuntimeException {
+    public static final class MustWaitForMemory extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
 
-        private Shortage() {
+        private MustWaitForMemory() {
             super("a read must wait for memory", null, false, false);
         }
     }
 
-    private ReadBudget(MemoryBudget.Reservation reservation, long maxBytes, int cost) {
+    private ReadBudget(MemoryBudget.Reservation reservation, long maxBytes, int memoryPerByte) {
         this.reservation = reservation;
         this.maxBytes = maxBytes;
-        this.cost = cost;
+        this.memoryPerByte = memoryPerByte;
     }
 
     /// Creates the budget of a read that can be repeated.
@@ -64,7 +64,7 @@ public final class ReadBudget implements AutoCloseable {
     /// waiting reads, and fails only when the shared budget is overdrawn.
     public ReadBudget withoutWaiting() {
         mayWait = false;
-        used = 0;
+        countedBytes = 0;
         return this;
     }
 
@@ -77,27 +77,28 @@ public final class ReadBudget implements AutoCloseable {
     ///
     /// @throws KvException if the response would be too large
     public void take(long more) {
-        if (reservation != null && used + more > maxBytes) {
+        if (reservation != null && countedBytes + more > maxBytes) {
             throw new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: the response is larger than "
                     + (maxBytes >> 20) + " MiB; request fewer keys, or use RangeStream");
         }
-        need(more);
+        takeUncapped(more);
     }
 
     /// Reserves memory that the client cannot reduce, such as that of a single row. The maximum
     /// size of a response does not apply.
-    public void need(long more) {
+    public void takeUncapped(long more) {
         if (reservation == null) {
             return;
         }
-        used += more;
-        if (used <= MemoryBudget.FREE_BYTES || cost * used <= reservation.bytes()) {
+        countedBytes += more;
+        if (countedBytes <= MemoryBudget.FREE_BYTES
+                || memoryPerByte * countedBytes <= reservation.bytes()) {
             return;
         }
         // Reserve a little more than necessary, so that not every row takes the lock.
-        long bytes = cost * used + reservation.bytes() / 8;
+        long bytes = memoryPerByte * countedBytes + reservation.bytes() / 8;
         if (mayWait && !reservation.tryGrow(bytes)) {
-            throw new Shortage();
+            throw new MustWaitForMemory();
         }
         if (!mayWait && !reservation.overdraw(bytes)) {
             throw new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: other large responses"
@@ -105,11 +106,12 @@ public final class ReadBudget implements AutoCloseable {
         }
     }
 
-    /// Queues for memory after a [Shortage], and then runs `repeat`. It asks for what the read has
-    /// counted, and at least twice what it held, so that the read is repeated only a few times.
+    /// Queues for memory after a [MustWaitForMemory], and then runs `repeat`. It asks for what the
+    /// read has counted, and at least twice what it held, so that the read is repeated only a few
+    /// times.
     public void await(Executor loop, Runnable repeat) {
-        long bytes = Math.max(cost * used, 2 * reservation.bytes());
-        used = 0;
+        long bytes = Math.max(memoryPerByte * countedBytes, 2 * reservation.bytes());
+        countedBytes = 0;
         reservation.await(bytes, loop, repeat);
     }
 
@@ -122,19 +124,19 @@ public final class ReadBudget implements AutoCloseable {
 
     /// Whether the read has counted more than [MemoryBudget#FREE_BYTES], so that it holds memory of
     /// the shared budget.
-    boolean counts() {
-        return used > MemoryBudget.FREE_BYTES;
+    boolean holdsSharedMemory() {
+        return countedBytes > MemoryBudget.FREE_BYTES;
     }
 
     /// Keeps the memory reserved after the read has returned. Whoever calls this must close the
     /// budget.
-    void keep() {
-        kept = true;
+    void keepBeyondRead() {
+        keptBeyondRead = true;
     }
 
     /// Whether the read has left memory that its caller must release.
     public boolean mustClose() {
-        return !kept && reservation != null && reservation.bytes() > 0;
+        return !keptBeyondRead && reservation != null && reservation.bytes() > 0;
     }
 
     /// Releases the memory. Any thread.

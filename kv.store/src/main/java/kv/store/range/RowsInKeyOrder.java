@@ -47,7 +47,7 @@ final class RowsInKeyOrder implements SelectedRows {
 
     private void keep(Hit hit) {
         ahead.add(hit);
-        aheadBytes += hit.key().length + ReadBudget.OBJECT_BYTES;
+        aheadBytes += hit.key().length + ReadBudget.ROW_OVERHEAD_BYTES;
     }
 
     @Override

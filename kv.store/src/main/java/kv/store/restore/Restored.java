@@ -10,7 +10,7 @@ import kv.store.index.KeyIndex;
 import kv.store.lease.LeaseTable;
 import kv.store.lease.Lessor;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.rows.TableRows;
 import kv.store.rows.UnfinishedRevision;
 import kv.store.schema.LeaseRow;
@@ -28,13 +28,13 @@ import kv.store.schema.MetaRows;
 public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long revision,
         long compactRevision, long finishedRevision) {
 
-    record Keys(KeyIndex index, long revision) implements BuiltIndex {
+    record Keys(KeyIndex index, long revision) implements PrebuiltKeyIndex {
     }
 
     /// Reads all tables of an engine.
     ///
     /// @param saved takes the place of table `key`
-    public static Restored from(StorageReads engine, Optional<? extends BuiltIndex> saved,
+    public static Restored from(StorageReads engine, Optional<? extends PrebuiltKeyIndex> saved,
             long minLeaseTtlSeconds, MemoryPlan plan) {
         return from(engine, minLeaseTtlSeconds, plan, keys -> saved
                 .map(found -> new Keys(found.index(), found.revision()))
@@ -48,7 +48,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
 
     private static Restored from(StorageReads stored, long minLeaseTtlSeconds, MemoryPlan plan,
             Function<RestoredKeys, Keys> loadIndex) {
-        StorageReads engine = UnfinishedRevision.hiddenIn(stored);
+        StorageReads engine = UnfinishedRevision.hideIn(stored);
         TableRows tables = TableRows.load(engine);
         long scheduled = mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         long finished = mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
@@ -60,7 +60,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         });
         Keys keys = loadIndex.apply(new RestoredKeys(engine, finished, plan));
         Lessor lessor = new Lessor(
-                minLeaseTtlSeconds, leases, keys.index(), plan.bytes(Share.RECOVERY));
+                minLeaseTtlSeconds, leases, keys.index(), plan.bytes(MemoryShare.RECOVERY));
         // A compaction may have deleted the rows of the newest revisions.
         long revision = Math.max(1, Math.max(keys.revision(), compacted));
         return new Restored(keys.index(), lessor, tables, revision, compacted, finished);

@@ -9,7 +9,7 @@ import kv.store.index.IndexLoader;
 import kv.store.index.KeyIndex;
 import kv.store.index.VersionSorter;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.range.InconsistentStore;
 import kv.store.rows.RowCount;
 import kv.store.schema.BigEndian;
@@ -45,12 +45,12 @@ final class RestoredKeys {
     RestoredKeys(StorageReads engine, long compacted, MemoryPlan plan) {
         this.compacted = compacted;
         this.engine = engine;
-        loader = new IndexLoader(plan.bytes(Share.RECOVERY));
+        loader = new IndexLoader(plan.bytes(MemoryShare.RECOVERY));
     }
 
     /// The number of threads that suits a member.
     static int threads(MemoryPlan plan) {
-        return Math.min(plan.threads(), MAX_THREADS);
+        return Math.min(plan.threadCount(), MAX_THREADS);
     }
 
     /// Reads all rows. When it returns or fails, no helper uses the engine any more.

@@ -16,7 +16,7 @@ import kv.store.schema.RevisionKey;
 ///
 /// Main revisions in a batch have no gaps and sub revisions start at 0. So the position of a row is
 /// the first row of its main revision plus its sub revision. If a batch continues a revision (see
-/// [RevisionParts]), that first row is negative.
+/// [RevisionSplitter]), that first row is negative.
 ///
 /// ```
 /// revisions 7.0  7.1  8.0  9.0      firstMain 7, firstRow [0, 2, 3]

@@ -8,7 +8,7 @@ public record RowCount(long rows, long sizeBytes) {
 
     /// The fixed cost of reading one row at startup, expressed as the bytes of a value that take
     /// equally long to read.
-    private static final int ROW_BYTES = 512;
+    private static final int ROW_COST_BYTES = 512;
 
     /// Adds rows.
     public RowCount plus(long moreRows, long moreBytes) {
@@ -22,7 +22,7 @@ public record RowCount(long rows, long sizeBytes) {
 
     /// The cost of reading these rows at startup: their size plus a fixed cost for each row, in
     /// bytes.
-    public long costBytes() {
-        return rows * ROW_BYTES + sizeBytes;
+    public long startupCostBytes() {
+        return rows * ROW_COST_BYTES + sizeBytes;
     }
 }

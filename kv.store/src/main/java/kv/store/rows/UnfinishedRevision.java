@@ -20,7 +20,7 @@ import kv.store.schema.RevisionKey;
 /// - The *mark* in table `meta`. Its value is the guard's key, which begins with the revision.
 public final class UnfinishedRevision {
 
-    private static final String MARK = "kvdUnfinishedRevision";
+    private static final String MARK_KEY = "kvdUnfinishedRevision";
     private static final byte GUARD_SUFFIX = 'u';
 
     private UnfinishedRevision() {
@@ -28,15 +28,15 @@ public final class UnfinishedRevision {
 
     /// Whether there are rows of an unfinished revision.
     public static boolean isIn(StorageReads rows) {
-        return guard(rows) != null;
+        return guardKey(rows) != null;
     }
 
     /// Returns a view of the rows that hides those of an unfinished revision.
     ///
     /// @param rows the stored rows, which must not change while the view is used
-    public static StorageReads hiddenIn(StorageReads rows) {
-        byte[] guard = guard(rows);
-        return guard == null ? rows : new Hiding(rows, firstKey(guard));
+    public static StorageReads hideIn(StorageReads rows) {
+        byte[] guard = guardKey(rows);
+        return guard == null ? rows : new HidingReads(rows, firstKey(guard));
     }
 
     /// Deletes the rows of an unfinished revision, if there are any. The guard and mark rows are
@@ -44,17 +44,17 @@ public final class UnfinishedRevision {
     ///
     /// @param commitRows number of rows to delete in one commit
     public static void deleteFrom(StorageEngine engine, int commitRows) {
-        byte[] guard = guard(engine);
+        byte[] guard = guardKey(engine);
         if (guard == null) {
             return;
         }
-        List<byte[]> keys = rowsFrom(engine, firstKey(guard), commitRows);
+        List<byte[]> keys = rowKeysFrom(engine, firstKey(guard), commitRows);
         while (!keys.isEmpty()) {
             engine.commit(EngineBatch.deleting(keys, null, engine.lastCommit()));
-            keys = rowsFrom(engine, keys.getLast(), commitRows);
+            keys = rowKeysFrom(engine, keys.getLast(), commitRows);
         }
         engine.commit(EngineBatch.deleting(
-                List.of(guard), new byte[][] {MetaRows.key(MARK), null}, engine.lastCommit()));
+                List.of(guard), new byte[][] {MetaRows.key(MARK_KEY), null}, engine.lastCommit()));
     }
 
     /// Adds the guard row and the mark row to the first part of a revision.
@@ -66,25 +66,25 @@ public final class UnfinishedRevision {
         byte[] guard = RevisionKey.of(main, sub, true);
         guard[RevisionKey.SIZE] = GUARD_SUFFIX;
         first.change(Table.KEY, guard, new byte[0]);
-        first.change(Table.META, MetaRows.key(MARK), guard);
+        first.change(Table.META, MetaRows.key(MARK_KEY), guard);
         return guard;
     }
 
     /// Adds the deletion of the guard row and the mark row to the last part of a revision.
     static void finish(PendingBatch last, byte[] guard) {
         last.change(Table.KEY, guard, null);
-        last.change(Table.META, MetaRows.key(MARK), null);
+        last.change(Table.META, MetaRows.key(MARK_KEY), null);
     }
 
-    private static byte[] guard(StorageReads rows) {
-        return rows.get(Table.META, MetaRows.key(MARK));
+    private static byte[] guardKey(StorageReads rows) {
+        return rows.get(Table.META, MetaRows.key(MARK_KEY));
     }
 
     private static byte[] firstKey(byte[] guard) {
         return RevisionKey.of(RevisionKey.main(guard), 0);
     }
 
-    private static List<byte[]> rowsFrom(StorageReads rows, byte[] from, int limit) {
+    private static List<byte[]> rowKeysFrom(StorageReads rows, byte[] from, int limit) {
         List<byte[]> keys = new ArrayList<>();
         rows.scanSizes(Table.KEY, from, (key, _) -> {
             if (RevisionKey.valid(key)) {
@@ -97,36 +97,36 @@ public final class UnfinishedRevision {
 
     /// A view of the stored rows without the mark row, and without the rows of table `key` from
     /// `endKey` on.
-    private record Hiding(StorageReads rows, byte[] end) implements StorageReads {
+    private record HidingReads(StorageReads rows, byte[] endKey) implements StorageReads {
 
         @Override
         public byte[] get(Table table, byte[] key) {
-            return beyond(table, key, key.length) || mark(table, key, key.length)
+            return isAtOrAfterEnd(table, key, key.length) || isMark(table, key, key.length)
                     ? null : rows.get(table, key);
         }
 
         @Override
         public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            rows.scan(table, from, to, (key, value) -> !beyond(table, key, key.length)
-                    && (mark(table, key, key.length) || visitor.row(key, value)));
+            rows.scan(table, from, to, (key, value) -> !isAtOrAfterEnd(table, key, key.length)
+                    && (isMark(table, key, key.length) || visitor.row(key, value)));
         }
 
         @Override
         public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
             rows.scanBriefly(table, from, to,
-                    (key, keySize, value, valueSize) -> !beyond(table, key, keySize)
-                            && (mark(table, key, keySize)
+                    (key, keySize, value, valueSize) -> !isAtOrAfterEnd(table, key, keySize)
+                            && (isMark(table, key, keySize)
                                     || visitor.row(key, keySize, value, valueSize)));
         }
 
-        private boolean beyond(Table table, byte[] key, int size) {
+        private boolean isAtOrAfterEnd(Table table, byte[] key, int size) {
             return table == Table.KEY
-                    && Arrays.compareUnsigned(key, 0, size, end, 0, end.length) >= 0;
+                    && Arrays.compareUnsigned(key, 0, size, endKey, 0, endKey.length) >= 0;
         }
 
-        private static boolean mark(Table table, byte[] key, int size) {
+        private static boolean isMark(Table table, byte[] key, int size) {
             return table == Table.META
-                    && Arrays.equals(key, 0, size, MetaRows.key(MARK), 0, MARK.length());
+                    && Arrays.equals(key, 0, size, MetaRows.key(MARK_KEY), 0, MARK_KEY.length());
         }
     }
 }

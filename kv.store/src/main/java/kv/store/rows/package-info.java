@@ -3,7 +3,7 @@
 /// [PendingBatch] holds the rows of consecutive revisions; [PendingBatches] is the queue of batches
 /// that are not committed yet; [EngineBatch] is one commit: a batch or a compaction step.
 /// [RowSource] finds a revision's row in batches, [ValueCache] or engine. [TableRows] keeps the
-/// small tables in memory. [RevisionParts] divides a revision that is larger than a batch, and
+/// small tables in memory. [RevisionSplitter] divides a revision that is larger than a batch, and
 /// [UnfinishedRevision] hides and deletes the parts that a crash has left.
 ///
 /// Memory for users' data: one open and two sealed batches, each sealed at `SealLimits.sizeBytes`

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.StoreFile;
@@ -23,82 +23,86 @@ final class LogSalvage {
     private static final WalPosition SKIP_ALL = new WalPosition(Long.MAX_VALUE, 0);
 
     private final WalDirectory directory;
-    private final Optional<WalPosition> from;
+    private final Optional<WalPosition> fromPosition;
     private final List<SegmentName> segments;
     private final List<WalSnapshot> snapshots = new ArrayList<>();
-    private final List<String> damage = new ArrayList<>();
+    private final List<String> damageFindings = new ArrayList<>();
     private Optional<ByteString> metadata = Optional.empty();
     private WalState state = WalState.NONE;
-    private WalPosition last = WalPosition.START;
-    private ReadableLog.Tail tail = new ReadableLog.Tail(List.of(), 0, false);
-    private Optional<TornTail> torn = Optional.empty();
+    private WalPosition lastPosition = WalPosition.START;
+    private SalvagedLog.Tail tail = new SalvagedLog.Tail(List.of(), 0, false);
+    private Optional<TornTail> tornTail = Optional.empty();
 
     /// The beginning of an intact run of log records.
     ///
-    /// @param segment the position of the run's first segment in the list of all segments
-    private record Piece(int segment, LogScan.Start start) {
+    /// @param segmentNumber the position of the run's first segment in the list of all segments
+    private record IntactRun(int segmentNumber, LogScan.Start start) {
     }
 
     /// The damaged spot at which an intact run of records ends.
     ///
     /// @param offset negative if nothing more can be read from the file
-    private record Break(Path file, long offset, String finding) {
+    private record DamagedSpot(Path file, long offset, String finding) {
     }
 
-    LogSalvage(WalDirectory directory, Optional<WalPosition> from) {
+    LogSalvage(WalDirectory directory, Optional<WalPosition> fromPosition) {
         this.directory = directory;
-        this.from = from;
+        this.fromPosition = fromPosition;
         segments = directory.segments();
     }
 
-    ReadableLog read() {
+    SalvagedLog read() {
         if (segments.isEmpty()) {
-            damage.add(directory.path() + " contains no log (--wal-dir names another place)");
+            damageFindings.add(
+                    directory.path() + " contains no log (--wal-dir names another place)");
         }
-        Optional<Piece> piece = segments.stream().findFirst()
-                .map(first -> new Piece(0, new LogScan.Start(0, 0, first.firstIndex())));
+        Optional<IntactRun> piece = segments.stream().findFirst()
+                .map(first -> new IntactRun(0, new LogScan.Start(0, 0, first.firstIndex())));
         boolean endsWhole = false;
         while (piece.isPresent()) {
-            Optional<Break> broken = read(piece.get());
+            Optional<DamagedSpot> broken = read(piece.get());
             endsWhole = broken.isEmpty();
-            piece = broken.flatMap(this::after);
+            piece = broken.flatMap(this::nextRunAfter);
         }
-        return new ReadableLog(metadata, state, last, snapshots, tail, damage, endsWhole, torn);
+        return new SalvagedLog(metadata, state, lastPosition, snapshots, tail, damageFindings,
+                endsWhole, tornTail);
     }
 
-    private Optional<Break> read(Piece piece) {
-        LogScan scan = new LogScan(directory, from.orElse(SKIP_ALL));
-        Optional<Break> broken = scan(scan, piece);
+    private Optional<DamagedSpot> read(IntactRun piece) {
+        LogScan scan = new LogScan(directory, fromPosition.orElse(SKIP_ALL));
+        Optional<DamagedSpot> broken = scan(scan, piece);
         metadata = metadata.or(() -> Optional.ofNullable(scan.metadata()));
         state = scan.state().equals(WalState.NONE) ? state : scan.state();
-        last = scan.last().term() == 0 ? last : scan.last();
+        lastPosition = scan.last().term() == 0 ? lastPosition : scan.last();
         snapshots.addAll(scan.snapshots());
-        broken.ifPresent(place -> damage.add(place.finding()));
-        if (from.isPresent() && scan.continues()) {
-            tail = new ReadableLog.Tail(scan.entries(), state.commit(), broken.isEmpty());
-        } else if (from.isPresent() && damage.isEmpty()) {
+        broken.ifPresent(place -> damageFindings.add(place.finding()));
+        if (fromPosition.isPresent() && scan.continues()) {
+            tail = new SalvagedLog.Tail(scan.entries(), state.commit(), broken.isEmpty());
+        } else if (fromPosition.isPresent() && damageFindings.isEmpty()) {
             explainGap(scan);
         }
         return broken;
     }
 
-    private Optional<Break> scan(LogScan scan, Piece piece) {
+    private Optional<DamagedSpot> scan(LogScan scan, IntactRun piece) {
         try {
-            scan.read(segments.subList(piece.segment(), segments.size()), piece.start());
+            scan.read(segments.subList(piece.segmentNumber(), segments.size()), piece.start());
             try (StoreFile file = directory.open(segments.getLast(), OpenMode.READ)) {
-                torn = LogRepair.judge(scan, file, from.map(WalPosition::index).orElse(0L));
+                tornTail = LogRepair.judge(scan, file,
+                        fromPosition.map(WalPosition::index).orElse(0L));
             }
             return Optional.empty();
         } catch (StoreRefusal refused) {
             if (isShortage(refused)) {
                 throw refused;
             }
-            return Optional.of(new Break(refused.file(), refused.offset(), refused.finding()));
+            return Optional.of(
+                    new DamagedSpot(refused.file(), refused.offset(), refused.finding()));
         } catch (BrokenStore failed) {
             if (isShortage(failed)) {
                 throw failed;
             }
-            return Optional.of(new Break(failed.file(), BrokenStore.NO_OFFSET, failed.file()
+            return Optional.of(new DamagedSpot(failed.file(), BrokenStore.NO_OFFSET, failed.file()
                     + " at offset " + failed.offset() + " cannot be read"));
         }
     }
@@ -106,41 +110,42 @@ final class LogSalvage {
     /// Whether the failure is a lack of resources or permissions. The file may then be intact, so
     /// its entries must not be given up.
     private static boolean isShortage(Throwable failure) {
-        return Shortage.in(failure).isPresent();
+        return ResourceShortage.in(failure).isPresent();
     }
 
     private void explainGap(LogScan scan) {
         try {
             scan.requirePosition();
         } catch (StoreRefusal refused) {
-            damage.add(refused.finding());
+            damageFindings.add(refused.finding());
         }
     }
 
     /// Finds the next intact run: the first entry after a damaged spot whose checksum can be
     /// verified.
-    private Optional<Piece> after(Break broken) {
+    private Optional<IntactRun> nextRunAfter(DamagedSpot broken) {
         int first = segments.stream().map(directory::file).toList().indexOf(broken.file());
         if (first < 0) {
             return Optional.empty();
         }
         for (int i = broken.offset() < 0 ? first + 1 : first; i < segments.size(); i++) {
-            Optional<LogScan.Start> start = entry(segments.get(i), i == first ? broken : null);
+            Optional<LogScan.Start> start =
+                    findIntactEntry(segments.get(i), i == first ? broken : null);
             if (start.isPresent()) {
-                return Optional.of(new Piece(i, start.get()));
+                return Optional.of(new IntactRun(i, start.get()));
             }
         }
         return Optional.empty();
     }
 
     /// @param broken the damaged spot in this segment; null to search from the segment's beginning
-    private Optional<LogScan.Start> entry(SegmentName segment, Break broken) {
+    private Optional<LogScan.Start> findIntactEntry(SegmentName segment, DamagedSpot broken) {
         try (StoreFile file = directory.open(segment, OpenMode.READ)) {
             RunningChecksum checksum = new RunningChecksum(0);
             SegmentReader reader =
                     new SegmentReader(file, broken == null ? 0 : broken.offset(), checksum);
             return broken == null || reader.skipDamage()
-                    ? entry(reader, checksum) : Optional.empty();
+                    ? findIntactEntry(reader, checksum) : Optional.empty();
         } catch (StoreRefusal | BrokenStore unreadable) {
             if (isShortage(unreadable)) {
                 throw unreadable;
@@ -149,7 +154,8 @@ final class LogSalvage {
         }
     }
 
-    private Optional<LogScan.Start> entry(SegmentReader reader, RunningChecksum checksum) {
+    private Optional<LogScan.Start> findIntactEntry(SegmentReader reader,
+            RunningChecksum checksum) {
         while (true) {
             int before = checksum.value();
             SegmentReader.Step step = reader.next();
@@ -157,17 +163,17 @@ final class LogSalvage {
                     || step == SegmentReader.Step.DAMAGE && !reader.skipDamage()) {
                 return Optional.empty();
             }
-            if (step == SegmentReader.Step.RECORD && ofOtherMember(reader)) {
+            if (step == SegmentReader.Step.RECORD && isOfOtherMember(reader)) {
                 return Optional.empty();
             }
-            long index = step == SegmentReader.Step.RECORD ? take(reader) : 0;
+            long index = step == SegmentReader.Step.RECORD ? absorbRecord(reader) : 0;
             if (index > 0) {
                 return Optional.of(new LogScan.Start(reader.offset(), before, index));
             }
         }
     }
 
-    private boolean ofOtherMember(SegmentReader reader) {
+    private boolean isOfOtherMember(SegmentReader reader) {
         return reader.type() == Frame.METADATA
                 && metadata.filter(own -> !own.equals(reader.copyOfContent())).isPresent();
     }
@@ -175,7 +181,7 @@ final class LogSalvage {
     /// Keeps the metadata, state or snapshot from an intact record that lies between two runs.
     ///
     /// @return the entry's index if the record is a log entry, otherwise 0
-    private long take(SegmentReader reader) {
+    private long absorbRecord(SegmentReader reader) {
         try {
             switch (reader.type()) {
                 case Frame.ENTRY -> {

@@ -183,7 +183,7 @@ final class LogScan {
             beginAfter(last);
         }
         state = next;
-        entries.committed(next.commit());
+        entries.evictCommitted(next.commit());
     }
 
     /// Whether the first state record was written by `snapshot restore` of etcd or of an earlier
@@ -273,7 +273,7 @@ final class LogScan {
     }
 
     List<WalPosition> leftOnDisk() {
-        return entries.leftOnDisk();
+        return entries.onDiskPositions();
     }
 
     List<WalSnapshot> snapshots() {

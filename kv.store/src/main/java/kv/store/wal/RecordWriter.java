@@ -26,7 +26,7 @@ final class RecordWriter {
     private ByteBuffer buffer = allocate(FIRST_CAPACITY_BYTES);
     private StoreFile file;
     private long fileOffset;
-    private ZerosAhead ahead = new ZerosAhead();
+    private SegmentZeroFiller ahead = new SegmentZeroFiller();
     private volatile long writtenBytes;
 
     /// Creates a writer that continues a segment.
@@ -47,7 +47,7 @@ final class RecordWriter {
         assert buffer.position() == 0;
         file = next;
         fileOffset = 0;
-        ahead = new ZerosAhead();
+        ahead = new SegmentZeroFiller();
     }
 
     /// Offset of the next record.

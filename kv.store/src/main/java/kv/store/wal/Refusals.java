@@ -1,12 +1,12 @@
 package kv.store.wal;
 
+import kv.store.file.RecoveryAdvice;
 import kv.store.file.StoreRefusal;
-import kv.store.file.WaysOut;
 
 /// Creates the error messages for logs with which the server must not start.
 final class Refusals {
 
-    static final String REPLACE_MEMBER = WaysOut.DAMAGE;
+    static final String REPLACE_MEMBER = RecoveryAdvice.FOR_DAMAGE;
 
     private Refusals() {}
 

@@ -12,14 +12,14 @@ import java.util.List;
 final class ScannedEntries {
 
     /// Heap memory that an entry takes in addition to its data.
-    private static final int OBJECT_BYTES = 64;
+    private static final int ENTRY_OVERHEAD_BYTES = 64;
 
     private final long maxBytes;
-    private final ArrayDeque<EncodedEntry> held = new ArrayDeque<>();
-    private final List<EncodedEntry> leftConfChanges = new ArrayList<>();
+    private final ArrayDeque<EncodedEntry> heldEntries = new ArrayDeque<>();
+    private final List<EncodedEntry> onDiskConfChanges = new ArrayList<>();
     /// The first entry of each term among those that are left on disk.
-    private final List<WalPosition> leftTerms = new ArrayList<>();
-    private long left;
+    private final List<WalPosition> onDiskTermStarts = new ArrayList<>();
+    private long onDiskCount;
     private long heldBytes;
 
     ScannedEntries(long maxBytes) {
@@ -28,75 +28,76 @@ final class ScannedEntries {
 
     /// Number of entries, in memory or not.
     long size() {
-        return left + held.size();
+        return onDiskCount + heldEntries.size();
     }
 
     /// Adds the next entry.
     ///
     /// @param commit the commit index that the log has recorded so far
     void add(EncodedEntry entry, long commit) {
-        held.add(entry);
+        heldEntries.add(entry);
         heldBytes += heapBytes(entry);
-        committed(commit);
+        evictCommitted(commit);
     }
 
     /// Drops the oldest entries from memory, up to this commit index, until the memory limit is
     /// met.
-    void committed(long commit) {
-        while (heldBytes > maxBytes && held.peek().index() <= commit) {
-            EncodedEntry oldest = held.remove();
+    void evictCommitted(long commit) {
+        while (heldBytes > maxBytes && heldEntries.peek().index() <= commit) {
+            EncodedEntry oldest = heldEntries.remove();
             heldBytes -= heapBytes(oldest);
-            left++;
-            if (leftTerms.isEmpty() || leftTerms.getLast().term() != oldest.term()) {
-                leftTerms.add(new WalPosition(oldest.index(), oldest.term()));
+            onDiskCount++;
+            if (onDiskTermStarts.isEmpty() || onDiskTermStarts.getLast().term() != oldest.term()) {
+                onDiskTermStarts.add(new WalPosition(oldest.index(), oldest.term()));
             }
             if (oldest.type() == RecordContents.CONF_CHANGE) {
-                leftConfChanges.add(oldest);
+                onDiskConfChanges.add(oldest);
             }
         }
     }
 
     /// Keeps the first `count` entries, and removes the rest.
     void truncate(long count) {
-        while (!held.isEmpty() && size() > count) {
-            heldBytes -= heapBytes(held.removeLast());
+        while (!heldEntries.isEmpty() && size() > count) {
+            heldBytes -= heapBytes(heldEntries.removeLast());
         }
-        if (left > count) {
-            long end = leftTerms.getFirst().index() + count;
-            leftTerms.removeIf(first -> first.index() >= end);
-            leftConfChanges.removeIf(change -> change.index() >= end);
-            left = count;
+        if (onDiskCount > count) {
+            long end = onDiskTermStarts.getFirst().index() + count;
+            onDiskTermStarts.removeIf(first -> first.index() >= end);
+            onDiskConfChanges.removeIf(change -> change.index() >= end);
+            onDiskCount = count;
         }
     }
 
     /// The term of the scanned entry at this index, whether it is in memory or only on disk.
     long term(long index) {
-        if (!held.isEmpty() && index >= held.peek().index()) {
-            return held.stream().skip(index - held.peek().index()).findFirst().orElseThrow().term();
+        if (!heldEntries.isEmpty() && index >= heldEntries.peek().index()) {
+            return heldEntries.stream().skip(index - heldEntries.peek().index()).findFirst()
+                    .orElseThrow().term();
         }
-        return leftTerms.reversed().stream().filter(first -> first.index() <= index)
+        return onDiskTermStarts.reversed().stream().filter(first -> first.index() <= index)
                 .findFirst().orElseThrow().term();
     }
 
     /// The entries in memory, in order.
     List<EncodedEntry> inMemory() {
-        List<EncodedEntry> entries = new ArrayList<>(leftConfChanges);
-        entries.addAll(held);
+        List<EncodedEntry> entries = new ArrayList<>(onDiskConfChanges);
+        entries.addAll(heldEntries);
         return entries;
     }
 
     /// The positions that summarize the entries left on disk: the first entry of each term, and the
     /// last entry.
-    List<WalPosition> leftOnDisk() {
-        List<WalPosition> positions = new ArrayList<>(leftTerms);
-        long last = left == 0 ? 0 : leftTerms.getFirst().index() + left - 1;
-        if (left > 0 && last > leftTerms.getLast().index()) {
-            positions.add(new WalPosition(last, leftTerms.getLast().term()));
+    List<WalPosition> onDiskPositions() {
+        List<WalPosition> positions = new ArrayList<>(onDiskTermStarts);
+        long last = onDiskCount == 0 ? 0 : onDiskTermStarts.getFirst().index() + onDiskCount - 1;
+        if (onDiskCount > 0 && last > onDiskTermStarts.getLast().index()) {
+            positions.add(new WalPosition(last, onDiskTermStarts.getLast().term()));
         }
         return positions;
     }
 
     private static long heapBytes(EncodedEntry entry) {
-        return entry.content().length + OBJECT_BYTES;
+        return entry.content().length + ENTRY_OVERHEAD_BYTES;
     }
 }

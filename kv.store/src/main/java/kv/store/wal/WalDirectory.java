@@ -7,13 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
+import kv.store.file.RecoveryAdvice;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
-import kv.store.file.WaysOut;
 
 /// The directory of a log, which contains only its segment files.
 ///
@@ -149,7 +149,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
     List<SegmentName> segmentsAfter(WalPosition from) {
         List<SegmentName> all = segments();
         if (all.isEmpty()) {
-            throw new StoreRefusal(path, "contains no log", WaysOut.MISSING_LOG);
+            throw new StoreRefusal(path, "contains no log", RecoveryAdvice.FOR_MISSING_LOG);
         }
         Optional<SegmentName> start = all.reversed().stream()
                 .filter(segment -> segment.firstIndex() <= from.index()).findFirst();
@@ -167,7 +167,7 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
     List<SegmentName> allSegments() {
         List<SegmentName> all = segments();
         if (all.isEmpty()) {
-            throw new StoreRefusal(path, "contains no log", WaysOut.MISSING_LOG);
+            throw new StoreRefusal(path, "contains no log", RecoveryAdvice.FOR_MISSING_LOG);
         }
         return from(all.getFirst(), all);
     }
@@ -191,7 +191,8 @@ public record WalDirectory(FileAccess files, Path path, long segmentBytes) {
 
     private StoreRefusal unusable(IOException failed) {
         return new StoreRefusal(path, "cannot be used (" + failed + ")",
-                Shortage.in(failed).filter(lack -> lack != Shortage.RIGHTS).map(Shortage::nextStep)
+                ResourceShortage.in(failed).filter(lack -> lack != ResourceShortage.RIGHTS)
+                        .map(ResourceShortage::nextStep)
                         .orElse("make it readable and writable for user "
                                 + System.getProperty("user.name") + "."));
     }

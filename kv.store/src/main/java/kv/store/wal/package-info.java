@@ -12,7 +12,7 @@
 /// reused: an incomplete write is recognized by the zeros in it.
 ///
 /// Each record of the log stores the running checksum, so reading continues behind a damaged one
-/// (`ReadableLog`).
+/// (`SalvagedLog`).
 ///
 /// Not here: threads (kvd-wal owns a log), the meaning of an entry's data, and the decision when
 /// segments are deleted, which depends on what the engine holds durably. Snapshots of the state are

@@ -128,11 +128,11 @@ public final class WatchHub {
     /// The oldest revision that this hub's watchers need: the one before their next events, which
     /// has the previous pairs. It may be too low until the next turn. Any thread.
     long neededRevision() {
-        return table.held.shown();
+        return table.held.publishedRevision();
     }
 
     private void showNeededRevision() {
-        table.held.show(revision);
+        table.held.publish(revision);
     }
 
     /// Delivers everything that was published before this call.

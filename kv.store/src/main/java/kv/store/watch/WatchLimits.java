@@ -3,7 +3,7 @@ package kv.store.watch;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.memory.MemoryBudget;
 import kv.store.memory.MemberMemory;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 
 /// Limits for watch streams.
 ///
@@ -30,8 +30,8 @@ public record WatchLimits(int fragmentBytes, int responseBytes, long revisionByt
     /// Creates the limits of a server.
     public WatchLimits(int fragmentBytes, long progressNs, MemberMemory memory) {
         this(fragmentBytes, RESPONSE_BYTES,
-                Math.min(MAX_REVISION_BYTES, memory.bytes(Share.EVENTS)),
-                memory.bytes(Share.EVENTS), progressNs, memory.budget(Share.WATCHERS),
-                memory.budget(Share.RESPONSES));
+                Math.min(MAX_REVISION_BYTES, memory.plannedBytes(MemoryShare.EVENTS)),
+                memory.plannedBytes(MemoryShare.EVENTS), progressNs,
+                memory.budget(MemoryShare.WATCHERS), memory.budget(MemoryShare.RESPONSES));
     }
 }

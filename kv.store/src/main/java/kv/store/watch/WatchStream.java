@@ -45,7 +45,7 @@ public final class WatchStream {
     private boolean catchUpQueued;
     private boolean closed;
     private final StreamTimes times;
-    private final SendTurn turn;
+    private final WatchSendPermit turn;
 
     WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents,
             WatchLimits limits, long number) {
@@ -55,7 +55,7 @@ public final class WatchStream {
         this.limits = limits;
         watchers = new StreamWatchers(hub.table(), this, number);
         times = new StreamTimes(hub, this, limits.progressNs(), number);
-        turn = new SendTurn(hub, this::drain);
+        turn = new WatchSendPermit(hub, this::drain);
         reply.onReady(this::drain);
     }
 
@@ -227,7 +227,7 @@ public final class WatchStream {
     }
 
     private boolean ready() {
-        return reply.ready() && !turn.waits();
+        return reply.ready() && !turn.isWaiting();
     }
 
     /// Whether the client is ready and few responses are queued, so that watchers may catch up.
@@ -258,7 +258,7 @@ public final class WatchStream {
     private boolean takes(Selection events) {
         return hub.counts().waitingBytes() < limits.waitingBytes()
                 || waiting.isEmpty() && reply.ready()
-                        && turn.admits(RESPONSE_HEAD_BYTES + events.sizeBytes());
+                        && turn.tryAcquire(RESPONSE_HEAD_BYTES + events.sizeBytes());
     }
 
     private int endOfResponse(Selection events, int from) {
@@ -319,7 +319,7 @@ public final class WatchStream {
         if (closed) {
             return;
         }
-        if (waiting.isEmpty() && reply.ready() && turn.admits(response.sizeBytes())) {
+        if (waiting.isEmpty() && reply.ready() && turn.tryAcquire(response.sizeBytes())) {
             transmit(response);
         } else {
             waiting.add(response.detached());
@@ -332,7 +332,7 @@ public final class WatchStream {
     private void transmit(Outgoing response) {
         try {
             response.sendTo(reply);
-            turn.sent();
+            turn.onSent();
         } catch (RuntimeException failure) {
             close();
             hub.wake(); // the exception ends the delivery to the other streams
@@ -349,7 +349,7 @@ public final class WatchStream {
 
     /// Called when the client is ready for more responses.
     private void drain() {
-        while (!waiting.isEmpty() && reply.ready() && turn.admits(waiting.peek().sizeBytes())) {
+        while (!waiting.isEmpty() && reply.ready() && turn.tryAcquire(waiting.peek().sizeBytes())) {
             Outgoing response = waiting.poll();
             account(response, -1);
             transmit(response);
@@ -366,7 +366,7 @@ public final class WatchStream {
     /// fall behind. The remaining fragments of a partly sent response are kept, and so are
     /// `created` and `canceled` responses.
     void dropEvents() {
-        if (turn.waits()) {
+        if (turn.isWaiting()) {
             return; // it is not the client that delays them
         }
         boolean begun = false;

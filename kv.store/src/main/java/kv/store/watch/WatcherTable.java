@@ -19,7 +19,7 @@ final class WatcherTable {
     final IntColumn bits = new IntColumn(0);
     final LongColumn startRevisions = new LongColumn(0);
     final LongColumn nextRevisions = new LongColumn(0);
-    final HeldHistory held = new HeldHistory();
+    final WatchHistoryHolds held = new WatchHistoryHolds();
     /// The lists of [StreamWatchers].
     final SlotLists ofStreams = new SlotLists();
     final SlotLists behind = new SlotLists();

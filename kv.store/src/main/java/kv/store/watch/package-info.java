@@ -13,7 +13,7 @@
 /// client does not delay others. [kv.store.watch.event] encodes events.
 ///
 /// A compaction cancels only watchers of slow clients. For all others its removal of history waits:
-/// each hub shows kvd-apply the lowest revision that it needs ([HeldHistory]).
+/// each hub shows kvd-apply the lowest revision that it needs ([WatchHistoryHolds]).
 ///
 /// Watchers are rows of a [WatcherTable], not objects. [kv.store.watch.ranges] finds them by key.
 ///

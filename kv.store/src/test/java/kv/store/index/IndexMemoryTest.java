@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class IndexMemoryTest {
 
     private static final int PAGE_BYTES = 128 << 10;
-    private static final int HISTORY = 40 * OldVersions.CHUNK_VERSIONS;
+    private static final int HISTORY = 40 * OldVersions.MAX_CHUNK_VERSIONS;
     private static final byte[] HOT = {'h'};
 
     private final KeyIndex index = new KeyIndex(new Pages(PAGE_BYTES));
@@ -94,7 +94,7 @@ class IndexMemoryTest {
     @Test
     void isSavedUpToARevisionWhoseVersionHasLeftItsLeaf() throws IOException {
         IntStream.range(0, HISTORY / 8).forEach(number -> change(HOT, number % 7 == 3 ? 0 : 1));
-        int chunk = OldVersions.CHUNK_VERSIONS;
+        int chunk = OldVersions.MAX_CHUNK_VERSIONS;
         for (int revision : List.of(1, 4, chunk, chunk + 1, 2 * chunk + 9)) {
             KeyIndex loaded = savedAndLoaded(revision, -1);
             assertEquals(rows.get(revision - 1), loaded.publish().newest(HOT, HISTORY));

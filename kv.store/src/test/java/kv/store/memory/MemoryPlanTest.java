@@ -19,53 +19,53 @@ class MemoryPlanTest {
         return new MemoryPlan(megabytes * MB, heap * MB, 64);
     }
 
-    private static long sum(MemoryPlan plan, Predicate<Share> shares) {
-        return Arrays.stream(Share.values()).filter(shares).mapToLong(plan::bytes).sum();
+    private static long sum(MemoryPlan plan, Predicate<MemoryShare> shares) {
+        return Arrays.stream(MemoryShare.values()).filter(shares).mapToLong(plan::bytes).sum();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {256, 300, 512, 1024, 2048, 16 << 10, 1 << 20})
     void theSharesLeaveATenthOfTheMemory(long megabytes) {
         MemoryPlan plan = plan(megabytes);
-        assertEquals(plan.heapBytes(), sum(plan, Share::inHeap));
+        assertEquals(plan.heapBytes(), sum(plan, MemoryShare::inHeap));
         assertTrue(sum(plan, share -> true) <= plan.totalBytes() * 0.9);
-        assertTrue(Arrays.stream(Share.values()).allMatch(share -> plan.bytes(share) >= MB));
+        assertTrue(Arrays.stream(MemoryShare.values()).allMatch(share -> plan.bytes(share) >= MB));
     }
 
     @Test
     void plansOnlyTheHeapThatFitsIntoTheLimit() {
         assertEquals(new MemoryPlan(512L << 20, 384L << 20, 2),
-                MemoryPlan.fitting(512L << 20, 11L << 30, 2));
-        assertEquals(256L << 20, MemoryPlan.fitting(512L << 20, 256L << 20, 2).heapBytes());
+                MemoryPlan.withHeapCapped(512L << 20, 11L << 30, 2));
+        assertEquals(256L << 20, MemoryPlan.withHeapCapped(512L << 20, 256L << 20, 2).heapBytes());
     }
 
     @Test
     void threadsFollowTheMemoryAndTheProcessors() {
-        assertEquals(2, plan(256).threads());
-        assertEquals(64, plan(1 << 20).threads());
+        assertEquals(2, plan(256).threadCount());
+        assertEquals(64, plan(1 << 20).threadCount());
     }
 
     @Test
     void largeMachinesAllowALargeCache() {
-        assertTrue(plan(16 << 10).bytes(Share.ENGINE_CACHE) > 1024 * MB);
+        assertTrue(plan(16 << 10).bytes(MemoryShare.ENGINE_CACHE) > 1024 * MB);
     }
 
     @Test
     void aLimitKeepsTheHeapOnlyIfItFits() {
-        assertEquals(plan(512), plan(4096).within(512 * MB));
-        assertEquals(2048 * MB, plan(4096).within(3000 * MB).heapBytes());
-        assertEquals(plan(4096), plan(4096).within(Long.MAX_VALUE));
+        assertEquals(plan(512), plan(4096).limitedTo(512 * MB));
+        assertEquals(2048 * MB, plan(4096).limitedTo(3000 * MB).heapBytes());
+        assertEquals(plan(4096), plan(4096).limitedTo(Long.MAX_VALUE));
     }
 
     @Test
     void membersDoNotShareTheirBudgets() {
         var one = new MemberMemory(plan(256));
-        long all = one.bytes(Share.RESPONSES);
-        assertTrue(one.clients().responses().tryTake(all));
-        assertFalse(one.budget(Share.RESPONSES).tryTake(1));
-        one.measure(Share.RESPONSES, () -> 7);
+        long all = one.plannedBytes(MemoryShare.RESPONSES);
+        assertTrue(one.clientMemory().responses().tryTake(all));
+        assertFalse(one.budget(MemoryShare.RESPONSES).tryTake(1));
+        one.addUsageMeter(MemoryShare.RESPONSES, () -> 7);
 
-        assertEquals(all + 7, one.usedBytes(Share.RESPONSES));
-        assertEquals(0, new MemberMemory(one.plan()).usedBytes(Share.RESPONSES));
+        assertEquals(all + 7, one.usedBytes(MemoryShare.RESPONSES));
+        assertEquals(0, new MemberMemory(one.plan()).usedBytes(MemoryShare.RESPONSES));
     }
 }

@@ -18,8 +18,8 @@ import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
-import kv.store.engine.Digest;
-import kv.store.engine.RowCheck;
+import kv.store.engine.CompactionDigest;
+import kv.store.engine.RowScrubber;
 import kv.store.range.InconsistentStore;
 import kv.store.rows.EngineBatch;
 import kv.store.schema.KeyValueCodec;
@@ -54,7 +54,7 @@ class AlteredRowsTest {
     }
 
     /// Creates a store that has the revisions 2 to 9, and is compacted at 5.
-    private static LiveStore written() {
+    private static LiveStore compactedStore() {
         var live = new LiveStore();
         List.of(put("a"), put("b"), put("c"), deletePrefix("b"), deletePrefix("c"), put("d"),
                 put("d"), put("e")).forEach(live::apply);
@@ -81,13 +81,13 @@ class AlteredRowsTest {
     }
 
     private static void verify(LiveStore live) {
-        var check = new RowCheck(live.view().revision());
+        var check = new RowScrubber(live.view().revision());
         for (int steps = 0; live.view().verify(check, 1); steps++) {
             assertTrue(steps < 100);
         }
     }
 
-    private static Digest digest(LiveStore live) {
+    private static CompactionDigest digest(LiveStore live) {
         live.apply(txn -> txn.compact(6));
         live.settle();
         return live.store().committer().hashes().digest(6).orElseThrow();
@@ -105,7 +105,7 @@ class AlteredRowsTest {
             8, 1, false, a, is not in the key index
             """)
     void anAlteredRowIsFound(long main, long sub, boolean tombstone, String key, String problem) {
-        LiveStore live = written();
+        LiveStore live = compactedStore();
         verify(live);
         alter(live.store().committer().engine(), RevisionKey.of(main, sub, tombstone),
                 key == null ? null : KeyValueCodec.encode(
@@ -117,14 +117,14 @@ class AlteredRowsTest {
         assertTrue(found.getMessage().contains(main + "." + sub + " " + problem), found::toString);
         assertTrue(found.damage());
         live.crash();
-        assertNotEquals(digest(written()), digest(live));
+        assertNotEquals(digest(compactedStore()), digest(live));
     }
 
     @Test
     void aRebuiltIndexOfIntactRowsHasTheSameDigest() {
-        LiveStore live = written();
+        LiveStore live = compactedStore();
         live.crash();
-        assertEquals(digest(written()), digest(live));
+        assertEquals(digest(compactedStore()), digest(live));
     }
 
     @Test
@@ -132,13 +132,13 @@ class AlteredRowsTest {
         var random = new Random(1);
         var live = new LiveStore(MvccOptions.defaults().withValueCacheBytes(1 << 16)
                 .withBatches(1, 1000, 3).withBatchBytes(100));
-        var check = new RowCheck(0);
+        var check = new RowScrubber(0);
         int passes = 0;
         for (int step = 0; step < 20_000; step++) {
             live.store().hashCompactionsWhile(random::nextBoolean);
-            act(live, random);
+            applyRandomAction(live, random);
             if (!live.view().verify(check, 1 << random.nextInt(17))) {
-                check = new RowCheck(live.view().revision());
+                check = new RowScrubber(live.view().revision());
                 passes++;
             }
         }
@@ -149,7 +149,7 @@ class AlteredRowsTest {
         assertEquals(live.view().keyCount(), rows(live.store().committer().engine()).size());
     }
 
-    private static void act(LiveStore live, Random random) {
+    private static void applyRandomAction(LiveStore live, Random random) {
         int choice = random.nextInt(500);
         long revision = live.view().revision() - random.nextInt(5);
         if (choice < 4) {

@@ -23,7 +23,7 @@ import kv.api.spi.storage.StorageReads.RowVisitor;
 import kv.api.spi.storage.Table;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
-import kv.store.engine.Digest;
+import kv.store.engine.CompactionDigest;
 import kv.store.file.CheckedFile;
 import kv.store.file.DiskFiles;
 import kv.store.memory.MemberMemory;
@@ -46,7 +46,7 @@ class CompactedRowsTest {
 
     private final LiveStore live = new LiveStore(OPTIONS);
     /// The reference store, which gets the same changes but never restarts.
-    private final LiveStore steady = new LiveStore(OPTIONS);
+    private final LiveStore neverRestarted = new LiveStore(OPTIONS);
     private final LiveStore uncompacted = new LiveStore(OPTIONS);
 
     @TempDir
@@ -71,7 +71,7 @@ class CompactedRowsTest {
             if (random.nextBoolean()) {
                 assertCompacted(revision);
                 if (digest(live, revision).isPresent()) {
-                    assertEquals(digest(steady, revision), digest(live, revision));
+                    assertEquals(digest(neverRestarted, revision), digest(live, revision));
                     digests++;
                 }
             }
@@ -169,14 +169,14 @@ class CompactedRowsTest {
     }
 
     private void assertCompacted(long revision) {
-        List.of(live, steady, uncompacted).forEach(LiveStore::settle);
+        List.of(live, neverRestarted, uncompacted).forEach(LiveStore::settle);
         List<Row> all = rows(uncompacted.engineState());
         Map<ByteString, Row> newest = new HashMap<>();
         all.stream().filter(row -> row.main <= revision).forEach(row -> newest.put(row.key, row));
         all.removeIf(row -> row.main <= revision && !(newest.get(row.key).tombstone
                 ? row.tombstone && row.main == revision : row.equals(newest.get(row.key))));
         assertEquals(all, rows(live.engineState()));
-        assertEquals(all, rows(steady.engineState()));
+        assertEquals(all, rows(neverRestarted.engineState()));
     }
 
     private static List<Row> rows(HeapState state) {
@@ -188,17 +188,17 @@ class CompactedRowsTest {
         return rows;
     }
 
-    private static Optional<Digest> digest(LiveStore of, long revision) {
+    private static Optional<CompactionDigest> digest(LiveStore of, long revision) {
         return of.store().committer().hashes().digest(revision);
     }
 
     private void compact(long revision) {
         live.apply(txn -> txn.compact(revision));
-        steady.apply(txn -> txn.compact(revision));
+        neverRestarted.apply(txn -> txn.compact(revision));
     }
 
     private void applyToAll(Function<WriteTxn, Object> entry) {
-        List.of(live, steady, uncompacted).forEach(store -> store.apply(entry));
+        List.of(live, neverRestarted, uncompacted).forEach(store -> store.apply(entry));
     }
 
     private static Object put(WriteTxn txn, int number) {

@@ -45,11 +45,11 @@ class IndexCheckpointTest {
     /// Makes the keys so long that they need several leaves of the index.
     private static final String PADDING = "-".repeat(700);
 
-    private final LiveStore live = small();
+    private final LiveStore live = smallBatchStore();
     private CheckedFile file;
     private Random random;
-    private int used;
-    private int unfinished;
+    private int usedIndexCount;
+    private int unfinishedStateCount;
 
     static List<Long> seeds() {
         Long given = Long.getLong("kvd.seed");
@@ -57,7 +57,7 @@ class IndexCheckpointTest {
     }
 
     /// A store that commits most entries with several changes in parts.
-    private static LiveStore small() {
+    private static LiveStore smallBatchStore() {
         return new LiveStore(new MvccOptions(2, 1 << 16, 4_000,
                 new SealLimits(TimeUnit.SECONDS.toNanos(1), 40, 2_000), 7, 1 << 16));
     }
@@ -83,14 +83,15 @@ class IndexCheckpointTest {
                 default -> change();
             }
         }
-        assertTrue(used > 20 && unfinished > 0, used + " used, " + unfinished + " unfinished");
+        assertTrue(usedIndexCount > 20 && unfinishedStateCount > 0,
+                usedIndexCount + " used, " + unfinishedStateCount + " unfinished");
     }
 
     /// Saves the index of a state while the store moves on, with further changes after each saved
     /// leaf.
     private void save() throws IOException {
         IndexCheckpoint state = live.store().checkpoint(_ -> "m").orElseThrow();
-        while (!state.committed()) {
+        while (!state.isCommitted()) {
             change();
         }
         state.write(file, () -> {
@@ -144,7 +145,7 @@ class IndexCheckpointTest {
         apply(txn -> txn.deleteRange(DeleteRangeRequest.newBuilder()
                 .setKey(key(first)).setRangeEnd(key(first + 20)).build()));
         states.stream().filter(state -> UnfinishedRevision.isIn(new HeapEngine(state)))
-                .findFirst().flatMap(this::compare).ifPresent(_ -> unfinished++);
+                .findFirst().flatMap(this::compare).ifPresent(_ -> unfinishedStateCount++);
     }
 
     private void apply(Function<WriteTxn, Object> entry) {
@@ -170,7 +171,7 @@ class IndexCheckpointTest {
             assertFalse(refused.getMessage().contains("other data"), "it is the same history");
             return Optional.empty();
         }
-        used++;
+        usedIndexCount++;
         assertEquals(describe(Restored.from(engine, Optional.empty(), 2, PLAN)),
                 describe(Restored.from(engine, Optional.of(saved), 2, PLAN)));
         return Optional.of(saved);
@@ -220,7 +221,7 @@ class IndexCheckpointTest {
         assertRefused("another member", live.engineState(), "n");
         assertRefused("newer", behind, "m");
         // The same keys and sizes, and even the same last rows.
-        LiveStore restored = small();
+        LiveStore restored = smallBatchStore();
         fill(restored, 0, 50, "a");
         fill(restored, 50, 80, "b");
         fill(restored, 80, 120, "a");

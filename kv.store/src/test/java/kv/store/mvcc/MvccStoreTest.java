@@ -29,7 +29,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.range.InconsistentStore;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
@@ -168,12 +168,12 @@ class MvccStoreTest {
                 .setValue(ByteString.copyFrom(new byte[500])).build())));
         cold.settle();
         cold.crash();
-        long before = options.memory().usedBytes(Share.VALUE_CACHE);
+        long before = options.memory().usedBytes(MemoryShare.VALUE_CACHE);
         cold.view().rangeStream(ALL, 10_000).next(Long.MAX_VALUE, UNLIMITED);
-        assertEquals(before, options.memory().usedBytes(Share.VALUE_CACHE));
+        assertEquals(before, options.memory().usedBytes(MemoryShare.VALUE_CACHE));
         cold.view().rangeStream(ALL.toBuilder().setLimit(5).build(), 10_000)
                 .next(Long.MAX_VALUE, UNLIMITED);
-        assertTrue(options.memory().usedBytes(Share.VALUE_CACHE) > before);
+        assertTrue(options.memory().usedBytes(MemoryShare.VALUE_CACHE) > before);
     }
 
     @Test

@@ -167,16 +167,16 @@ class StoredDataMemoryTest {
                 .setKey(ByteString.copyFromUtf8("key1")).setRangeEnd(ZERO).build()));
         behind.apply(txn -> txn.put(PutRequest.newBuilder().setKey(ZERO).build()));
         behind.apply(txn -> txn.compact(store.view().revision()));
-        long needed = store.footprint().neededBytes();
+        long needed = store.footprint().worstCaseBytes();
         assertFalse(store.compactionFirst());
         store.hurryCompactionsWhile(() -> true);
         assertTrue(store.compactionFirst() && store.compactSlice());
         while (store.compactSlice()) {
-            assertEquals(needed, store.footprint().neededBytes());
+            assertEquals(needed, store.footprint().worstCaseBytes());
         }
         assertTrue(store.compactionFirst());
         finishCompaction();
         assertFalse(store.compactionFirst());
-        assertTrue(store.footprint().neededBytes() < needed / 10);
+        assertTrue(store.footprint().worstCaseBytes() < needed / 10);
     }
 }

@@ -38,7 +38,8 @@ class SavedIndexTest {
                     main - main % 5, main % 4, main % 11, -main));
         }
         file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
-        SavedIndex.write(file, new IndexOrigin("m", 0, 0, 3 * KEYS, -1), engine, index::publish);
+        SavedIndex.write(file, new SavedIndexOrigin("m", 0, 0, 3 * KEYS, -1), engine,
+                index::publish);
     }
 
     private SavedIndex read() throws IOException {

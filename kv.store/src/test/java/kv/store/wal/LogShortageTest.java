@@ -71,14 +71,14 @@ class LogShortageTest {
     @Test
     void theToolsDoNotGiveUpEntriesForLackOfDescriptors() {
         noDescriptors = true;
-        StoreRefusal refusal = assertThrows(StoreRefusal.class, () -> ReadableLog.read(directory));
+        StoreRefusal refusal = assertThrows(StoreRefusal.class, () -> SalvagedLog.read(directory));
         assertTrue(refusal.nextStep().contains("ulimit -n"), refusal.nextStep());
     }
 
     @Test
     void theVerificationFindsNoDamageForLackOfDescriptors() {
         noDescriptors = true;
-        var check = new SegmentCheck(directory);
+        var check = new SegmentScrubber(directory);
         assertTrue(check.step(1 << 20));
         assertEquals(Optional.empty(), check.damage());
     }

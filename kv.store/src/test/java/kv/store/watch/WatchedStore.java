@@ -20,7 +20,7 @@ import kv.store.mvcc.Headers;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
-import kv.store.restore.LoadedKeys;
+import kv.store.restore.LoadingIndexBuilder;
 
 /// A store and event loops that run in single steps on the thread of the test.
 final class WatchedStore {
@@ -132,10 +132,10 @@ final class WatchedStore {
     /// @param whileLoading runs once, if the new keys are loaded after the old ones were dropped
     void replaceBy(WatchedStore other, Runnable whileLoading) {
         Queue<Runnable> due = new ArrayDeque<>(List.of(whileLoading));
-        Optional<LoadedKeys> keys = store.secondIndex();
+        Optional<LoadingIndexBuilder> keys = store.secondIndex();
         keys.ifPresent(loaded -> EngineLoader.ORDER.forEach(table ->
                 other.engine.scan(table, new byte[0], null, (key, value) -> {
-                    loaded.row(table, key, value);
+                    loaded.addRow(table, key, value);
                     return true;
                 })));
         store.replaceBy(store.prepare((StorageEngine) Proxy.newProxyInstance(

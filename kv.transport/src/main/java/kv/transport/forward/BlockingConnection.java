@@ -37,7 +37,7 @@ public final class BlockingConnection implements RemotePort.Connection {
     /// @throws IOException if that fails
     public BlockingConnection(Dialer dialer, URI url) throws IOException {
         try {
-            channel = dialer.dial(url, new Reception()).join();
+            channel = dialer.dial(url, new QueueingHandler()).join();
         } catch (CompletionException e) {
             throw new IOException(e.getCause().getMessage(), e.getCause());
         }
@@ -83,7 +83,7 @@ public final class BlockingConnection implements RemotePort.Connection {
     }
 
     /// Puts the received bytes into the reader's queue, on the channel's event loop.
-    private final class Reception extends SimpleChannelInboundHandler<ByteBuf> {
+    private final class QueueingHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {

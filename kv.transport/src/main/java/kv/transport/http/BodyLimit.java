@@ -24,7 +24,7 @@ final class BodyLimit extends HttpObjectAggregator {
 
     @Override
     protected FullHttpMessage beginAggregation(HttpMessage head, ByteBuf content) throws Exception {
-        memory.announce(HttpUtil.getContentLength(head, -1L));
+        memory.onHeaders(HttpUtil.getContentLength(head, -1L));
         return super.beginAggregation(head, content);
     }
 

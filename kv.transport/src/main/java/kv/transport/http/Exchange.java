@@ -172,7 +172,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     /// @return whether the connection stays open
     private boolean fill(HttpResponse response, Map<String, String> fields) {
         boolean keep = HttpUtil.isKeepAlive(head) && !connection.draining()
-                && !LineEnds.mendedOn(ctx.channel()) && !"close".equals(fields.get("Connection"));
+                && !LineEndNormalizer.wasNormalized(ctx.channel())
+                && !"close".equals(fields.get("Connection"));
         HttpHeaders out = response.headers();
         connection.site().accessHeaders(head.headers()).forEach(out::set);
         fields.forEach(out::set);
@@ -207,7 +208,7 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     @Override
     public Optional<OpenBody> openBody() {
-        return ArrivingBody.of(ctx.channel(), head);
+        return StreamedRequestBody.of(ctx.channel(), head);
     }
 
     @Override

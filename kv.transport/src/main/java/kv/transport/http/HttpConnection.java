@@ -102,7 +102,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         if (!ending) {
             ReadGate.of(ctx.channel()).hold(
-                    ctx.channel(), !waiting.isEmpty() || ArrivingBody.waitsOn(ctx.channel()));
+                    ctx.channel(),
+                    !waiting.isEmpty() || StreamedRequestBody.hasUnreadBytes(ctx.channel()));
         }
     }
 
@@ -113,7 +114,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void takeNext() {
         FullHttpRequest request = waiting.remove();
-        memory.take(request.content().readableBytes());
+        memory.onDispatch(request.content().readableBytes());
         try {
             take(request);
         } finally {
@@ -161,7 +162,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return Optional.empty();
         }
         return Handshake.accept(request, subprotocol).map(headers -> {
-            var socket = new SocketConnection(ctx.channel(), new SocketMessages(clock, memory));
+            var socket =
+                    new SocketConnection(ctx.channel(), new WebSocketMessageLimits(clock, memory));
             clock.requestBegan();
             change(headers, () -> socket.install(site.maxBodyBytes()));
             return socket;
@@ -181,7 +183,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ctx.writeAndFlush(switching);
         ChannelPipeline pipeline = ctx.pipeline();
         pipeline.remove(BodyStream.class);
-        pipeline.remove(ArrivingBody.class);
+        pipeline.remove(StreamedRequestBody.class);
         pipeline.remove(BodyLimit.class);
         pipeline.remove(this);
         // Only HTTP/1.1 handles half-closed connections. Others must end with their client.
@@ -195,13 +197,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /// Called by the exchange when a streamed response begins.
     void streaming() {
-        memory.answered();
+        memory.onResponseStart();
     }
 
     /// Called by the exchange when its response has been written.
     void finished(ChannelFuture answer, boolean keepAlive) {
         current = null;
-        memory.answered();
+        memory.onResponseStart();
         lastWrite = answer;
         if (ending || !keepAlive || inputClosed && waiting.isEmpty()) {
             ending = true;
@@ -216,7 +218,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void endAfter(ChannelFuture answer) {
         dropWaiting();
-        ArrivingBody.discardOn(ctx.channel());
+        StreamedRequestBody.discardRest(ctx.channel());
         answer.addListener((ChannelFutureListener) end -> LingeringClose.of(end.channel()));
     }
 

@@ -134,13 +134,13 @@ public final class HttpProtocol implements NettyProtocol {
                 new UnsentBytes(memory.responses()),
                 clock,
                 requests,
-                new LineEnds(),
+                new LineEndNormalizer(),
                 new HttpServerCodec(new HttpDecoderConfig()
                         .setMaxInitialLineLength(config.maxHeaderBytes())
                         .setMaxHeaderSize(config.maxHeaderBytes())
                         .setMaxChunkSize(CHUNK_BYTES)),
                 new BodyStream(streamedPaths),
-                new ArrivingBody(site, requests, connection::takeRequests),
+                new StreamedRequestBody(site, requests, connection::takeRequests),
                 new BodyLimit(config.maxBodyBytes(), requests),
                 connection);
         ReadGate.of(channel).replay(firstBytes);

@@ -28,11 +28,11 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     private long announcedBytes = -1;
     /// The reservations of the request that is still arriving, and of the request that its handler
     /// has taken but not yet answered. Each is null for a small request.
-    private Reservation arriving;
-    private Reservation taken;
-    private boolean waits;
+    private Reservation arrivingReservation;
+    private Reservation takenReservation;
+    private boolean waitingForMemory;
     private Runnable whenGranted = () -> { };
-    private Future<?> ticks;
+    private Future<?> stallTimer;
 
     RequestMemory(MemoryBudget requests, int maxBodyBytes, RequestClock clock) {
         this.requests = requests;
@@ -46,7 +46,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     }
 
     /// Called when the header fields of a request have arrived.
-    void announce(long bodyBytes) {
+    void onHeaders(long bodyBytes) {
         announcedBytes = Math.min(bodyBytes, maxBodyBytes);
     }
 
@@ -56,37 +56,39 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
         readBytes += bytes;
         stall.moved(bytes);
         context.fireChannelRead(message);
-        if (readBytes > MemoryBudget.FREE_BYTES && arriving == null && !context.isRemoved()) {
+        if (readBytes > MemoryBudget.FREE_BYTES && arrivingReservation == null
+                && !context.isRemoved()) {
             reserve(HttpSite.requestBytes(announcedBytes < 0 ? maxBodyBytes : announcedBytes));
         }
     }
 
     private void reserve(long bytes) {
         Reservation made = requests.reservation(this);
-        arriving = made;
-        ticks = ctx.executor().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        arrivingReservation = made;
+        stallTimer =
+                ctx.executor().scheduleWithFixedDelay(this::checkStall, 1, 1, TimeUnit.SECONDS);
         if (!made.tryGrow(bytes)) {
-            await(true);
+            setWaiting(true);
             made.await(bytes, ctx.executor(), () -> {
-                if (arriving == made) {
-                    await(false);
+                if (arrivingReservation == made) {
+                    setWaiting(false);
                     whenGranted.run();
                 }
             });
         }
     }
 
-    private void await(boolean now) {
-        boolean changes = waits != now;
-        waits = now;
+    private void setWaiting(boolean now) {
+        boolean changes = waitingForMemory != now;
+        waitingForMemory = now;
         if (changes && ctx.channel().isActive()) {
             clock.suspend(now);
             ReadGate.of(ctx.channel()).awaitMemory(now);
         }
     }
 
-    private void tick() {
-        if (stall.tick(!waits && requests.scarce())) {
+    private void checkStall() {
+        if (stall.tick(!waitingForMemory && requests.scarce())) {
             LOG.log(System.Logger.Level.WARNING, "closed the connection of "
                     + ctx.channel().remoteAddress() + ", whose request has stalled while other"
                     + " clients wait for memory");
@@ -99,59 +101,59 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     ///
     /// @param granted runs when the memory is granted, if the result is false
     boolean admits(int bodyBytes, Runnable granted) {
-        if (arriving == null && bodyBytes > MemoryBudget.FREE_BYTES) {
+        if (arrivingReservation == null && bodyBytes > MemoryBudget.FREE_BYTES) {
             reserve(HttpSite.requestBytes(bodyBytes));
         }
         whenGranted = granted;
-        return !waits;
+        return !waitingForMemory;
     }
 
     /// Called when an admitted request goes to its handler.
-    void take(int bodyBytes) {
-        answered();
+    void onDispatch(int bodyBytes) {
+        onResponseStart();
         readBytes = 0;
         announcedBytes = -1;
-        if (arriving != null) {
-            ticks.cancel(false);
-            taken = arriving;
-            arriving = null;
-            taken.resize(HttpSite.requestBytes(bodyBytes));
+        if (arrivingReservation != null) {
+            stallTimer.cancel(false);
+            takenReservation = arrivingReservation;
+            arrivingReservation = null;
+            takenReservation.resize(HttpSite.requestBytes(bodyBytes));
         }
     }
 
     /// Releases the memory of the request that its handler has taken. Called when the response
     /// begins.
-    void answered() {
-        if (taken != null) {
-            taken.close();
-            taken = null;
+    void onResponseStart() {
+        if (takenReservation != null) {
+            takenReservation.close();
+            takenReservation = null;
         }
     }
 
     /// Releases the memory of the request that its handler has taken after a delay, because a
     /// WebSocket message may never get a response.
-    void expireTaken() {
-        if (taken != null) {
-            ctx.executor().schedule(taken::close, Stall.LIMIT_S, TimeUnit.SECONDS);
+    void scheduleRelease() {
+        if (takenReservation != null) {
+            ctx.executor().schedule(takenReservation::close, Stall.LIMIT_S, TimeUnit.SECONDS);
         }
     }
 
     /// Called at the end of a message or control frame of a WebSocket. Unless memory is reserved
     /// for them, the bytes read so far must not count towards the size of the next message.
-    void skip() {
-        if (arriving == null) {
+    void resetReadBytes() {
+        if (arrivingReservation == null) {
             readBytes = 0;
         }
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        answered();
-        if (arriving != null) {
-            ticks.cancel(false);
-            arriving.close();
-            arriving = null;
-            await(false);
+        onResponseStart();
+        if (arrivingReservation != null) {
+            stallTimer.cancel(false);
+            arrivingReservation.close();
+            arrivingReservation = null;
+            setWaiting(false);
         }
     }
 }

@@ -50,7 +50,7 @@ public final class EventLoops implements AutoCloseable {
     private static EventLoops open(String name, int threads, boolean epoll) {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         var names = new DefaultThreadFactory(name, true);
-        return new EventLoops(ShortTurnLoop.group(threads, names, io), epoll);
+        return new EventLoops(TimeSlicedEventLoop.group(threads, names, io), epoll);
     }
 
     /// The direct memory that Netty holds for the buffers of all loops of the process.

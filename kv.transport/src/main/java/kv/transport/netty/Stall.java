@@ -9,10 +9,10 @@ public final class Stall {
 
     /// The fewest bytes that count as progress, so that a trickle of bytes cannot hold the memory
     /// either.
-    private static final int PROGRESS_BYTES = 16 << 10;
+    private static final int MIN_PROGRESS_BYTES = 16 << 10;
 
     private long movedBytes;
-    private int stalledS;
+    private int stalledSeconds;
 
     /// Creates a detector for a client that has not stalled yet.
     public Stall() {
@@ -29,11 +29,11 @@ public final class Stall {
     /// @param blocking whether the client holds memory, and that memory is scarce
     /// @return true if the client has stalled for too long and must lose its memory
     public boolean tick(boolean blocking) {
-        if (!blocking || movedBytes >= PROGRESS_BYTES) {
+        if (!blocking || movedBytes >= MIN_PROGRESS_BYTES) {
             movedBytes = 0;
-            stalledS = 0;
+            stalledSeconds = 0;
             return false;
         }
-        return ++stalledS >= LIMIT_S;
+        return ++stalledSeconds >= LIMIT_S;
     }
 }

@@ -29,7 +29,7 @@ import java.util.Set;
 import kv.api.spi.transport.Endpoint;
 import kv.net.HostPort;
 import kv.net.Url;
-import kv.net.dns.Resolver;
+import kv.net.dns.DnsResolver;
 
 /// `http` and `https` URLs: TCP over IPv4 and IPv6. Stateless.
 ///
@@ -42,15 +42,15 @@ public final class TcpTransport implements NettyTransport {
     /// probes, in seconds.
     private static final int KEEP_ALIVE_S = 30;
 
-    private final Resolver resolver;
+    private final DnsResolver resolver;
 
     /// Called by ServiceLoader.
     public TcpTransport() {
-        this(Resolver.SYSTEM);
+        this(DnsResolver.SYSTEM);
     }
 
     /// Creates a transport with its own resolver. Only for kvd: the type is not exported to others.
-    public TcpTransport(Resolver resolver) {
+    public TcpTransport(DnsResolver resolver) {
         this.resolver = resolver;
     }
 

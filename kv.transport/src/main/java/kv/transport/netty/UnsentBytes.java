@@ -19,9 +19,9 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
     private ChannelHandlerContext ctx;
     /// The bytes that the socket had not accepted at the last count. Unlike the counted memory,
     /// this number also shrinks while a large buffer is being sent.
-    private long leftBytes;
+    private long unacceptedBytes;
     private boolean awaitingSocket;
-    private boolean ticking;
+    private boolean stallCheckScheduled;
 
     /// Creates the handler of one channel.
     public UnsentBytes(MemoryBudget responses) {
@@ -36,22 +36,22 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
     @Override
     public void flush(ChannelHandlerContext context) {
         context.flush();
-        count();
+        recount();
     }
 
-    private void count() {
+    private void recount() {
         ChannelOutboundBuffer socket = ctx.channel().unsafe().outboundBuffer();
         long bytes = socket == null ? 0 : socket.totalPendingWriteBytes();
         long left = bytes == 0 ? 0 : bytes - socket.currentProgress();
-        stall.moved(Math.max(0, leftBytes - left));
-        leftBytes = left;
+        stall.moved(Math.max(0, unacceptedBytes - left));
+        unacceptedBytes = left;
         unsent.add(bytes - unsent.bytes());
         if (unsent.counts() && !awaitingSocket) {
             awaitSocket(left);
         }
-        if (unsent.counts() && !ticking) {
-            ticking = true;
-            ctx.executor().schedule(this::tick, 1, TimeUnit.SECONDS);
+        if (unsent.counts() && !stallCheckScheduled) {
+            stallCheckScheduled = true;
+            ctx.executor().schedule(this::checkStall, 1, TimeUnit.SECONDS);
         }
     }
 
@@ -63,15 +63,15 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
                 stall.moved(bytes);
                 ctx.executor().execute(() -> {
                     awaitingSocket = false;
-                    count();
+                    recount();
                 });
             }
         });
     }
 
-    private void tick() {
-        ticking = false;
-        count();
+    private void checkStall() {
+        stallCheckScheduled = false;
+        recount();
         if (stall.tick(unsent.blocks())) {
             LOG.log(System.Logger.Level.WARNING, "closed the connection of "
                     + ctx.channel().remoteAddress() + ", which does not read its responses while"

@@ -24,8 +24,8 @@ import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
+import kv.transport.tls.chain.CertificatePurpose;
 import kv.transport.tls.chain.ChainRules;
-import kv.transport.tls.chain.Purpose;
 import kv.transport.tls.file.TlsIdentity;
 
 /// Creates TLS handlers with BoringSSL, for one version of the certificate files. Its [TlsContext]
@@ -47,30 +47,31 @@ final class BoringTls {
     private static final Cleaner CLEANER = Cleaner.create();
     /// The ALPN protocol name by which a client signals that BoringSSL supports its certificate. It
     /// is never selected.
-    private static final String FITS = "kvd-boringssl";
-    private static final String VERSION = "TLSv1.3";
+    private static final String ALPN_MARKER = "kvd-boringssl";
+    private static final String TLS_VERSION = "TLSv1.3";
     private static final Set<Integer> CURVE_BITS = Set.of(256, 384);
     /// `SSL_CVERIFY_REQUIRED` of netty-tcnative.
     private static final int VERIFY_REQUIRED = 2;
 
     /// The settings that distinguish one native SSL context from another. Each context has its own
     /// sessions.
-    private record Use(boolean server, boolean asksClients, List<String> applicationProtocols) {
+    private record ContextKey(boolean server, boolean requiresClientCert,
+            List<String> applicationProtocols) {
     }
 
     private final Optional<TlsIdentity> identity;
     private final TrustManager trust;
     /// The native SSL contexts created so far; a value is empty if BoringSSL has refused the
     /// certificate files.
-    private final Map<Use, Optional<ReferenceCountedOpenSslContext>> contexts;
+    private final Map<ContextKey, Optional<ReferenceCountedOpenSslContext>> contexts;
     private final Cleaner.Cleanable release;
     /// The servers with which a handshake has failed, as host and port.
-    private final Set<String> unfit = ConcurrentHashMap.newKeySet();
+    private final Set<String> failedServers = ConcurrentHashMap.newKeySet();
 
     private BoringTls(Optional<TlsIdentity> identity, TrustManager trust) {
         this.identity = identity;
         this.trust = trust;
-        var made = new ConcurrentHashMap<Use, Optional<ReferenceCountedOpenSslContext>>();
+        var made = new ConcurrentHashMap<ContextKey, Optional<ReferenceCountedOpenSslContext>>();
         contexts = made;
         release = CLEANER.register(this, () -> made.values().forEach(
                 context -> context.ifPresent(ReferenceCountedOpenSslContext::release)));
@@ -81,41 +82,43 @@ final class BoringTls {
     /// @return empty if the library is missing, or cannot use this certificate or these versions
     static Optional<BoringTls> of(
             Optional<TlsIdentity> identity, TrustManager trust, TlsProtocols protocols) {
-        boolean usable = protocols.versions().contains(VERSION)
-                && identity.stream().allMatch(BoringTls::fits)
+        boolean usable = protocols.versions().contains(TLS_VERSION)
+                && identity.stream().allMatch(BoringTls::supportsIdentity)
                 && "BoringSSL".equals(OpenSsl.versionString());
         return usable ? Optional.of(new BoringTls(identity, trust)) : Optional.empty();
     }
 
     /// Whether BoringSSL can both present this certificate and verify its signatures.
-    private static boolean fits(TlsIdentity identity) {
+    private static boolean supportsIdentity(TlsIdentity identity) {
         X509Certificate own = identity.chain().getFirst();
         boolean[] usage = own.getKeyUsage();
         boolean key = identity.key() instanceof RSAPrivateCrtKey
                 || identity.key() instanceof ECPrivateKey curve
                         && CURVE_BITS.contains(curve.getParams().getOrder().bitLength());
-        return key && (usage == null || usage[0]) && ChainRules.malformation(own).isEmpty();
+        return key && (usage == null || usage[0]) && ChainRules.parseFault(own).isEmpty();
     }
 
     /// Whether the ClientHello has the ALPN marker, which says that BoringSSL can verify the
     /// client's certificate. A client that lies only risks its own refusal.
-    static boolean invitedBy(ClientHello hello) {
-        return hello.contains(FITS);
+    static boolean hasAlpnMarker(ClientHello hello) {
+        return hello.contains(ALPN_MARKER);
     }
 
     /// The handler for an accepted connection. It must be added to a pipeline, which frees it.
     Optional<SslHandler> accept(boolean asksClients, List<String> applicationProtocols) {
-        return context(new Use(true, asksClients, applicationProtocols))
+        return context(new ContextKey(true, asksClients, applicationProtocols))
                 .map(context -> context.newHandler(ByteBufAllocator.DEFAULT))
-                .map(handler -> asksClients ? verifying(handler, Purpose.CLIENT) : handler);
+                .map(handler -> asksClients
+                        ? withPeerVerification(handler, CertificatePurpose.CLIENT) : handler);
     }
 
     /// Requires a certificate from the peer, and sets the verification depth to one above the chain
     /// limit. BoringSSL cuts off a longer chain, so the trust manager then sees each chain either
     /// whole or as too long.
-    private static SslHandler verifying(SslHandler handler, Purpose purpose) {
+    private static SslHandler withPeerVerification(SslHandler handler, CertificatePurpose purpose) {
         ((ReferenceCountedOpenSslEngine) handler.engine())
-                .setVerify(VERIFY_REQUIRED, Math.clamp(JavaTls.maxChain(purpose) + 1L, 1, 1 << 16));
+                .setVerify(VERIFY_REQUIRED,
+                        Math.clamp(JavaTls.maxChainLength(purpose) + 1L, 1, 1 << 16));
         return handler;
     }
 
@@ -127,11 +130,12 @@ final class BoringTls {
     Optional<SslHandler> connect(String host, int port, boolean checksHost) {
         String server = host + ":" + port;
         Optional<String> name = TlsNames.indicated(host);
-        if (unfit.contains(server) || !name.stream().allMatch(BoringTls::sendable)) {
+        if (failedServers.contains(server) || !name.stream().allMatch(BoringTls::isValidSniName)) {
             return Optional.empty();
         }
         // Go's server refuses a client with which it shares no protocol, unless that has HTTP/1.1.
-        return context(new Use(false, false, List.of("http/1.1", FITS))).map(context -> {
+        return context(new ContextKey(false, false, List.of("http/1.1", ALPN_MARKER)))
+                .map(context -> {
             SslHandler handler = context.newHandler(ByteBufAllocator.DEFAULT, host, port);
             var parameters = new SSLParameters();
             parameters.setEndpointIdentificationAlgorithm(checksHost ? "HTTPS" : null);
@@ -139,14 +143,14 @@ final class BoringTls {
             handler.engine().setSSLParameters(parameters);
             handler.handshakeFuture().addListener(done -> {
                 if (TlsFailures.refused(done.cause())) {
-                    unfit.add(server);
+                    failedServers.add(server);
                 }
             });
-            return verifying(handler, Purpose.SERVER);
+            return withPeerVerification(handler, CertificatePurpose.SERVER);
         });
     }
 
-    private static boolean sendable(String name) {
+    private static boolean isValidSniName(String name) {
         try {
             return new SNIHostName(name).getAsciiName().equals(name);
         } catch (IllegalArgumentException _) {
@@ -154,7 +158,7 @@ final class BoringTls {
         }
     }
 
-    private Optional<ReferenceCountedOpenSslContext> context(Use use) {
+    private Optional<ReferenceCountedOpenSslContext> context(ContextKey use) {
         return contexts.computeIfAbsent(use, _ -> {
             try {
                 var context = (ReferenceCountedOpenSslContext) builder(use).build();
@@ -172,8 +176,8 @@ final class BoringTls {
         });
     }
 
-    private SslContextBuilder builder(Use use) {
-        Optional<OwnKeys> keys = identity.map(OwnKeys::new);
+    private SslContextBuilder builder(ContextKey use) {
+        Optional<FixedKeyManager> keys = identity.map(FixedKeyManager::new);
         SslContextBuilder builder = use.server()
                 ? SslContextBuilder.forServer(keys.orElseThrow())
                 : SslContextBuilder.forClient().keyManager(keys.orElse(null));
@@ -185,8 +189,8 @@ final class BoringTls {
                     use.applicationProtocols()));
         }
         return builder.sslProvider(SslProvider.OPENSSL_REFCNT).trustManager(trust)
-                .clientAuth(use.asksClients() ? ClientAuth.REQUIRE : ClientAuth.NONE)
-                .protocols(VERSION)
+                .clientAuth(use.requiresClientCert() ? ClientAuth.REQUIRE : ClientAuth.NONE)
+                .protocols(TLS_VERSION)
                 .option(OpenSslContextOption.USE_TASKS, false)
                 .option(OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                         OpenSslCertificateCompressionConfig.newBuilder().build());

@@ -17,11 +17,11 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
-import kv.transport.tls.chain.Authorities;
+import kv.transport.tls.chain.CertificatePurpose;
+import kv.transport.tls.chain.CertificateRefusal;
 import kv.transport.tls.chain.ChainRules;
 import kv.transport.tls.chain.ChainSearch;
-import kv.transport.tls.chain.Purpose;
-import kv.transport.tls.chain.Refusal;
+import kv.transport.tls.chain.TrustedAuthorities;
 import kv.transport.tls.file.Certificates;
 
 /// Verifies the peer's certificate in place of Java's trust manager: its chain, the host of a
@@ -36,13 +36,13 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     private final TlsSettings settings;
     private final TlsContent content;
-    private final Optional<Authorities> authorities;
+    private final Optional<TrustedAuthorities> authorities;
     private final InstantSource clock;
     private final AtomicReference<Instant> firstExpiry = new AtomicReference<>(Instant.MAX);
 
     /// Read once, for the first context that needs them.
     private static final class OfSystem {
-        static final Authorities AUTHORITIES = new Authorities(
+        static final TrustedAuthorities AUTHORITIES = new TrustedAuthorities(
                 Certificates.ofSystem(System.getenv()),
                 "this system (SSL_CERT_FILE, SSL_CERT_DIR, /etc/ssl/certs)");
     }
@@ -51,11 +51,11 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         this.settings = settings;
         this.content = content;
         this.authorities = settings.authorities()
-                .map(file -> new Authorities(content.authorities(), file.toString()));
+                .map(file -> new TrustedAuthorities(content.authorities(), file.toString()));
         this.clock = clock;
     }
 
-    static Authorities systemAuthorities() {
+    static TrustedAuthorities systemAuthorities() {
         return OfSystem.AUTHORITIES;
     }
 
@@ -64,10 +64,12 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         return clock.instant().isAfter(firstExpiry.get());
     }
 
-    private void check(Purpose purpose, X509Certificate... chain) throws Refusal {
-        int limit = JavaTls.maxChain(purpose);
+    private void check(CertificatePurpose purpose, X509Certificate... chain)
+            throws CertificateRefusal {
+        int limit = JavaTls.maxChainLength(purpose);
         if (chain.length > limit) {
-            throw new Refusal(chain[0], "its chain has more than " + limit + " certificates");
+            throw new CertificateRefusal(chain[0],
+                    "its chain has more than " + limit + " certificates");
         }
         List<X509Certificate> path = ChainSearch.verify(List.of(chain),
                 authorities.orElseGet(CheckedTrust::systemAuthorities),
@@ -79,24 +81,27 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private void checkAllowed(X509Certificate own) throws Refusal {
+    private void checkAllowed(X509Certificate own) throws CertificateRefusal {
         Set<String> names = settings.names();
         Set<String> hosts = settings.hosts();
         if (!names.isEmpty() && TlsNames.common(own).filter(names::contains).isEmpty()) {
-            throw new Refusal(own, NOT_ALLOWED + "names " + names + " (Subject)");
+            throw new CertificateRefusal(own, NOT_ALLOWED + "names " + names + " (Subject)");
         }
-        if (!hosts.isEmpty() && hosts.stream().noneMatch(ChainRules.names(own)::cover)) {
-            throw new Refusal(own, NOT_ALLOWED + "hosts " + hosts + " (Subject Alternative Name)");
+        if (!hosts.isEmpty()
+                && hosts.stream().noneMatch(ChainRules.alternativeNames(own)::matchesHost)) {
+            throw new CertificateRefusal(own,
+                    NOT_ALLOWED + "hosts " + hosts + " (Subject Alternative Name)");
         }
     }
 
     /// Checks the host of a server, if the connection asks for that. The common name never counts.
     private static void checkHost(X509Certificate own, SSLParameters parameters, SSLSession session)
-            throws Refusal {
+            throws CertificateRefusal {
         String host = session.getPeerHost();
         if (parameters.getEndpointIdentificationAlgorithm() != null
-                && (host == null || !ChainRules.names(own).cover(host))) {
-            throw new Refusal(own, "is valid for " + Stream.concat(TlsNames.hosts(own).stream(),
+                && (host == null || !ChainRules.alternativeNames(own).matchesHost(host))) {
+            throw new CertificateRefusal(own,
+                    "is valid for " + Stream.concat(TlsNames.hosts(own).stream(),
                     TlsNames.addresses(own).stream()).toList() + ", not for " + host
                     + " (Subject Alternative Name)");
         }
@@ -104,20 +109,21 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     /// As in etcd, the revocation list applies only to clients.
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType) throws Refusal {
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+            throws CertificateRefusal {
         for (X509Certificate certificate : chain) {
-            if (content.revoked().contains(certificate.getSerialNumber())) {
-                throw new Refusal(chain[0], "certificate serial "
+            if (content.revokedSerials().contains(certificate.getSerialNumber())) {
+                throw new CertificateRefusal(chain[0], "certificate serial "
                         + certificate.getSerialNumber().toString(16) + " revoked in "
                         + settings.revoked().orElseThrow());
             }
         }
-        check(Purpose.CLIENT, chain);
+        check(CertificatePurpose.CLIENT, chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws Refusal {
+            throws CertificateRefusal {
         checkClientTrusted(chain, authType);
     }
 
@@ -128,13 +134,14 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType) throws Refusal {
-        check(Purpose.SERVER, chain);
+    public void checkServerTrusted(X509Certificate[] chain, String authType)
+            throws CertificateRefusal {
+        check(CertificatePurpose.SERVER, chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws Refusal {
+            throws CertificateRefusal {
         checkServerTrusted(chain, authType);
         if (socket instanceof SSLSocket secure) {
             checkHost(chain[0], secure.getSSLParameters(), secure.getHandshakeSession());
@@ -154,7 +161,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return content.authorities().stream()
-                .filter(authority -> ChainRules.malformation(authority).isEmpty())
+                .filter(authority -> ChainRules.parseFault(authority).isEmpty())
                 .toArray(X509Certificate[]::new);
     }
 }

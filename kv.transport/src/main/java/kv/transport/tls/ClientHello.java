@@ -34,18 +34,18 @@ record ClientHello(ByteBuf bytes) {
     /// Whether the client offers TLS 1.3. False also if the hello is malformed, or continues in
     /// another record.
     boolean offersTls13() {
-        return offers(SUPPORTED_VERSIONS, Byte.BYTES).contains(TLS_13);
+        return extensionValues(SUPPORTED_VERSIONS, Byte.BYTES).contains(TLS_13);
     }
 
     /// Whether the client offers the post-quantum key exchange, and none that Java's TLS has.
-    boolean needsHybrid() {
-        Set<Integer> groups = offers(SUPPORTED_GROUPS, Short.BYTES);
+    boolean needsHybridKeyExchange() {
+        Set<Integer> groups = extensionValues(SUPPORTED_GROUPS, Short.BYTES);
         return groups.contains(X25519_MLKEM768) && Collections.disjoint(groups, JAVA_GROUPS);
     }
 
     /// The 16-bit values that an extension of the hello lists after its length field; empty if they
     /// cannot be read.
-    private Set<Integer> offers(int extension, int lengthBytes) {
+    private Set<Integer> extensionValues(int extension, int lengthBytes) {
         try {
             ByteBuf hello = bytes.slice().skipBytes(FIXED_BYTES);
             hello.skipBytes(hello.readUnsignedByte()); // session id

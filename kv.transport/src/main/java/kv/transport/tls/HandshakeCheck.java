@@ -44,7 +44,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         } else if (!handshake.isSuccess()) {
             refuse(ctx, handshake.cause());
         } else {
-            JavaTls.endHandshakes(ctx.pipeline().get(SslHandler.class).engine());
+            JavaTls.disableRenegotiation(ctx.pipeline().get(SslHandler.class).engine());
             Optional<X509Certificate> certificate = checksAddress
                     ? TlsConnections.certificate(ctx.channel()) : Optional.empty();
             if (certificate.isPresent()

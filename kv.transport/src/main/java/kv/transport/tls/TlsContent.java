@@ -13,9 +13,9 @@ import kv.transport.tls.file.TlsIdentity;
 ///
 /// @param identity our certificate and key; empty if none is configured
 /// @param authorities the trusted CA certificates; empty to use those of the system
-/// @param revoked the serial numbers of revoked certificates
+/// @param revokedSerials the serial numbers of revoked certificates
 record TlsContent(Optional<TlsIdentity> identity, List<X509Certificate> authorities,
-        Set<BigInteger> revoked) {
+        Set<BigInteger> revokedSerials) {
 
     /// Our certificate and its issuers; empty if none is configured.
     List<X509Certificate> chain() {
@@ -30,7 +30,7 @@ record TlsContent(Optional<TlsIdentity> identity, List<X509Certificate> authorit
         identity.ifPresent(own -> own.faults(server).forEach(
                 fault -> faults.add(settings.certificate().orElseThrow() + ": " + fault)));
         for (X509Certificate authority : authorities) {
-            ChainRules.malformation(authority).ifPresent(fault -> faults.add(
+            ChainRules.parseFault(authority).ifPresent(fault -> faults.add(
                     settings.authorities().orElseThrow() + ": the authority "
                             + authority.getSubjectX500Principal() + " is not trusted: " + fault));
         }

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import kv.net.RefusalLog;
-import kv.transport.tls.chain.Purpose;
+import kv.transport.tls.chain.CertificatePurpose;
 import kv.transport.tls.file.BadTlsFile;
 
 /// Creates the TLS handler of each new connection from the current content of the files. A replaced
@@ -46,7 +46,7 @@ public final class TlsContext {
 
     TlsContext(TlsSettings settings, boolean server, InstantSource clock, TlsProvider provider)
             throws BadTlsFile {
-        JavaTls.adjust();
+        JavaTls.applyProcessSettings();
         this.settings = settings;
         this.server = server;
         this.clock = clock;
@@ -116,8 +116,8 @@ public final class TlsContext {
         }
         try {
             context = SSLContext.getInstance("TLS");
-            context.init(content.identity().stream().map(OwnKeys::new).toArray(KeyManager[]::new),
-                    new TrustManager[] {judge}, null);
+            context.init(content.identity().stream().map(FixedKeyManager::new)
+                    .toArray(KeyManager[]::new), new TrustManager[] {judge}, null);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java cannot use the certificates", e);
         }
@@ -125,9 +125,9 @@ public final class TlsContext {
 
     /// Java's TLS context for the files as they were last read.
     public synchronized SSLContext current() {
-        TlsFiles.Reading latest = files.latest();
-        if (latest.number() != seen) {
-            seen = latest.number();
+        TlsFiles.LatestReads latest = files.latest();
+        if (latest.changeNumber() != seen) {
+            seen = latest.changeNumber();
             reload(latest.content(), latest.failures());
         }
         if (trust.outlived()) {
@@ -218,7 +218,7 @@ public final class TlsContext {
     /// @return the reason if a peer with the same settings would reject the certificate; empty if
     ///     it would accept it
     public Optional<String> refusalByEqual() {
-        return refusalBy(this, Purpose.CLIENT);
+        return refusalBy(this, CertificatePurpose.CLIENT);
     }
 
     /// Checks this side's certificate as the other side of a connection would, except for the host.
@@ -226,17 +226,17 @@ public final class TlsContext {
     /// @param other a server if this is a client, and the reverse
     /// @return the reason if it would reject the certificate; empty if it would accept it
     public Optional<String> refusalBy(TlsContext other) {
-        return refusalBy(other, server ? Purpose.SERVER : Purpose.CLIENT);
+        return refusalBy(other, server ? CertificatePurpose.SERVER : CertificatePurpose.CLIENT);
     }
 
-    private Optional<String> refusalBy(TlsContext other, Purpose purpose) {
+    private Optional<String> refusalBy(TlsContext other, CertificatePurpose purpose) {
         X509Certificate[] chain = content().chain().toArray(X509Certificate[]::new);
         if (chain.length == 0 || other.settings.trustsAnybody()) {
             return Optional.empty();
         }
         try {
             var judge = new CheckedTrust(other.settings, other.content(), clock);
-            if (purpose == Purpose.CLIENT) {
+            if (purpose == CertificatePurpose.CLIENT) {
                 judge.checkClientTrusted(chain, "UNKNOWN");
             } else {
                 judge.checkServerTrusted(chain, "UNKNOWN");
@@ -269,7 +269,7 @@ public final class TlsContext {
         SSLContext java = current();
         return boring.filter(_ -> hello.offersTls13())
                 .filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
-                        || BoringTls.invitedBy(hello) || hello.needsHybrid())
+                        || BoringTls.hasAlpnMarker(hello) || hello.needsHybridKeyExchange())
                 .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
                 .orElseGet(() -> JavaTls.handler(engine(java, asksClients, applicationProtocols)));
     }

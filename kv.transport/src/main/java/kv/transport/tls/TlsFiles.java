@@ -24,7 +24,7 @@ final class TlsFiles {
     private final WatchedFiles<Set<BigInteger>> revoked;
 
     /// The latest read results of the identity, the authorities and the revocation list.
-    record Reading(Version<Optional<TlsIdentity>> identity,
+    record LatestReads(Version<Optional<TlsIdentity>> identity,
             Version<List<X509Certificate>> authorities, Version<Set<BigInteger>> revoked) {
 
         TlsContent content() {
@@ -39,7 +39,7 @@ final class TlsFiles {
         }
 
         /// A number that changes whenever a read of any of the files has a new result.
-        long number() {
+        long changeNumber() {
             return identity.number() + authorities.number() + revoked.number();
         }
     }
@@ -53,7 +53,7 @@ final class TlsFiles {
         var first = new TlsContent(identity(settings), authorities(settings), revoked(settings));
         identity.start(first.identity());
         authorities.start(first.authorities());
-        revoked.start(first.revoked());
+        revoked.start(first.revokedSerials());
     }
 
     private static <T> WatchedFiles<T> watch(Callable<T> reader, Stream<TlsFile> files) {
@@ -83,8 +83,8 @@ final class TlsFiles {
     }
 
     /// The latest read results. Never waits for a file.
-    Reading latest() {
-        return new Reading(identity.latest(), authorities.latest(), revoked.latest());
+    LatestReads latest() {
+        return new LatestReads(identity.latest(), authorities.latest(), revoked.latest());
     }
 
     void close() {

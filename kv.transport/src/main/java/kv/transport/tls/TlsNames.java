@@ -25,12 +25,12 @@ public final class TlsNames {
 
     /// DNS names among the subject alternative names.
     static List<String> hosts(X509Certificate certificate) {
-        return ChainRules.names(certificate).hosts();
+        return ChainRules.alternativeNames(certificate).hosts();
     }
 
     /// IP addresses among the subject alternative names, in Java's notation.
     static List<String> addresses(X509Certificate certificate) {
-        return ChainRules.names(certificate).addressTexts();
+        return ChainRules.alternativeNames(certificate).addressTexts();
     }
 
     /// Makes a client send the name of its server (SNI), unless that is an IP address. By itself,

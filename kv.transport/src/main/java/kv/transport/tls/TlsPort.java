@@ -33,7 +33,7 @@ public record TlsPort(
     /// @param endpoint the port in the log, such as `client` or `peer`
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
-        channel.pipeline().addLast(new FirstRecord(takesPlain,
+        channel.pipeline().addLast(new FirstTlsRecordDecoder(takesPlain,
                 hello -> context.accept(asksClients, applicationProtocols, new ClientHello(hello)),
                 new HandshakeCheck(endpoint, checksAddresses, context.refusals(), refused)));
     }

@@ -27,10 +27,10 @@ class RequestMemoryTest {
     private static final int BODY_BYTES = 200_000;
 
     private final ClientMemory memory = ClientMemory.of(1 << 20);
-    private final List<HttpExchange> asked = new ArrayList<>();
+    private final List<HttpExchange> pendingExchanges = new ArrayList<>();
     private final HttpProtocol protocol = new HttpProtocol(
             HttpConfig.standard(AccessControl.none()),
-            List.of(TestPort.handler("/", asked::add)), MetricRegistry.none(), memory);
+            List.of(TestPort.handler("/", pendingExchanges::add)), MetricRegistry.none(), memory);
 
     private EmbeddedChannel post(int bodyBytes, int sentBytes) {
         var channel = new EmbeddedChannel(new ReadGate());
@@ -45,7 +45,7 @@ class RequestMemoryTest {
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[bytes]));
     }
 
-    private static void pass(EmbeddedChannel channel, int seconds) {
+    private static void advanceSeconds(EmbeddedChannel channel, int seconds) {
         for (int i = 0; i < seconds; i++) {
             channel.advanceTimeBy(1, TimeUnit.SECONDS);
             channel.runPendingTasks();
@@ -53,18 +53,18 @@ class RequestMemoryTest {
     }
 
     private void respond() {
-        asked.removeFirst().respond(200, Map.of(), new byte[0]);
+        pendingExchanges.removeFirst().respond(200, Map.of(), new byte[0]);
     }
 
     @Test
     void aLargeRequestIsNotReadUntilAnEarlierOneIsAnswered() {
         post(BODY_BYTES, BODY_BYTES);
         EmbeddedChannel second = post(BODY_BYTES, 10_000);
-        pass(second, 100);
+        advanceSeconds(second, 100);
         assertTrue(second.isActive());
         assertFalse(second.config().isAutoRead());
         post(100, 100);
-        assertEquals(2, asked.size());
+        assertEquals(2, pendingExchanges.size());
 
         respond();
         second.runPendingTasks();
@@ -80,21 +80,21 @@ class RequestMemoryTest {
         post(BODY_BYTES, BODY_BYTES);
         EmbeddedChannel second = post(BODY_BYTES, BODY_BYTES);
         respond();
-        assertEquals(List.of(), asked);
+        assertEquals(List.of(), pendingExchanges);
         second.runPendingTasks();
-        assertEquals(BODY_BYTES, asked.getFirst().body().length);
+        assertEquals(BODY_BYTES, pendingExchanges.getFirst().body().length);
     }
 
     @Test
     void aStalledSenderIsDisconnectedOnlyIfOthersWait() {
         EmbeddedChannel stalled = post(BODY_BYTES, 10_000);
-        pass(stalled, 2 * Stall.LIMIT_S);
+        advanceSeconds(stalled, 2 * Stall.LIMIT_S);
         assertTrue(stalled.isActive());
         EmbeddedChannel other = post(BODY_BYTES, BODY_BYTES);
-        pass(stalled, Stall.LIMIT_S);
+        advanceSeconds(stalled, Stall.LIMIT_S);
         assertFalse(stalled.isActive());
         other.runPendingTasks();
-        assertEquals(1, asked.size());
+        assertEquals(1, pendingExchanges.size());
     }
 
     @Test
@@ -104,7 +104,7 @@ class RequestMemoryTest {
                 + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
                 + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
                 StandardCharsets.US_ASCII));
-        WebSocket socket = asked.removeFirst().webSocket("").orElseThrow();
+        WebSocket socket = pendingExchanges.removeFirst().webSocket("").orElseThrow();
         List<Integer> lengths = new ArrayList<>();
         socket.read(message -> lengths.add(message.length));
         post(BODY_BYTES, BODY_BYTES);
@@ -126,7 +126,7 @@ class RequestMemoryTest {
     @Test
     void aStreamedResponseDropsTheBodyOnlyAfterTheHandlersTask() {
         EmbeddedChannel channel = post(BODY_BYTES, BODY_BYTES);
-        HttpExchange exchange = asked.getFirst();
+        HttpExchange exchange = pendingExchanges.getFirst();
         List<Integer> lengths = new ArrayList<>();
         exchange.loop().execute(() -> {
             exchange.stream(200, Map.of());
@@ -157,12 +157,12 @@ class RequestMemoryTest {
         deaf.freezeTime();
         protocol.adopt(deaf, Unpooled.copiedBuffer(
                 "GET / HTTP/1.1\r\nHost: h\r\n\r\n", StandardCharsets.US_ASCII));
-        asked.getFirst().respond(200, Map.of(), new byte[800_000]);
-        pass(deaf, 2 * Stall.LIMIT_S);
+        pendingExchanges.getFirst().respond(200, Map.of(), new byte[800_000]);
+        advanceSeconds(deaf, 2 * Stall.LIMIT_S);
         assertTrue(memory.responses().usedBytes() > 700_000);
 
         memory.responses().reservation("other").await(500_000, Runnable::run, () -> { });
-        pass(deaf, Stall.LIMIT_S);
+        advanceSeconds(deaf, Stall.LIMIT_S);
         assertFalse(deaf.isActive());
         assertEquals(500_000, memory.responses().usedBytes());
     }

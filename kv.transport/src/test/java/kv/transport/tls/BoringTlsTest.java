@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import kv.transport.TestPort;
-import kv.transport.tls.file.Reloads;
+import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -214,10 +214,10 @@ class BoringTlsTest {
         authority.issue("member", start.minusSeconds(60), start.plusSeconds(600), "brief");
         TlsContext client = member(TlsProvider.AUTO);
         try (TestPort port = port()) {
-            assertEquals(MemberCall.NATIVE, MemberCall.ask(port, client, HOST).join());
+            assertEquals(MemberCall.BOTH_BORINGSSL, MemberCall.ask(port, client, HOST).join());
             BooleanSupplier outdated = client.outdated();
             now.set(start.plusSeconds(590));
-            assertEquals(MemberCall.NATIVE, MemberCall.ask(port, client, HOST).join());
+            assertEquals(MemberCall.BOTH_BORINGSSL, MemberCall.ask(port, client, HOST).join());
             assertFalse(outdated.getAsBoolean());
             now.set(start.plusSeconds(610));
             assertEquals("remote error: tls: bad certificate", refusal(port, client, HOST));
@@ -233,7 +233,7 @@ class BoringTlsTest {
         var sessions = (OpenSslSessionContext) engine.getSession().getSessionContext();
         BooleanSupplier replaced = client.outdated();
         authority.issue("member", "renewed");
-        Reloads.await(replaced);
+        ReloadWaiter.await(replaced);
         assertTrue(sessions.isSessionCacheEnabled());
         channel.finishAndReleaseAll();
         assertEquals(0, engine.refCnt());

@@ -83,7 +83,7 @@ class KeyExchangeTest {
         var stranger = new TestAuthority(Files.createDirectory(directory.resolve("stranger")));
         stranger.issue("client", "client");
         authority.revoke(authority.issue("client", "client"));
-        for (OwnKeys keys : new OwnKeys[] {null, keys(stranger), keys(authority)}) {
+        for (FixedKeyManager keys : new FixedKeyManager[] {null, keys(stranger), keys(authority)}) {
             assertEquals(REFUSED, exchange(client(keys, HYBRID), TlsProvider.AUTO, true));
         }
     }
@@ -96,21 +96,22 @@ class KeyExchangeTest {
         var random = new Random(1);
         for (int at = 0; at < whole.length; at++) {
             assertEquals(at + 1 == whole.length,
-                    new ClientHello(hello.slice(0, at + 1)).needsHybrid());
-            assertDoesNotThrow(new ClientHello(hello.setByte(at, random.nextInt()))::needsHybrid);
+                    new ClientHello(hello.slice(0, at + 1)).needsHybridKeyExchange());
+            assertDoesNotThrow(
+                    new ClientHello(hello.setByte(at, random.nextInt()))::needsHybridKeyExchange);
             hello.setByte(at, whole[at]);
         }
         hello.release();
         channel.finishAndReleaseAll();
     }
 
-    private static OwnKeys keys(TestAuthority issuer) throws IOException {
+    private static FixedKeyManager keys(TestAuthority issuer) throws IOException {
         var files = new TlsFiles(issuer.settings("client"));
         files.close();
-        return new OwnKeys(files.latest().content().identity().orElseThrow());
+        return new FixedKeyManager(files.latest().content().identity().orElseThrow());
     }
 
-    private static SslHandler client(OwnKeys keys, String offer) throws IOException {
+    private static SslHandler client(FixedKeyManager keys, String offer) throws IOException {
         return SslContextBuilder.forClient().sslProvider(SslProvider.OPENSSL).keyManager(keys)
                 .trustManager(new TrustAll()).endpointIdentificationAlgorithm(null)
                 .option(OpenSslContextOption.GROUPS, offer.split(" ")).build()

@@ -40,7 +40,7 @@ import kv.transport.peer.client.Dialer;
 public final class MemberCall extends SimpleChannelInboundHandler<FullHttpResponse> {
 
     /// The outcome if both sides use BoringSSL.
-    public static final String NATIVE = "boringssl to boringssl";
+    public static final String BOTH_BORINGSSL = "boringssl to boringssl";
 
     private final CompletableFuture<String> outcome = new CompletableFuture<>();
 
@@ -56,10 +56,11 @@ public final class MemberCall extends SimpleChannelInboundHandler<FullHttpRespon
     /// Opens a test port that responds with the name of the TLS library that it uses.
     public static TestPort port(TlsPort tls) throws IOException {
         return new TestPort().at("https://127.0.0.1:0").with(tls)
-                .with("/hi", TestPort.says("hello")).with("/tls", MemberCall::tell).open();
+                .with("/hi", TestPort.says("hello")).with("/tls", MemberCall::respondWithProvider)
+                .open();
     }
 
-    private static void tell(HttpExchange exchange) {
+    private static void respondWithProvider(HttpExchange exchange) {
         Channel channel = ((ChannelExchange) exchange).takeOver(200, Map.of());
         channel.writeAndFlush(new DefaultLastHttpContent(
                 Unpooled.copiedBuffer(provider(channel), StandardCharsets.UTF_8)));

@@ -49,7 +49,7 @@ import kv.transport.ConnectionLimits;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
 import kv.transport.tls.file.OwnCertificate;
-import kv.transport.tls.file.Reloads;
+import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import kv.transport.tls.file.TlsFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,7 +181,7 @@ class TlsPortTest {
         try (TestPort port = port(authority.settings("server"), true)) {
             assertServes(port, authority.settings("alice"));
             authority.revoke(alice);
-            Reloads.eventually(() -> assertRefuses(port, authority.settings("alice")));
+            ReloadWaiter.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -193,7 +193,7 @@ class TlsPortTest {
         try (TestPort port = port(authority.settings("server"), true)) {
             Files.delete(authority.file("server.key"));
             authority.revoke(alice);
-            Reloads.eventually(() -> assertRefuses(port, authority.settings("alice")));
+            ReloadWaiter.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -316,7 +316,7 @@ class TlsPortTest {
             assertServes(port, authority.strangerSettings());
             Files.copy(next.file("server.key"), authority.file("server.key"),
                     StandardCopyOption.REPLACE_EXISTING);
-            Reloads.eventually(() -> assertServes(port, next.strangerSettings()));
+            ReloadWaiter.eventually(() -> assertServes(port, next.strangerSettings()));
             assertRefuses(port, authority.strangerSettings());
         }
     }
@@ -328,7 +328,7 @@ class TlsPortTest {
         log.setFilter(record -> !record.getMessage().contains("stay in use")
                 || !record.getMessage().contains(file.toString()) || warned.complete(null));
         try {
-            Reloads.await(() -> context.current() != null && warned.isDone());
+            ReloadWaiter.await(() -> context.current() != null && warned.isDone());
         } finally {
             log.setFilter(null);
         }
@@ -359,7 +359,7 @@ class TlsPortTest {
         var written = Files.getLastModifiedTime(file);
         Files.write(file, Files.readAllBytes(file));
         Files.setLastModifiedTime(file, written);
-        Reloads.eventually(() -> assertNotSame(before, context.current()));
+        ReloadWaiter.eventually(() -> assertNotSame(before, context.current()));
     }
 
     @Test
@@ -553,7 +553,7 @@ class TlsPortTest {
                 if (file.equals("server.pem")) {
                     awaitWarning(context, authority.file("server.key"));
                 } else {
-                    Reloads.await(() -> context.current() != before);
+                    ReloadWaiter.await(() -> context.current() != before);
                 }
                 calls.call();
                 load.get();

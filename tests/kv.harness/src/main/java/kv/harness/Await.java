@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 public final class Await {
 
     /// Multiplies time limits, for runs with much data. Set by the property `kvd.patience`.
-    public static final int PATIENCE = Integer.getInteger("kvd.patience", 1);
+    public static final int TIMEOUT_FACTOR = Integer.getInteger("kvd.patience", 1);
 
-    static final Duration LIMIT = Duration.ofSeconds(90L * PATIENCE);
+    static final Duration TIMEOUT = Duration.ofSeconds(90L * TIMEOUT_FACTOR);
     private static final long POLL_MS = 20;
 
     private Await() {
@@ -19,18 +19,18 @@ public final class Await {
 
     /// A condition that may throw an exception.
     @FunctionalInterface
-    public interface Question {
+    public interface PolledCondition {
 
         /// Whether the condition is true now.
-        boolean ask() throws IOException;
+        boolean isMet() throws IOException;
     }
 
     /// Waits until the condition is true.
     ///
     /// @throws IOException if the condition is not true within 90 seconds
-    public static void until(String what, Question question) throws IOException {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (!question.ask()) {
+    public static void until(String what, PolledCondition question) throws IOException {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!question.isMet()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException("timed out waiting until " + what);
             }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
 /// `-Dkvd.ci=true` or the environment variable `KVD_CI`, the test fails instead.
 public final class ExternalProgram {
 
-    private static final Path NOTES =
+    private static final Path MISSING_PROGRAMS_FILE =
             Path.of(System.getProperty("kvd.root"), "target", "missing-programs.txt");
 
     private ExternalProgram() {
@@ -34,7 +34,7 @@ public final class ExternalProgram {
             if (Boolean.getBoolean("kvd.ci") || System.getenv("KVD_CI") != null) {
                 Assertions.fail(missing);
             }
-            note(missing);
+            recordMissing(missing);
             Assumptions.abort(missing);
         }
         return found.orElseThrow();
@@ -46,11 +46,12 @@ public final class ExternalProgram {
                 .filter(Files::isExecutable).findFirst();
     }
 
-    private static synchronized void note(String missing) {
+    private static synchronized void recordMissing(String missing) {
         try {
-            Files.createDirectories(NOTES.getParent());
-            if (Files.notExists(NOTES) || !Files.readAllLines(NOTES).contains(missing)) {
-                Files.writeString(NOTES, missing + "\n",
+            Files.createDirectories(MISSING_PROGRAMS_FILE.getParent());
+            if (Files.notExists(MISSING_PROGRAMS_FILE)
+                    || !Files.readAllLines(MISSING_PROGRAMS_FILE).contains(missing)) {
+                Files.writeString(MISSING_PROGRAMS_FILE, missing + "\n",
                         StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
         } catch (IOException e) {

@@ -18,22 +18,22 @@ public final class HostedMember implements AutoCloseable {
 
     private static final Path CLASSES =
             Path.of(System.getProperty("kvd.root"), "tests/kv.harness/target/classes");
-    private static final Queue<Host> IDLE = new ConcurrentLinkedQueue<>();
+    private static final Queue<HostJvm> IDLE_HOSTS = new ConcurrentLinkedQueue<>();
 
-    private final Host host;
+    private final HostJvm host;
     private final URI clientUrl;
 
     /// A JVM that runs [SuccessiveServers].
-    private record Host(Process process, Path log) {
+    private record HostJvm(Process process, Path log) {
 
-        static Host start() throws IOException {
-            Image image = Image.BUILT;
-            Path log = Command.temporaryLog();
-            Command java = Command.of(image.resolve("bin/java"),
+        static HostJvm start() throws IOException {
+            LinkedImage image = LinkedImage.BUILT;
+            Path log = ExternalCommand.temporaryLog();
+            ExternalCommand java = ExternalCommand.of(image.resolve("bin/java"),
                     "@" + image.resolve("conf/kvd.jvm"), "@" + image.resolve("conf/g1.jvm"),
                     "-XX:TieredStopAtLevel=1", "--add-modules=kv.daemon",
                     "-cp", CLASSES, "kv.harness.SuccessiveServers");
-            return new Host(java.builder().redirectError(log.toFile()).start(), log);
+            return new HostJvm(java.builder().redirectError(log.toFile()).start(), log);
         }
 
         String ask(String request) throws IOException {
@@ -46,7 +46,7 @@ public final class HostedMember implements AutoCloseable {
         }
     }
 
-    private HostedMember(Host host, URI clientUrl) {
+    private HostedMember(HostJvm host, URI clientUrl) {
         this.host = host;
         this.clientUrl = clientUrl;
     }
@@ -55,10 +55,10 @@ public final class HostedMember implements AutoCloseable {
     ///
     /// @param directory the data directory
     public static HostedMember start(Path directory, Object... flags) throws IOException {
-        Host idle = IDLE.poll();
-        Host host = idle == null ? Host.start() : idle;
+        HostJvm idle = IDLE_HOSTS.poll();
+        HostJvm host = idle == null ? HostJvm.start() : idle;
         String any = "http://127.0.0.1:0";
-        return new HostedMember(host, URI.create(host.ask(new Gson().toJson(Command.words(
+        return new HostedMember(host, URI.create(host.ask(new Gson().toJson(ExternalCommand.words(
                 "--data-dir", directory,
                 "--listen-client-urls", any, "--advertise-client-urls", any,
                 "--listen-peer-urls", any, "--initial-advertise-peer-urls", any,
@@ -73,6 +73,6 @@ public final class HostedMember implements AutoCloseable {
     @Override
     public void close() throws IOException {
         host.ask("");
-        IDLE.add(host);
+        IDLE_HOSTS.add(host);
     }
 }

@@ -15,7 +15,7 @@ public final class PluginJar {
     }
 
     /// Creates a folder for `--plugin-dir`, and returns it.
-    public static Path in(Path folder, Class<?> kind, Class<?> plugin) throws IOException {
+    public static Path createIn(Path folder, Class<?> kind, Class<?> plugin) throws IOException {
         try (var jar = new JarOutputStream(
                 Files.newOutputStream(Files.createDirectory(folder).resolve("plugin.jar")))) {
             jar.putNextEntry(new JarEntry("META-INF/services/" + kind.getName()));

@@ -13,7 +13,7 @@ import java.util.List;
 record Ban(String owner, String member, String reason, List<String> allowed) {
 
     private static final String URLS = "finds no host in a name with an underscore: use kv.net.Url";
-    private static final String NAMES = "uses Java's resolver: use kv.net.dns.Resolver";
+    private static final String NAMES = "uses Java's resolver: use kv.net.dns.DnsResolver";
     private static final String HTTP = "uses Java's resolver and parser of URLs: use a Dialer";
 
     static final List<Ban> ALL = List.of(
@@ -44,7 +44,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "*Clock$*"),
             ban("java.lang.System", "nanoTime", "use an injected Clock, so that tests control time",
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*",
-                    "kv.tck.PauseCheck", "kv.shell.*", "kv.harness.Await",
+                    "kv.tck.DefragmentPauseCheck", "kv.shell.*", "kv.harness.Await",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
                     + " failed", "kv.member.log.RecordHandler", "kv.junit.MemberLog"),
@@ -68,9 +68,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*Authority", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*UserInfo", URLS),
-            ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemNames"),
-            ban("java.net.InetAddress", "get*HostName", NAMES, "kv.net.dns.SystemNames"),
-            ban("java.net.InetAddress", "getLocalHost", NAMES, "kv.net.dns.SystemNames"),
+            ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemResolver"),
+            ban("java.net.InetAddress", "get*HostName", NAMES, "kv.net.dns.SystemResolver"),
+            ban("java.net.InetAddress", "getLocalHost", NAMES, "kv.net.dns.SystemResolver"),
             ban("java.net.InetSocketAddress", "getHostName", NAMES),
             ban("java.net.InetSocketAddress", "<init>(Ljava/lang/String;", NAMES),
             ban("java.net.Socket", "<init>(Ljava/lang/String;", NAMES, "kv.bench.*"),

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,13 +27,13 @@ class ClientPortIT {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final int CONNECTIONS = 200;
 
-    private Member server;
+    private ProcessMember server;
     private URI url;
     private RawConnection client;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        server = Member.kvd(folder).start(
+        server = ProcessMember.kvd(folder).start(
                 "--listen-client-urls", "http://127.0.0.1:0,http://[::1]:0",
                 "--advertise-client-urls", "http://127.0.0.1:0");
         url = server.process().listeners("client").getFirst();

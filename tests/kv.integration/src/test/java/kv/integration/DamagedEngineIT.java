@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.Stream;
-import kv.harness.Member;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class DamagedEngineIT {
     void isReportedAndNotServed(String engine, String ending, @TempDir Path directory)
             throws IOException {
         String flag = "--storage-engine=" + engine;
-        try (Member server = Member.kvd(directory).start(flag)) {
+        try (ProcessMember server = ProcessMember.kvd(directory).start(flag)) {
             byte[] value = new byte[VALUE_BYTES];
             new Random(1).nextBytes(value);
             server.rpc().put("key", value);
@@ -37,7 +37,7 @@ class DamagedEngineIT {
         byte[] bytes = Files.readAllBytes(damaged);
         bytes[bytes.length / 2] ^= 4;
         Files.write(damaged, bytes);
-        Outcome start = Member.kvd(directory).run(flag);
+        CommandResult start = ProcessMember.kvd(directory).runUntilExit(flag);
         assertEquals(1, start.exitCode(), start.output());
         assertTrue(start.output().contains(damaged.toString()), start.output());
     }

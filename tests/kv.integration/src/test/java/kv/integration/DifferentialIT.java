@@ -19,8 +19,8 @@ import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.wire.Differences;
 import kv.integration.wire.RandomRequests;
 import kv.integration.wire.RandomRequests.Asked;
@@ -60,12 +60,12 @@ class DifferentialIT {
         int told = 0;
         for (int episode = 0; episode < EPISODES; episode++) {
             Path folder = Files.createDirectory(directory.resolve("episode" + episode));
-            try (Member etcd = Member.etcd(folder.resolve("etcd")).start();
-                    Member kvd = Member.kvd(folder.resolve("kvd"))
+            try (ProcessMember etcd = ProcessMember.etcd(folder.resolve("etcd")).start();
+                    ProcessMember kvd = ProcessMember.kvd(folder.resolve("kvd"))
                             // Only a newer etcd is asked for the hashes of past compactions.
                             .start("--feature-gates=CompactHashCheck=" + !isOld())) {
-                Rpc theirs = etcd.rpc();
-                Rpc ours = kvd.rpc();
+                RpcClient theirs = etcd.rpc();
+                RpcClient ours = kvd.rpc();
                 WatchedPair watched = new WatchedPair(
                         new SplittableRandom(seed + episode), isOld(), theirs, ours);
                 play(new RandomRequests(seed + episode, isOld()), watched, theirs, ours)
@@ -83,7 +83,7 @@ class DifferentialIT {
     }
 
     private static Optional<String> play(
-            RandomRequests requests, WatchedPair watched, Rpc theirs, Rpc ours)
+            RandomRequests requests, WatchedPair watched, RpcClient theirs, RpcClient ours)
             throws InvalidProtocolBufferException {
         for (int n = 0; n < REQUESTS; n++) {
             Optional<String> toldElse = n % REQUESTS_PER_WATCH == 0 || n < FIRST_WATCHES
@@ -123,7 +123,8 @@ class DifferentialIT {
         return compare(REQUESTS, hash, expected, got);
     }
 
-    private static JsonObject ask(Rpc rpc, Asked asked) throws InvalidProtocolBufferException {
+    private static JsonObject ask(RpcClient rpc, Asked asked)
+            throws InvalidProtocolBufferException {
         JsonObject answer = new JsonObject();
         try {
             Message response = rpc.unary(asked.method(), asked.request(), asked.like());

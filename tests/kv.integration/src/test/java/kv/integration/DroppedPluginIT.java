@@ -11,9 +11,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,10 +27,11 @@ class DroppedPluginIT {
 
     @Test
     void servesTheClientPort(@TempDir Path folder) throws Exception {
-        Image image = Image.BUILT.copyTo(folder.resolve("elsewhere"));
+        LinkedImage image = LinkedImage.BUILT.copyTo(folder.resolve("elsewhere"));
         Path plugin = Files.createDirectories(image.resolve("plugins/echo"));
         Files.copy(jar(), plugin.resolve("echo.jar"));
-        try (Member server = Member.of(Program.kvd(image), folder.resolve("data")).start();
+        try (ProcessMember server =
+                ProcessMember.of(ServerProgram.kvd(image), folder.resolve("data")).start();
                 HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1).build()) {
             URI echo = server.clientUrl().resolve("/echo/there?answer=42");

@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Outcome;
-import kv.harness.Program;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -28,13 +28,13 @@ class EtcdctlIT {
     @TempDir
     private static Path directory;
     @AutoClose
-    private static Member server;
-    private static Command etcdctl;
+    private static ProcessMember server;
+    private static ExternalCommand etcdctl;
 
     @BeforeAll
     static void start() throws IOException {
-        server = Member.kvd(directory).start();
-        etcdctl = Program.etcdctl(server.clientUrl().getAuthority());
+        server = ProcessMember.kvd(directory).start();
+        etcdctl = ServerProgram.etcdctl(server.clientUrl().getAuthority());
     }
 
     @Test
@@ -84,7 +84,7 @@ class EtcdctlIT {
     @Order(5)
     void compacts() throws IOException {
         assertEquals("compacted revision 5\n", run("compaction", "5", "--physical"));
-        Outcome old = etcdctl.run("get", "foo", "--rev=3");
+        CommandResult old = etcdctl.run("get", "foo", "--rev=3");
         assertEquals(1, old.exitCode());
         assertTrue(old.err().contains("required revision has been compacted"), old.err());
     }
@@ -93,7 +93,7 @@ class EtcdctlIT {
     @Order(6)
     void reportsItsStatus() throws IOException {
         assertTrue(run("endpoint", "status").contains(", 3.7.1, "));
-        Outcome health = etcdctl.run("endpoint", "health");
+        CommandResult health = etcdctl.run("endpoint", "health");
         assertTrue(health.output().contains("is healthy"), health.toString());
         assertTrue(run("endpoint", "hashkv").startsWith(
                 server.clientUrl().getAuthority() + ", "));
@@ -138,7 +138,7 @@ class EtcdctlIT {
     void watchesFromARevision() throws IOException {
         String first = run("put", "seen", "first", "-w", "json");
         run("put", "seen", "second");
-        Outcome outcome = etcdctl.run("watch", "seen", "--prev-kv",
+        CommandResult outcome = etcdctl.run("watch", "seen", "--prev-kv",
                 "--rev=" + first.replaceAll(".*\"revision\":(\\d+).*\\s", "$1"), "--", "sh", "-c",
                 "test \"$ETCD_WATCH_VALUE\" != '\"second\"'");
         assertTrue(outcome.out().startsWith("PUT\nseen\nfirst\n"), outcome.toString());
@@ -149,10 +149,10 @@ class EtcdctlIT {
     @Order(10)
     void servesUnixSockets(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("kvd.sock");
-        try (Member other = Member.kvd(directory.resolve("data"))) {
+        try (ProcessMember other = ProcessMember.kvd(directory.resolve("data"))) {
             other.start("--listen-client-urls=" + other.clientUrl() + ",unix://" + socket);
-            Command through = Program.etcdctl("unix://" + socket);
-            assertEquals(new Outcome(0, "OK\n", ""), through.run("put", "socket", "file"));
+            ExternalCommand through = ServerProgram.etcdctl("unix://" + socket);
+            assertEquals(new CommandResult(0, "OK\n", ""), through.run("put", "socket", "file"));
             assertEquals("socket\nfile\n", other.etcdctl().succeed("get", "socket"));
         }
         assertFalse(Files.exists(socket));
@@ -163,7 +163,7 @@ class EtcdctlIT {
     }
 
     private static String runWith(String input, String... arguments) throws IOException {
-        Outcome outcome = etcdctl.reading(input).run(List.of(arguments));
+        CommandResult outcome = etcdctl.withInput(input).run(List.of(arguments));
         assertEquals(0, outcome.exitCode(), outcome.toString());
         return outcome.out();
     }

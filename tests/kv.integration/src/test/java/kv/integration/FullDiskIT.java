@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.program.SmallDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,13 +24,14 @@ class FullDiskIT {
     @Test
     void stopsBeforeItAcknowledgesAndKeepsWhatItDid(@TempDir Path directory) throws IOException {
         try (SmallDisk disk = new SmallDisk(directory, "100m");
-                Member server = Member.kvd(directory.resolve("data")).launchedBy(disk::enter)) {
+                ProcessMember server =
+                        ProcessMember.kvd(directory.resolve("data")).launchedBy(disk::enter)) {
             int acknowledged = fill(server.start().rpc());
             assertTrue(acknowledged > 10 && acknowledged < MOST_PUTS, "puts: " + acknowledged);
             String fatal = server.process().awaitLine("\"level\":\"fatal\"");
             assertTrue(fatal.contains(directory.resolve("data/member").toString()), fatal);
             assertTrue(fatal.contains("No space"), fatal);
-            assertEquals(65, server.process().awaitEnd());
+            assertEquals(65, server.process().awaitExit());
 
             disk.resize("400m");
             server.start();
@@ -41,7 +42,7 @@ class FullDiskIT {
     }
 
     /// Returns the number of puts before the first failure.
-    private static int fill(Rpc client) {
+    private static int fill(RpcClient client) {
         for (int puts = 0; puts < MOST_PUTS; puts++) {
             try {
                 client.put("key-" + puts, VALUE);

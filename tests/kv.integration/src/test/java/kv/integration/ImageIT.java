@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class ImageIT {
     @ParameterizedTest
     @ValueSource(strings = {"kvd", "kvsh"})
     void startsWithTheAotCache(String program) throws Exception {
-        assertTrue(Files.size(Image.BUILT.resolve("lib/" + program + ".aot")) > 0);
+        assertTrue(Files.size(LinkedImage.BUILT.resolve("lib/" + program + ".aot")) > 0);
         assertFalse(version(program, "-Xmx300m").isEmpty());
     }
 
@@ -99,7 +99,7 @@ class ImageIT {
         List<String> output = lines(Map.of("ETCD_MEMORY_LIMIT", variable == null ? "" : variable,
                 "KVD_JVM_OPTS", "-XX:MaxRAM=2g -XshowSettings:properties -Xlog:gc+init:stdout:none"
                         + " --dry-run"),
-                "sh", "-c", "\"$0\" $1 2>&1", Image.BUILT.resolve("bin/kvd"),
+                "sh", "-c", "\"$0\" $1 2>&1", LinkedImage.BUILT.resolve("bin/kvd"),
                 flags.replace("FILE", file.toString())).stream().map(String::strip).toList();
         assertTrue(output.contains("kvd.memory.megabytes = " + memory), output::toString);
         assertTrue(output.contains("Heap Max Capacity: " + (heap < 1024 ? heap + "M" : "1G")),
@@ -114,7 +114,7 @@ class ImageIT {
     void everySpellingOfTheFileGivesTheSameHeap(String text) throws Exception {
         Path file = Files.writeString(directory.resolve("kvd.yml"), text);
         assertTrue(lines(Map.of("KVD_JVM_OPTS", "-Xlog:gc+init:stdout:none --dry-run"),
-                Image.BUILT.resolve("bin/kvd"), "--config-file", file)
+                LinkedImage.BUILT.resolve("bin/kvd"), "--config-file", file)
                 .contains("Heap Max Capacity: 256M"));
     }
 
@@ -125,25 +125,25 @@ class ImageIT {
         Path file = Files.writeString(directory.resolve("kvd.yml"), "memory-limit: 512m");
         assertEquals(List.of("536870912"), lines(Map.of(), "sh", "-c",
                 "home=$1 java=$0/bin/java; . \"$0/lib/launch.sh\"; limit_in \"$2\"",
-                Image.BUILT.home(), home, file));
+                LinkedImage.BUILT.home(), home, file));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void startsWithTheCollectorAndHeapOfOtherPrograms(String variable) throws Exception {
         assertEquals(VERSIONS.get("kvsh"), lines(Map.of(variable, "-XX:+UseG1GC -Xms1g -Xmn600m"),
-                Image.BUILT.resolve("bin/kvsh"), "version"));
+                LinkedImage.BUILT.resolve("bin/kvsh"), "version"));
         assertEquals(VERSIONS.get("kvd"), lines(
                 Map.of(variable, "-XX:+UseShenandoahGC -Xms1g", "KVD_JVM_OPTS", "-XX:+UseG1GC"),
-                Image.BUILT.resolve("bin/kvd"), "--version"));
+                LinkedImage.BUILT.resolve("bin/kvd"), "--version"));
     }
 
     @ParameterizedTest
     @CsvSource({"-XX:MaxPermSize=256m, true", "-Xss1k, true", "-Xmx300m, false",
         "-Duser-agent=a -XX:+UseConcMarkSweepGC, true", "-Duser-agent=a, false"})
     void namesJavaOptsIfJavaRefusesIt(String options, boolean refused) throws Exception {
-        String output = Command.of("env", "-u", "KVD_JVM_OPTS", "JAVA_OPTS=" + options,
-                Image.BUILT.resolve("bin/kvd"), "--version").run().output();
+        String output = ExternalCommand.of("env", "-u", "KVD_JVM_OPTS", "JAVA_OPTS=" + options,
+                LinkedImage.BUILT.resolve("bin/kvd"), "--version").run().output();
         assertEquals(refused, output.contains("JAVA_OPTS"), output);
         assertEquals(!refused, output.contains(VERSIONS.get("kvd").getFirst()), output);
     }
@@ -151,13 +151,13 @@ class ImageIT {
     @Test
     void ignoresJavaOptsBesideItsOwnVariable() throws Exception {
         assertEquals(VERSIONS.get("kvd"), lines(Map.of("JAVA_OPTS", "-Xss1k", "KVD_JVM_OPTS", ""),
-                Image.BUILT.resolve("bin/kvd"), "--version"));
+                LinkedImage.BUILT.resolve("bin/kvd"), "--version"));
     }
 
     @Test
     void runsThroughASymbolicLink() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("shell"),
-                Image.BUILT.resolve("bin/kvsh"));
+                LinkedImage.BUILT.resolve("bin/kvsh"));
         assertEquals(VERSIONS.get("kvsh"), lines(Map.of(), link, "version"));
     }
 
@@ -171,7 +171,7 @@ class ImageIT {
                 ? "setpriv --bounding-set=-dac_override,-dac_read_search" : "";
         List<String> output = lines(Map.of("JDK_JAVA_OPTIONS", "-XshowSettings:properties"),
                 "sh", "-c", "cd \"$0\" && " + limited + " \"$1\" $2 2>&1", folder,
-                Image.BUILT.resolve("bin/" + program), argument);
+                LinkedImage.BUILT.resolve("bin/" + program), argument);
         assertEquals(List.of("user.dir = " + folder.toRealPath()), output.stream()
                 .map(String::strip).filter(line -> line.startsWith("user.dir")).toList());
     }
@@ -182,7 +182,7 @@ class ImageIT {
         for (String locale : List.of("C", "xx_YY.UTF-8", "de_DE.ISO-8859-1")) {
             assertEquals(VERSIONS.get("kvsh"), lines(Map.of("LC_ALL", locale), "sh", "-c",
                     "\"$0\" version --cacert \"$(printf 'gr\\303\\274n')\"",
-                    Image.BUILT.resolve("bin/kvsh")));
+                    LinkedImage.BUILT.resolve("bin/kvsh")));
         }
     }
 
@@ -191,25 +191,25 @@ class ImageIT {
         Path file = Files.createFile(folder.resolve("file"));
         String output = String.join("\n", lines(Map.of("LANGUAGE", "de"), "sh", "-c",
                 "\"$0\" --config-file \"$1/below\" 2>&1 || true",
-                Image.BUILT.resolve("bin/kvd"), file)).toLowerCase(Locale.ROOT);
+                LinkedImage.BUILT.resolve("bin/kvd"), file)).toLowerCase(Locale.ROOT);
         assertTrue(output.contains("not a directory"), output);
     }
 
     @Test
     void containsOneNativeLibraryOfRocksDb() throws IOException {
-        try (Stream<Path> files = Files.walk(Image.BUILT.resolve("lib"))) {
+        try (Stream<Path> files = Files.walk(LinkedImage.BUILT.resolve("lib"))) {
             assertEquals(1, files.filter(file -> file.toString().contains("rocksdbjni")).count());
         }
     }
 
     @Test
     void containsALicenceForEachLibrary() throws IOException {
-        Path legal = Image.BUILT.resolve("legal");
+        Path legal = LinkedImage.BUILT.resolve("legal");
         try (Stream<Path> parts = Files.list(legal)) {
             List<Path> without = parts.filter(part -> !hasFile(part)).toList();
             assertEquals(List.of(), without);
         }
-        assertTrue(Files.readString(Image.BUILT.resolve("LICENSE"))
+        assertTrue(Files.readString(LinkedImage.BUILT.resolve("LICENSE"))
                 .contains("Apache License"));
     }
 
@@ -225,15 +225,15 @@ class ImageIT {
     private static List<String> version(String program, String options) throws Exception {
         String variable = program.equals("kvd") ? "KVD_JVM_OPTS" : "KVSH_JVM_OPTS";
         return lines(Map.of(variable, options),
-                Image.BUILT.resolve("bin/" + program),
+                LinkedImage.BUILT.resolve("bin/" + program),
                 program.equals("kvd") ? "--version" : "version");
     }
 
     /// Runs a program, which must succeed, and returns the lines of its standard output.
     private static List<String> lines(Map<String, String> environment, Object... command)
             throws IOException {
-        Outcome outcome = Command.of(command).set(environment).run();
-        outcome.succeeded();
+        CommandResult outcome = ExternalCommand.of(command).withEnv(environment).run();
+        outcome.requireSuccess();
         return outcome.out().lines().toList();
     }
 }

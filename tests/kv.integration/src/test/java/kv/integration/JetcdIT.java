@@ -42,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("try") // watchers are open for as long as the block runs
 class JetcdIT {
 
-    private Member server;
+    private ProcessMember server;
     private Path certificate;
     private Client root;
     private Client client;
@@ -65,7 +65,7 @@ class JetcdIT {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        server = Member.kvd(directory).start("--auto-tls", "--bcrypt-cost=4",
+        server = ProcessMember.kvd(directory).start("--auto-tls", "--bcrypt-cost=4",
                 "--listen-client-urls=https://127.0.0.1:0,http://127.0.0.2:0");
         certificate = directory.resolve("fixtures/client/cert.pem");
         try (Client plain = Client.builder().endpoints(url("http")).build()) {

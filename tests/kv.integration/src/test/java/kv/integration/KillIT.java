@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Await;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,12 +52,12 @@ class KillIT {
         System.out.println("KillIT: " + engine + ", seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < rounds; round++) {
-            try (Member server = Member.kvd(directory).start(flag)) {
+            try (ProcessMember server = ProcessMember.kvd(directory).start(flag)) {
                 check(server, "seed " + seed + ", round " + round);
                 loadAndKill(server, round, random.nextInt(MAX_LIFE_MS));
             }
         }
-        try (Member server = Member.kvd(directory).start(flag)) {
+        try (ProcessMember server = ProcessMember.kvd(directory).start(flag)) {
             check(server, "seed " + seed + ", at the end");
         }
         assertTrue(acknowledged.size() > rounds, "too few writes were acknowledged");
@@ -65,7 +65,7 @@ class KillIT {
                 + " writes were acknowledged in " + rounds + " server starts");
     }
 
-    private void loadAndKill(Member server, int round, int lifeMs) {
+    private void loadAndKill(ProcessMember server, int round, int lifeMs) {
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < CLIENTS; client++) {
                 String prefix = round + "/" + client + "/";
@@ -76,7 +76,7 @@ class KillIT {
         }
     }
 
-    private void putUntilRefused(Rpc rpc, String prefix) {
+    private void putUntilRefused(RpcClient rpc, String prefix) {
         for (int n = 0;; n++) {
             String key = prefix + n;
             sent.add(key);
@@ -88,8 +88,8 @@ class KillIT {
         }
     }
 
-    private void check(Member server, String when) {
-        List<KeyValue> history = server.rpc().range(Rpc.allKeys()
+    private void check(ProcessMember server, String when) {
+        List<KeyValue> history = server.rpc().range(RpcClient.allKeys()
                 .setSortTarget(RangeRequest.SortTarget.MOD)
                 .setSortOrder(RangeRequest.SortOrder.ASCEND)).getKvsList();
         for (int i = 0; i < history.size(); i++) {

@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.wire.Changes;
 import kv.integration.wire.History;
 import kv.integration.wire.History.Change;
@@ -48,11 +48,11 @@ class LinearizabilityIT {
         System.out.println("LinearizabilityIT: seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         for (int life = 0; life < LIVES; life++) {
-            try (Member server = Member.kvd(directory).start()) {
+            try (ProcessMember server = ProcessMember.kvd(directory).start()) {
                 loadAndKill(server, random);
             }
         }
-        try (Member server = Member.kvd(directory).start()) {
+        try (ProcessMember server = ProcessMember.kvd(directory).start()) {
             List<Change> changes = Changes.of(server.clientUrl());
             List<String> contradictions = history.violations(changes);
             contradictions.addAll(told.violations(changes));
@@ -62,10 +62,10 @@ class LinearizabilityIT {
         }
     }
 
-    private void loadAndKill(Member server, SplittableRandom random)
+    private void loadAndKill(ProcessMember server, SplittableRandom random)
             throws IOException, InterruptedException {
         life = new CountDownLatch(random.nextInt(MIN_ANSWERS, MAX_ANSWERS));
-        Rpc rpc = server.rpc();
+        RpcClient rpc = server.rpc();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             told.goOn(rpc);
             for (int client = 0; client < CLIENTS; client++) {
@@ -77,7 +77,7 @@ class LinearizabilityIT {
         }
     }
 
-    private void askUntilRefused(Rpc rpc, SplittableRandom random) {
+    private void askUntilRefused(RpcClient rpc, SplittableRandom random) {
         RecordingClient client = new RecordingClient(history, random, () -> life.countDown());
         try {
             while (true) {

@@ -9,10 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,11 +38,11 @@ class SnapshotCatchUpIT {
     private volatile boolean over;
 
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @Test
     void membersBehindTheLogReceiveASnapshotUnderLoad(@TempDir Path directory) throws Exception {
-        cluster = Cluster.ofThree(directory, SHORT_LOG).start();
+        cluster = ProcessCluster.ofThree(directory, SHORT_LOG).start();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             clients.execute(this::writeUntilOver);
             loseAndAddMembers();
@@ -61,7 +61,7 @@ class SnapshotCatchUpIT {
         }
     }
 
-    private void catchUp(Member down) throws IOException {
+    private void catchUp(ProcessMember down) throws IOException {
         down.kill();
         Await.pause(UNTIL_CUT_MS);
         int before = written.get();
@@ -72,18 +72,18 @@ class SnapshotCatchUpIT {
     }
 
     private void joinAnother() throws IOException {
-        Member another = cluster.add(Program.KVD);
-        Command etcdctl = cluster.member(1).etcdctl();
+        ProcessMember another = cluster.add(ServerProgram.KVD);
+        ExternalCommand etcdctl = cluster.member(1).etcdctl();
         Await.until("all members have been connected for long enough", () -> etcdctl.run(
                 "member", "add", "m4", "--peer-urls=" + another.peerUrl()).exitCode() == 0);
-        another.launch(Cluster.JOINING);
+        another.launch(ProcessCluster.JOINING_FLAG);
         awaitSnapshot(another);
         another.awaitLeader();
     }
 
     /// Waits until a member has installed a snapshot. Then the record in its data directory names a
     /// new engine directory.
-    private static void awaitSnapshot(Member member) throws IOException {
+    private static void awaitSnapshot(ProcessMember member) throws IOException {
         Path record = member.directory().resolve("member/storage-engine");
         Await.until(member.name() + " got a snapshot",
                 () -> Files.exists(record) && Files.readAllLines(record).size() == 2);

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +29,8 @@ class SnapshotIT {
     void dataCanBeMovedToEtcdAndBack() throws IOException {
         Path saved = temp.resolve("kvd.db");
         String hash;
-        try (Member kvd = Member.kvd(temp.resolve("first")).start()) {
-            Command client = kvd.etcdctl();
+        try (ProcessMember kvd = ProcessMember.kvd(temp.resolve("first")).start()) {
+            ExternalCommand client = kvd.etcdctl();
             fill(client);
             hash = hash(client);
             client.succeed("snapshot", "save", saved);
@@ -43,8 +43,8 @@ class SnapshotIT {
                 + ", [0-9]+ kB, 3.7.0\n"), status);
 
         Path fromEtcd = temp.resolve("etcd.db");
-        try (Member etcd = Member.etcd(temp.resolve("etcd")).restore(saved).start()) {
-            Command client = etcd.etcdctl();
+        try (ProcessMember etcd = ProcessMember.etcd(temp.resolve("etcd")).restore(saved).start()) {
+            ExternalCommand client = etcd.etcdctl();
             assertEquals(hash, hash(client));
             client.succeed("put", "at", "etcd");
             hash = hash(client);
@@ -52,33 +52,33 @@ class SnapshotIT {
         }
 
         kvd("restore", fromEtcd, "--data-dir", temp.resolve("second"));
-        try (Member kvd = Member.kvd(temp.resolve("second")).start()) {
-            Command client = kvd.etcdctl();
+        try (ProcessMember kvd = ProcessMember.kvd(temp.resolve("second")).start()) {
+            ExternalCommand client = kvd.etcdctl();
             assertEquals(hash, hash(client));
             assertEquals("at\netcd\n", client.succeed("get", "at"));
             assertEquals("OK\n", client.succeed("put", "and", "on"));
         }
     }
 
-    private static void fill(Command client) throws IOException {
+    private static void fill(ExternalCommand client) throws IOException {
         StringBuilder puts = new StringBuilder("\n");
         for (int i = 0; i < KEYS; i++) {
             puts.append("put key").append(i).append(" \"").append("value ".repeat(50))
                     .append("\"\n");
         }
-        client.reading(puts + "\n\n").succeed("txn");
+        client.withInput(puts + "\n\n").succeed("txn");
         client.succeed("put", "key0", "again");
         client.succeed("del", "key7");
         client.succeed("compact", "3");
     }
 
-    private static String hash(Command client) throws IOException {
+    private static String hash(ExternalCommand client) throws IOException {
         return client.succeed("endpoint", "hashkv").split(", ")[1].strip();
     }
 
     private static String kvd(Object... arguments) throws IOException {
-        Outcome outcome = Image.BUILT.kvd().with("snapshot").run(arguments);
-        outcome.succeeded();
+        CommandResult outcome = LinkedImage.BUILT.kvd().with("snapshot").run(arguments);
+        outcome.requireSuccess();
         return outcome.out();
     }
 }

@@ -13,11 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
-import kv.harness.Cluster;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Outcome;
-import kv.harness.Program;
+import kv.harness.CommandResult;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,7 @@ class StartUpIT {
     @TempDir
     Path directory;
 
-    private static void assertSays(Outcome start, String... words) {
+    private static void assertSays(CommandResult start, String... words) {
         String reason = start.output().lines().toList().getLast();
         for (String word : words) {
             assertTrue(reason.contains(word), () -> word + "\nnot in: " + start.output());
@@ -47,8 +47,8 @@ class StartUpIT {
 
         @Test
         void inUseReportsTheOtherProcess() throws IOException {
-            try (Member first = Member.kvd(directory).start()) {
-                Outcome second = Member.kvd(directory).run();
+            try (ProcessMember first = ProcessMember.kvd(directory).start()) {
+                CommandResult second = ProcessMember.kvd(directory).runUntilExit();
                 assertEquals(REFUSED, second.exitCode(), second.output());
                 assertSays(second, directory.toString(), "is used by another process",
                         "pid " + first.process().pid(), "--data-dir");
@@ -59,22 +59,23 @@ class StartUpIT {
         @Test
         void belowAFileIsRejected() throws IOException {
             Path file = Files.createFile(directory.resolve("file"));
-            Outcome start = Member.kvd(file.resolve("data")).run();
+            CommandResult start = ProcessMember.kvd(file.resolve("data")).runUntilExit();
             assertEquals(REFUSED, start.exitCode(), start.output());
             assertSays(start, file.toString(), "--data-dir");
         }
 
         @Test
         void ofAnotherEngineIsRejectedWithASolution() throws IOException {
-            Member.kvd(directory).start("--storage-engine=heap").close();
-            Outcome start = Member.kvd(directory).run("--storage-engine=rocksdb");
+            ProcessMember.kvd(directory).start("--storage-engine=heap").close();
+            CommandResult start =
+                    ProcessMember.kvd(directory).runUntilExit("--storage-engine=rocksdb");
             assertEquals(REFUSED, start.exitCode(), start.output());
             assertSays(start, "was written by storage engine heap", "--storage-engine=heap");
         }
 
         @Test
         void withADamagedLogIsRejectedWithFileAndOffset() throws IOException {
-            try (Member server = Member.kvd(directory).start()) {
+            try (ProcessMember server = ProcessMember.kvd(directory).start()) {
                 for (int i = 0; i < 3; i++) {
                     server.etcdctl().run("put", "damage-" + i, "me");
                 }
@@ -84,7 +85,7 @@ class StartUpIT {
             byte[] bytes = Files.readAllBytes(segment);
             bytes[indexOf(bytes, "damage-1")] ^= 1;
             Files.write(segment, bytes);
-            Outcome start = Member.kvd(directory).run();
+            CommandResult start = ProcessMember.kvd(directory).runUntilExit();
             assertEquals(REFUSED, start.exitCode(), start.output());
             assertSays(start, segment.getFileName().toString(), "offset");
             assertArrayEquals(bytes, Files.readAllBytes(segment));
@@ -110,7 +111,8 @@ class StartUpIT {
             try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 String url = "http://127.0.0.1:" + taken.getLocalPort();
                 Path fresh = directory.resolve("fresh");
-                Outcome start = Member.kvd(fresh).run("--listen-client-urls", url);
+                CommandResult start =
+                        ProcessMember.kvd(fresh).runUntilExit("--listen-client-urls", url);
                 assertEquals(REFUSED, start.exitCode(), start.output());
                 assertSays(start, url, "address already in use",
                         "pid " + ProcessHandle.current().pid(), "--listen-client-urls");
@@ -120,7 +122,8 @@ class StartUpIT {
 
         @Test
         void ofTheConsoleMustBeLoopback() throws IOException {
-            Outcome start = Member.kvd(directory).run("--listen-admin-urls", "http://0.0.0.0:0");
+            CommandResult start = ProcessMember.kvd(directory)
+                    .runUntilExit("--listen-admin-urls", "http://0.0.0.0:0");
             assertEquals(REFUSED, start.exitCode(), start.output());
             assertSays(start, "loopback");
         }
@@ -131,7 +134,7 @@ class StartUpIT {
 
         @Test
         void withUnknownFlagSuggestsTheNearest() throws IOException {
-            Outcome start = Image.BUILT.kvd().run("--data-dri", directory);
+            CommandResult start = LinkedImage.BUILT.kvd().run("--data-dri", directory);
             assertEquals(BAD_COMMAND_LINE, start.exitCode(), start.output());
             assertTrue(start.output().startsWith("flag provided but not defined: -data-dri\n"
                     + "Did you mean --data-dir?\n"), start.output());
@@ -139,14 +142,15 @@ class StartUpIT {
 
         @Test
         void withUnknownEngineListsTheInstalledOnes() throws IOException {
-            Outcome start = Member.kvd(directory).run("--storage-engine=etcd");
+            CommandResult start =
+                    ProcessMember.kvd(directory).runUntilExit("--storage-engine=etcd");
             assertEquals(REFUSED, start.exitCode(), start.output());
             assertSays(start, "rocksdb", "heap");
         }
 
         @Test
         void printsTheVersion() throws IOException {
-            Outcome start = Image.BUILT.kvd().run("--version");
+            CommandResult start = LinkedImage.BUILT.kvd().run("--version");
             assertEquals(0, start.exitCode());
             assertTrue(start.output().startsWith("etcd Version: 3.7.1\nkvd Version: "),
                     start.output());
@@ -158,10 +162,10 @@ class StartUpIT {
 
         @Test
         void sigtermStopsCleanlyAndKeepsTheData() throws IOException {
-            try (Member server = Member.kvd(directory).start()) {
+            try (ProcessMember server = ProcessMember.kvd(directory).start()) {
                 server.etcdctl().succeed("put", "kept", "yes");
                 server.process().signal("TERM");
-                assertEquals(DEATH_BY_SIGTERM, server.process().awaitEnd(STOP_LIMIT), server::log);
+                assertEquals(DEATH_BY_SIGTERM, server.process().awaitExit(STOP_LIMIT), server::log);
 
                 String log = server.log();
                 assertTrue(log.indexOf("received signal; shutting down") > 0, log);
@@ -175,8 +179,8 @@ class StartUpIT {
         /// stop cleanly nevertheless.
         @Test
         void ofAMemberThatWaitsForOthersIsClean() throws IOException {
-            try (Cluster cluster = new Cluster(directory).add(2, Program.KVD)) {
-                Member waiting = cluster.member(1).launch();
+            try (ProcessCluster cluster = new ProcessCluster(directory).add(2, ServerProgram.KVD)) {
+                ProcessMember waiting = cluster.member(1).launch();
                 waiting.process().awaitLine("now serving peer/client/metrics");
 
                 assertEquals(DEATH_BY_SIGTERM, waiting.stop());
@@ -198,18 +202,19 @@ class StartUpIT {
                     print(server.wait())
                     """;
 
-            assertEquals("-15\n", Member.kvd(directory)
-                    .launchedBy(kvd -> kvd.through("python3", "-c", parent)).run().out());
+            assertEquals("-15\n", ProcessMember.kvd(directory)
+                    .launchedBy(kvd -> kvd.wrappedBy("python3", "-c", parent)).runUntilExit()
+                    .out());
         }
 
         /// The server must not inherit an ignored SIGINT, which a build in the background has.
         @Test
         void sigintStopsCleanly() throws IOException {
-            try (Member server = Member.kvd(directory)
-                    .launchedBy(kvd -> kvd.through("env", "--default-signal=INT")).start()) {
+            try (ProcessMember server = ProcessMember.kvd(directory)
+                    .launchedBy(kvd -> kvd.wrappedBy("env", "--default-signal=INT")).start()) {
                 server.process().signal("INT");
 
-                assertEquals(DEATH_BY_SIGINT, server.process().awaitEnd(STOP_LIMIT), server::log);
+                assertEquals(DEATH_BY_SIGINT, server.process().awaitExit(STOP_LIMIT), server::log);
             }
         }
     }

@@ -19,8 +19,8 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,14 +36,14 @@ class TlsIT {
     private static Path directory;
 
     @AutoClose
-    private static Member server;
+    private static ProcessMember server;
     private static URI url;
     private static Path certificate;
 
     @BeforeAll
     static void startServer() throws IOException {
         Path data = directory.resolve("data");
-        server = Member.kvd(data).start(
+        server = ProcessMember.kvd(data).start(
                 "--listen-client-urls=https://127.0.0.1:0",
                 "--advertise-client-urls=https://127.0.0.1:0",
                 "--auto-tls",
@@ -94,7 +94,7 @@ class TlsIT {
     void prefersTheHybridForCertificatesWithBoringSsl() throws IOException {
         String any = "https://127.0.0.1:0";
         Path key = certificate.resolveSibling("key.pem");
-        try (Member member = Member.kvd(directory.resolve("hybrid")).start(
+        try (ProcessMember member = ProcessMember.kvd(directory.resolve("hybrid")).start(
                 "--tls-provider=boringssl", "--listen-client-urls=" + any,
                 "--advertise-client-urls=" + any, "--listen-peer-urls=" + any,
                 "--initial-advertise-peer-urls=" + any, "--initial-cluster=default=" + any,
@@ -126,7 +126,7 @@ class TlsIT {
     }
 
     private static String kvsh(Object... arguments) throws IOException {
-        return Image.BUILT.kvsh().with("--endpoints", url, "--command-timeout=30s").run(arguments)
-                .output().strip();
+        return LinkedImage.BUILT.kvsh().with("--endpoints", url, "--command-timeout=30s")
+                .run(arguments).output().strip();
     }
 }

@@ -10,7 +10,7 @@ record Mutant(String key, String location, String status) {
 
     /// Whether the mutant went undetected: all tests passed, or no test reached the change.
     boolean survived() {
-        return !failedTest() && !ranAway();
+        return !failedTest() && !exceededTimeOrMemory();
     }
 
     /// Whether a test has failed, or the JVM has refused the changed class.
@@ -18,7 +18,7 @@ record Mutant(String key, String location, String status) {
         return status.equals("KILLED") || status.equals("NON_VIABLE");
     }
 
-    private boolean ranAway() {
+    private boolean exceededTimeOrMemory() {
         return status.equals("TIMED_OUT") || status.equals("MEMORY_ERROR");
     }
 }

@@ -31,7 +31,7 @@ class MutationTest {
             accepted = accepted.inClasses(CLASSES);
             patterns = CLASSES.stream().map(type -> "~.*\\." + type + "(\\$.*)?").toList();
         }
-        List<Mutant> mutants = Pit.run(area, patterns);
+        List<Mutant> mutants = PitRunner.run(area, patterns);
         System.out.printf("%s: %d mutants made, %d killed, %d listed%n", name, mutants.size(),
                 mutants.stream().filter(mutant -> !mutant.survived()).count(),
                 accepted.keys().size());

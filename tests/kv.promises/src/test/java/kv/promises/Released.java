@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 
 /// Reads the record of the released versions in `tests/golden/released`, and compares with it.
 /// With `-Dkvd.record=true`, a comparison first records what it has found. Stateless.
@@ -98,19 +98,19 @@ final class Released {
     /// Restores a data directory as `data` in the folder, and starts a server on it.
     ///
     /// @param name the directory's name, in the form `data/RELEASE/ENGINE-CASE`
-    static Member start(String name, Path folder, String... flags) throws IOException {
+    static ProcessMember start(String name, Path folder, String... flags) throws IOException {
         String engine = name.substring(name.lastIndexOf('/') + 1, name.indexOf('-'));
-        return Member.kvd(unpack(name, folder.resolve("data")))
+        return ProcessMember.kvd(unpack(name, folder.resolve("data")))
                 .start("--storage-engine", engine, List.of(flags));
     }
 
     /// Restores the directory of a cluster's member, whose name ends the path, without starting it.
     /// The recorded peer URLs are Unix sockets in the working directory, so they need no free port.
-    static Member clusterMember(String path, Path folder) throws IOException {
+    static ProcessMember clusterMember(String path, Path folder) throws IOException {
         String name = path.substring(path.lastIndexOf('/') + 1);
         String peer = "unix://" + name + ":2380";
-        return Member.kvd(unpack(path, folder.resolve(name)))
-                .launchedBy(command -> command.in(folder))
+        return ProcessMember.kvd(unpack(path, folder.resolve(name)))
+                .launchedBy(command -> command.inDirectory(folder))
                 .with("--name", name, "--listen-peer-urls", peer,
                         "--initial-advertise-peer-urls", peer,
                         "--initial-cluster", name + "=" + peer);

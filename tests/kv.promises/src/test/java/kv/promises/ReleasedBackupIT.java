@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +27,7 @@ class ReleasedBackupIT {
     @ValueSource(strings = {
         "backup/d9b154be/clear", "backup/8171441c/clear", "backup/420b4f05/clear"})
     void clearBackupIsRestored(String name) throws IOException {
-        long earlier = Served.recorded(name).revision() - Served.OLDER;
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }
 
@@ -44,30 +44,31 @@ class ReleasedBackupIT {
     void historyOfARestoredClusterIsChosen() throws IOException {
         String name = "backup/8171441c/restored";
         assertRestored(name, List.of("--backup-key-file=" + Released.file(name + ".key")),
-                "--to-revision=" + (Served.recorded(name).revision() - Served.OLDER));
+                "--to-revision="
+                        + (ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS));
     }
 
     /// @param access the flags for reading the backup
-    /// @param earlier the flag that selects the moment of [Served#old]
+    /// @param earlier the flag that selects the moment of [ServedState#old]
     private void assertRestored(String name, List<String> access, String earlier)
             throws IOException {
         List<String> backup = new ArrayList<>(access);
         backup.add(Released.unpack(name, folder.resolve("backup")).toUri().toString());
-        Image.BUILT.kvd().succeed("backup", "verify", backup);
-        try (Member server = restore(backup, "end")) {
-            Served.assertWhole(name, server);
+        LinkedImage.BUILT.kvd().succeed("backup", "verify", backup);
+        try (ProcessMember server = restore(backup, "end")) {
+            ServedState.assertMatchesRecording(name, server);
         }
         backup.add(earlier);
-        try (Member server = restore(backup, "earlier")) {
-            assertEquals(Served.recorded(name).old(),
-                    Served.keys(server.rpc()).stream().map(Served.Row::of).toList());
+        try (ProcessMember server = restore(backup, "earlier")) {
+            assertEquals(ServedState.recorded(name).old(),
+                    ServedState.keys(server.rpc()).stream().map(ServedState.Row::of).toList());
         }
     }
 
-    private Member restore(List<String> backup, String directory) throws IOException {
+    private ProcessMember restore(List<String> backup, String directory) throws IOException {
         Path data = folder.resolve(directory);
-        Image.BUILT.kvd()
+        LinkedImage.BUILT.kvd()
                 .succeed("backup", "restore", backup, "--data-dir=" + data, "--bump-revision=0");
-        return Member.kvd(data).start();
+        return ProcessMember.kvd(data).start();
     }
 }

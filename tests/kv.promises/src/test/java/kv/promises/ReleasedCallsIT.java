@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.regex.Pattern;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,23 +31,23 @@ class ReleasedCallsIT {
     @Test
     void callsAreAnsweredAuditedAndCounted() throws Exception {
         Path backup = Files.createDirectory(folder.resolve("backup"));
-        Member member = Member.kvd(folder.resolve("data"));
-        try (Member server = member.start(
+        ProcessMember member = ProcessMember.kvd(folder.resolve("data"));
+        try (ProcessMember server = member.start(
                 "--bcrypt-cost=4", "--enable-v2", "--audit-writes", "--metrics=extensive",
                 "--backup-url=" + backup.toUri(), "--verify-files-interval=1h",
                 "--warning-unary-request-duration=1ns",
                 "--auto-tls", "--listen-client-urls", member.clientUrl() + ",https://localhost:0");
-                Script script = new Script(server.clientUrl())) {
+                CallScript script = new CallScript(server.clientUrl())) {
             List<String> outcomes = script.play();
             Await.until("the last lease has expired",
                     () -> audit().stream().anyMatch(line -> line.contains("Lease/Expire")));
             SortedSet<String> metrics = Surface.metrics(server);
             Released.lines("surface/metrics.txt").forEach(metrics::remove);
             assertAll(
-                    () -> Released.assertSame(Script.FILE, outcomes),
+                    () -> Released.assertSame(CallScript.FILE, outcomes),
                     () -> Released.assertSame("calls/audit-writes.jsonl", audit()),
                     () -> Released.assertSame("calls/counts.txt", counts(server)),
-                    () -> Released.assertOffered("calls/fields.txt", script.fields()),
+                    () -> Released.assertOffered("calls/fields.txt", script.responseFields()),
                     () -> Released.assertOffered("calls/metrics.txt", metrics));
         }
     }
@@ -55,9 +55,9 @@ class ReleasedCallsIT {
     @Tag("long")
     @Test
     void ordinaryWritesAreNotAuditedByDefault() throws Exception {
-        try (Member server = Member.kvd(folder.resolve("data")).start(
+        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data")).start(
                 "--bcrypt-cost=4", "--enable-v2");
-                Script script = new Script(server.clientUrl())) {
+                CallScript script = new CallScript(server.clientUrl())) {
             script.play();
         }
         Released.assertSame("calls/audit.jsonl", audit());
@@ -72,8 +72,8 @@ class ReleasedCallsIT {
                 .toList();
     }
 
-    private static List<String> counts(Member server) throws Exception {
-        return Http.get(server.clientUrl().resolve("/metrics")).body().lines()
+    private static List<String> counts(ProcessMember server) throws Exception {
+        return HttpRequests.get(server.clientUrl().resolve("/metrics")).body().lines()
                 .filter(COUNT.asMatchPredicate()).sorted().toList();
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +32,14 @@ class ReleasedClusterIT {
     @ParameterizedTest
     @MethodSource("clusters")
     void replicaServesAndJoinIsFinished(String cluster) throws Exception {
-        try (Member voter = member(cluster, "voter");
-                Member replica = member(cluster, "replica");
-                Member joining = member(cluster, "joining")) {
+        try (ProcessMember voter = member(cluster, "voter");
+                ProcessMember replica = member(cluster, "replica");
+                ProcessMember joining = member(cluster, "joining")) {
             Path intent = joining.directory().resolve("member/join.intent");
             assertTrue(Files.exists(intent));
             voter.start();
             replica.start("--replica", "--join", voter.clientUrl());
-            Served.assertWhole(cluster, replica);
+            ServedState.assertMatchesRecording(cluster, replica);
             assertEquals("replica", report(replica, "join").get("state").getAsString());
             assertTrue(report(voter, "learners").has(Long.toHexString(replica.id())));
 
@@ -58,11 +58,11 @@ class ReleasedClusterIT {
         }
     }
 
-    private Member member(String cluster, String name) throws IOException {
+    private ProcessMember member(String cluster, String name) throws IOException {
         return Released.clusterMember(cluster + "/" + name, folder).with("--max-learners=2");
     }
 
-    private static JsonObject report(Member member, String call) throws Exception {
-        return Http.json(Http.get(member.clientUrl().resolve("/kvd/" + call)));
+    private static JsonObject report(ProcessMember member, String call) throws Exception {
+        return HttpRequests.json(HttpRequests.get(member.clientUrl().resolve("/kvd/" + call)));
     }
 }

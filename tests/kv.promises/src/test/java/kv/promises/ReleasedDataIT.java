@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +31,8 @@ class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource("directories")
     void isServedWhole(String name, @TempDir Path folder) throws IOException {
-        try (Member server = Released.start(name, folder)) {
-            Served.assertWhole(name, server);
+        try (ProcessMember server = Released.start(name, folder)) {
+            ServedState.assertMatchesRecording(name, server);
         }
     }
 

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,54 +51,56 @@ class ReleasedFeaturesIT {
 
     @Test
     void usersLogInAndKeepTheirPermissions() throws Exception {
-        try (Member server = Released.start(USERS, folder)) {
+        try (ProcessMember server = Released.start(USERS, folder)) {
             URI url = server.clientUrl();
             String app = token(url, "app", "app-password");
             String editor = token(url, "editor", "changed-password");
             assertEquals(400, login(url, "editor", "editor-password").statusCode());
             assertEquals(400, login(url, "gone", "gone-password").statusCode());
 
-            assertEquals(400, access(url, "", "range", "k0001"));
-            assertEquals(200, access(url, app, "range", "k0001"));
-            assertEquals(403, access(url, app, "range", "k0101"));
-            assertEquals(403, access(url, app, "put", "k0001"));
-            assertEquals(200, access(url, editor, "range", "k0101"));
-            assertEquals(403, access(url, editor, "range", "inbox"));
+            assertEquals(400, statusOfKeyCall(url, "", "range", "k0001"));
+            assertEquals(200, statusOfKeyCall(url, app, "range", "k0001"));
+            assertEquals(403, statusOfKeyCall(url, app, "range", "k0101"));
+            assertEquals(403, statusOfKeyCall(url, app, "put", "k0001"));
+            assertEquals(200, statusOfKeyCall(url, editor, "range", "k0101"));
+            assertEquals(403, statusOfKeyCall(url, editor, "range", "inbox"));
             // The key does not exist, so this write leaves the revision as it was recorded.
-            assertEquals(200, access(url, editor, "deleterange", "inbox"));
+            assertEquals(200, statusOfKeyCall(url, editor, "deleterange", "inbox"));
 
             String root = token(url, "root", "root-password");
             assertEquals(200,
-                    Http.post(url.resolve("/v3/auth/disable"), root, Map.of()).statusCode());
-            Served.assertWhole(USERS, server);
+                    HttpRequests.post(url.resolve("/v3/auth/disable"), root, Map.of())
+                            .statusCode());
+            ServedState.assertMatchesRecording(USERS, server);
         }
     }
 
     private static HttpResponse<String> login(URI url, String name, String password)
             throws Exception {
-        return Http.post(url.resolve("/v3/auth/authenticate"), "",
+        return HttpRequests.post(url.resolve("/v3/auth/authenticate"), "",
                 Map.of("name", name, "password", password));
     }
 
     private static String token(URI url, String name, String password) throws Exception {
         HttpResponse<String> response = login(url, name, password);
         assertEquals(200, response.statusCode(), name + ": " + response.body());
-        return Http.json(response).get("token").getAsString();
+        return HttpRequests.json(response).get("token").getAsString();
     }
 
     /// Returns the HTTP status of a call for one key.
-    private static int access(URI url, String token, String call, String key) throws Exception {
+    private static int statusOfKeyCall(URI url, String token, String call, String key)
+            throws Exception {
         Map<String, String> fields =
                 Map.of("key", Base64.getEncoder().encodeToString(key.getBytes(UTF_8)));
-        return Http.post(url.resolve("/v3/kv/" + call), token, fields).statusCode();
+        return HttpRequests.post(url.resolve("/v3/kv/" + call), token, fields).statusCode();
     }
 
     @Test
     void savedKeyIndexWithoutChecksumsIsRebuilt() throws IOException {
-        try (Member server = Released.start(INDEX, folder)) {
+        try (ProcessMember server = Released.start(INDEX, folder)) {
             String log = server.log();
             assertTrue(log.contains("it is from another version"), log);
-            Served.assertWhole(INDEX, server);
+            ServedState.assertMatchesRecording(INDEX, server);
         }
     }
 
@@ -106,22 +108,23 @@ class ReleasedFeaturesIT {
     void v2KeysAreServed() throws Exception {
         JsonObject expected = Released.json(V2).getAsJsonObject("v2");
         assertFalse(expected.isEmpty());
-        try (Member server = Released.start(V2, folder, "--enable-v2")) {
+        try (ProcessMember server = Released.start(V2, folder, "--enable-v2")) {
             for (String path : expected.keySet()) {
                 // The remaining time of a key changes; its `expiration` does not.
-                String body = Http.get(server.clientUrl().resolve("/v2/keys" + path)).body()
+                String body = HttpRequests.get(server.clientUrl().resolve("/v2/keys" + path)).body()
                         .replaceAll(",\"ttl\":\\d+", "");
                 assertEquals(expected.get(path), new Gson().fromJson(body, JsonObject.class));
             }
-            Served.assertWhole(V2, server);
+            ServedState.assertMatchesRecording(V2, server);
         }
     }
 
     @Test
     void memberThatCameFromEtcdCanStillGoBack() throws Exception {
-        try (Member server = Released.start(TAKEOVER, folder)) {
-            Served.assertWhole(TAKEOVER, server);
-            assertEquals("3.4.0", Http.json(Http.get(server.clientUrl().resolve("/version")))
+        try (ProcessMember server = Released.start(TAKEOVER, folder)) {
+            ServedState.assertMatchesRecording(TAKEOVER, server);
+            assertEquals("3.4.0",
+                    HttpRequests.json(HttpRequests.get(server.clientUrl().resolve("/version")))
                     .get("etcdcluster").getAsString());
         }
         String database = "etcd-original/member/snap/db";
@@ -134,15 +137,15 @@ class ReleasedFeaturesIT {
     @Test
     void limitsTimesAndAuditRecordsAreKept() throws Exception {
         JsonObject recorded = Released.json(LIMITS);
-        try (Member server = Released.start(LIMITS, folder)) {
+        try (ProcessMember server = Released.start(LIMITS, folder)) {
             URI url = server.clientUrl();
             assertEquals(recorded.get("limits"), report(url, "limits").get("limits"));
             assertEquals(recorded.get("records"), report(url, "audit").get("records"));
             assertEquals(recorded.get("spans"), report(url, "revision-times").get("spans"));
 
-            assertEquals(429, access(url, "", "range", "k0001"));
+            assertEquals(429, statusOfKeyCall(url, "", "range", "k0001"));
             report(url, "lift-all-limits");
-            Served.assertWhole(LIMITS, server);
+            ServedState.assertMatchesRecording(LIMITS, server);
         }
     }
 
@@ -150,19 +153,20 @@ class ReleasedFeaturesIT {
     @Tag("long")
     @Test
     void memberClearsTheAlarmThatItHasRaised() throws Exception {
-        try (Member server = Released.start(NOSPACE, folder)) {
-            assertEquals(429, access(server.clientUrl(), "", "put", "key"));
+        try (ProcessMember server = Released.start(NOSPACE, folder)) {
+            assertEquals(429, statusOfKeyCall(server.clientUrl(), "", "put", "key"));
             server.stop();
             server.start("--auto-compaction-mode=space");
             Await.until("the alarm is cleared", () -> server.status().getErrorsCount() == 0);
-            assertEquals(200, access(server.clientUrl(), "", "put", "key"));
+            assertEquals(200, statusOfKeyCall(server.clientUrl(), "", "put", "key"));
         }
     }
 
     private static JsonObject report(URI url, String call) throws Exception {
-        HttpResponse<String> response = Http.post(url.resolve("/kvd/" + call), "", Map.of());
+        HttpResponse<String> response =
+                HttpRequests.post(url.resolve("/kvd/" + call), "", Map.of());
         assertEquals(200, response.statusCode(), response.body());
-        return Http.json(response);
+        return HttpRequests.json(response);
     }
 
     static List<String> exports() {
@@ -173,14 +177,14 @@ class ReleasedFeaturesIT {
     @MethodSource("exports")
     void exportIsImported(String release) throws IOException {
         String name = "export/" + release;
-        try (Member server = Member.kvd(folder.resolve("data")).start()) {
-            Image.BUILT.kvsh().succeed("--endpoints", server.clientUrl(),
+        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data")).start()) {
+            LinkedImage.BUILT.kvsh().succeed("--endpoints", server.clientUrl(),
                     "import", Released.file(name + ".jsonl"));
 
-            var keys = Served.keys(server.rpc());
+            var keys = ServedState.keys(server.rpc());
             assertEquals(new Gson().fromJson(Released.json(name), Map.class),
-                    keys.stream().map(Served.Row::of).collect(Collectors.toMap(
-                            Served.Row::key, row -> Objects.toString(row.value(), ""))));
+                    keys.stream().map(ServedState.Row::of).collect(Collectors.toMap(
+                            ServedState.Row::key, row -> Objects.toString(row.value(), ""))));
             assertEquals(List.of("/app/lock"), keys.stream().filter(key -> key.getLease() != 0)
                     .map(key -> key.getKey().toStringUtf8()).toList());
         }

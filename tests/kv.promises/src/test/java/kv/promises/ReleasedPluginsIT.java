@@ -8,8 +8,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +26,7 @@ class ReleasedPluginsIT {
 
     @Test
     void anOldStoragePluginServes() throws IOException {
-        try (Member server = Member.kvd(folder.resolve("data"))
+        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data"))
                 .with("--plugin-dir=" + install("a178949"), "--storage-engine=filetree")) {
             server.start().rpc().put("key", "value");
             server.stop();
@@ -53,16 +53,17 @@ class ReleasedPluginsIT {
         Path plugins = install(release);
         Files.copy(Released.onClassPath("pcollections"), plugins.resolve("journal/library.jar"));
         String ports = "registry.folder=" + folder.resolve("ports");
-        try (Member server = Member.kvd(folder.resolve("data"))) {
+        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data"))) {
             server.with("--plugin-dir", plugins, "--plugin-option", ports,
                     "--storage-engine=journal",
                     "--listen-client-urls", server.clientUrl() + ",registry://m1").start();
-            assertEquals("OK\n", Image.BUILT.kvsh()
-                    .set("ETCD_PLUGIN_DIR", plugins).set("ETCD_PLUGIN_OPTION", ports)
+            assertEquals("OK\n", LinkedImage.BUILT.kvsh()
+                    .withEnv("ETCD_PLUGIN_DIR", plugins).withEnv("ETCD_PLUGIN_OPTION", ports)
                     .succeed("--endpoints=registry://m1", "--dial-timeout=30s",
                             "--command-timeout=30s", "put", "key", "hello"));
             assertEquals("GET /echo/there\nanswer=42",
-                    Http.get(server.clientUrl().resolve("/echo/there?answer=42")).body().strip());
+                    HttpRequests.get(server.clientUrl().resolve("/echo/there?answer=42")).body()
+                            .strip());
 
             server.stop();
             server.start();

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +47,7 @@ class ReleasedSurfaceIT {
     @ParameterizedTest
     @ValueSource(strings = {"flags", "former-flags", "unset-flags", "join-flags"})
     void flagsAreAccepted(String list) throws IOException {
-        Command kvd = Image.BUILT.kvd().with(recorded(list), "--version");
+        ExternalCommand kvd = LinkedImage.BUILT.kvd().with(recorded(list), "--version");
 
         kvd.succeed();
         assertEquals(2, kvd.run("--no-flag-at-all").exitCode());
@@ -61,7 +61,7 @@ class ReleasedSurfaceIT {
         Map<String, String> environment = variables(list);
         String file = Files.createFile(folder.resolve("file")).toString();
         environment.put("ETCD_DATA_DIR", file);
-        Outcome start = Image.BUILT.kvd().set(environment).run();
+        CommandResult start = LinkedImage.BUILT.kvd().withEnv(environment).run();
         assertEquals(1, start.exitCode(), start.output());
         List<String> unused = environment.keySet().stream().sorted()
                 .filter(name -> !start.output().contains("\"variable-name\":\"" + name + '"'))
@@ -85,7 +85,7 @@ class ReleasedSurfaceIT {
         List<String> variables = recorded("kvsh-variables");
         Map<String, String> environment = variables.stream().map(line -> line.split("="))
                 .collect(Collectors.toMap(words -> words[0], words -> words[1]));
-        String output = Image.BUILT.kvsh().set(environment).run("version").output();
+        String output = LinkedImage.BUILT.kvsh().withEnv(environment).run("version").output();
         // Lists are printed in brackets.
         List<String> used = output.replaceAll("[\\[\\]]", "").lines().toList();
         assertEquals(List.of(), variables.stream().filter(line -> !used.contains(line)).toList(),
@@ -94,7 +94,7 @@ class ReleasedSurfaceIT {
 
     @Test
     void pathsAndMetricsAreServed(@TempDir Path folder) throws Exception {
-        try (Member server = Member.kvd(folder.resolve("data")).start(
+        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data")).start(
                 "--listen-metrics-urls", ANY_PORT, "--listen-admin-urls", ANY_PORT,
                 "--enable-v2", "--enable-pprof")) {
             server.rpc().put("key", "value");
@@ -136,7 +136,7 @@ class ReleasedSurfaceIT {
     @ValueSource(strings = {"version", "-h", "completion bash", "completion zsh",
         "completion fish", "completion powershell", "check --help", "plugins --help"})
     void commandsWithoutOptionsSucceed(String command) throws IOException {
-        Image.BUILT.kvd().succeed(List.of(command.split(" ")));
+        LinkedImage.BUILT.kvd().succeed(List.of(command.split(" ")));
     }
 
     private static SortedSet<String> commands(String list) throws IOException {

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +28,8 @@ class ReleasedVerdictIT {
 
     @Test
     void verdictsAndEventsAreKept() throws Exception {
-        try (Member trusted = member("trusted"); Member contradicted = member("contradicted")) {
+        try (ProcessMember trusted = member("trusted");
+                ProcessMember contradicted = member("contradicted")) {
             trusted.launch();
             contradicted.start();
             trusted.awaitReady();
@@ -41,17 +42,17 @@ class ReleasedVerdictIT {
         }
     }
 
-    private static void assertHasEvents(Member member, String name) throws Exception {
+    private static void assertHasEvents(ProcessMember member, String name) throws Exception {
         List<JsonElement> events = report(member, "events").getAsJsonArray("events").asList();
         List<JsonElement> recorded = Released.json(RECORD + name).getAsJsonArray("events").asList();
         assertTrue(!recorded.isEmpty() && events.containsAll(recorded), name + " has " + events);
     }
 
-    private Member member(String name) throws IOException {
+    private ProcessMember member(String name) throws IOException {
         return Released.clusterMember(RECORD + name, folder);
     }
 
-    private static JsonObject report(Member member, String call) throws Exception {
-        return Http.json(Http.get(member.clientUrl().resolve("/kvd/" + call)));
+    private static JsonObject report(ProcessMember member, String call) throws Exception {
+        return HttpRequests.json(HttpRequests.get(member.clientUrl().resolve("/kvd/" + call)));
     }
 }

@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 
 /// Asks the programs of an image for their options, paths and metrics. Stateless.
 final class Surface {
@@ -38,8 +38,8 @@ final class Surface {
     }
 
     /// Returns a line `type name{labels}` for each metric.
-    static SortedSet<String> metrics(Member server) throws Exception {
-        String text = Http.get(server.clientUrl().resolve("/metrics")).body();
+    static SortedSet<String> metrics(ProcessMember server) throws Exception {
+        String text = HttpRequests.get(server.clientUrl().resolve("/metrics")).body();
         Map<String, String> types = new HashMap<>();
         SortedSet<String> found = new TreeSet<>();
         for (String line : text.lines().toList()) {
@@ -66,12 +66,12 @@ final class Surface {
     /// response's status.
     ///
     /// @param asked recorded lines of the same form
-    static SortedSet<String> paths(Member server, List<String> asked) throws Exception {
+    static SortedSet<String> paths(ProcessMember server, List<String> asked) throws Exception {
         SortedSet<String> found = new TreeSet<>();
         for (String line : asked) {
             String[] words = line.split(" ");
             URI listener = server.process().listeners(words[0]).getFirst();
-            int status = Http.get(listener.resolve(words[1])).statusCode();
+            int status = HttpRequests.get(listener.resolve(words[1])).statusCode();
             found.add(words[0] + " " + words[1] + " " + status);
         }
         return found;
@@ -79,8 +79,9 @@ final class Surface {
 
     /// Returns a line `method path` for each call of the console's API, and a line
     /// `method path parameter` for each of its parameters.
-    static SortedSet<String> consoleCalls(Member server) throws Exception {
-        JsonObject paths = Http.json(Http.get(server.consoleUrl().resolve("/api/v1/openapi.json")))
+    static SortedSet<String> consoleCalls(ProcessMember server) throws Exception {
+        JsonObject paths = HttpRequests.json(
+                HttpRequests.get(server.consoleUrl().resolve("/api/v1/openapi.json")))
                 .getAsJsonObject("paths");
         SortedSet<String> found = new TreeSet<>();
         for (String path : paths.keySet()) {
@@ -129,7 +130,7 @@ final class Surface {
 
     /// Returns the options of `kvsh` itself, and the names and aliases of its commands.
     static SortedSet<String> shellWords() throws IOException {
-        String help = Image.BUILT.kvsh().run("--help").output();
+        String help = LinkedImage.BUILT.kvsh().run("--help").output();
         Stream<String> commands = COMMAND.matcher(help).results()
                 .flatMap(names -> Arrays.stream(names.group(1).split(", ")));
         return Stream.concat(options(help), commands)
@@ -143,7 +144,8 @@ final class Surface {
             Map<String, String> environment) throws IOException {
         String questions = commands.stream().map(command -> command + " --help\n")
                 .collect(Collectors.joining());
-        String answers = Image.BUILT.kvsh().set(environment).reading(questions).run().output();
+        String answers =
+                LinkedImage.BUILT.kvsh().withEnv(environment).withInput(questions).run().output();
         SortedSet<String> found = new TreeSet<>();
         for (String help : answers.split("Usage: kvsh ")) {
             commands.stream().filter(command -> help.startsWith(command + " "))
@@ -158,7 +160,7 @@ final class Surface {
         SortedSet<String> found = new TreeSet<>();
         for (String command : commands) {
             List<String> words = Arrays.asList((command + " --help").split(" "));
-            addOptions(found, command, Image.BUILT.kvd().run(words).output());
+            addOptions(found, command, LinkedImage.BUILT.kvd().run(words).output());
         }
         return found;
     }

@@ -3,20 +3,20 @@ package kv.junit.inside;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import kv.junit.bridge.Server;
-import kv.junit.bridge.Servers;
+import kv.junit.bridge.ServerHandle;
+import kv.junit.bridge.ServerLauncher;
 import kv.plugin.transport.memory.MemoryNetwork;
 import kv.server.Kvd;
 import kv.transport.tls.file.OwnCertificate;
 
 /// Servers whose peers talk over one network in memory. Any thread.
-public final class MemoryServers implements Servers {
+public final class MemoryServers implements ServerLauncher {
 
     private final MemoryNetwork network = new MemoryNetwork();
 
     @Override
-    public Server start(String name, List<String> arguments) {
-        return new KvdServer(
+    public ServerHandle start(String name, List<String> arguments) {
+        return new KvdServerHandle(
                 Kvd.builder().transport(network.transport(name)).arguments(arguments).start());
     }
 

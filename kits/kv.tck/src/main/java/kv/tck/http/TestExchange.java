@@ -18,16 +18,16 @@ import kv.api.spi.http.HttpExchange;
 /// respond from any thread.
 public class TestExchange implements HttpExchange {
 
-    private static final long LIMIT_S = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final String method;
     private final String path;
     private final Map<String, List<String>> query = new LinkedHashMap<>();
     private final Map<String, String> requestHeaders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final byte[] body;
-    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
-    private final CompletableFuture<Void> begun = new CompletableFuture<>();
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final ByteArrayOutputStream responseBody = new ByteArrayOutputStream();
+    private final CompletableFuture<Void> headersSent = new CompletableFuture<>();
+    private final CompletableFuture<Void> responseEnded = new CompletableFuture<>();
     private volatile int status;
     private volatile Map<String, String> headers = Map.of();
 
@@ -61,7 +61,7 @@ public class TestExchange implements HttpExchange {
     }
 
     /// Adds a header to the request, unless its value is empty.
-    public TestExchange with(String header, String value) {
+    public TestExchange withHeader(String header, String value) {
         if (!value.isEmpty()) {
             requestHeaders.put(header, value);
         }
@@ -69,18 +69,18 @@ public class TestExchange implements HttpExchange {
     }
 
     private static void await(CompletableFuture<Void> event) {
-        event.orTimeout(LIMIT_S, TimeUnit.SECONDS).join();
+        event.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     /// Waits for the response's headers.
-    public TestExchange begun() {
-        await(begun);
+    public TestExchange awaitHeaders() {
+        await(headersSent);
         return this;
     }
 
     /// Waits for the end of the response.
-    public TestExchange ended() {
-        await(ended);
+    public TestExchange awaitEnd() {
+        await(responseEnded);
         return this;
     }
 
@@ -96,12 +96,12 @@ public class TestExchange implements HttpExchange {
 
     /// The part of the response body that was sent so far.
     public byte[] bytes() {
-        return sent.toByteArray();
+        return responseBody.toByteArray();
     }
 
     /// The [#bytes()] as text.
     public String text() {
-        return sent.toString(StandardCharsets.UTF_8);
+        return responseBody.toString(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -152,16 +152,16 @@ public class TestExchange implements HttpExchange {
     public HttpBody stream(int newStatus, Map<String, String> newHeaders) {
         status = newStatus;
         headers = newHeaders;
-        begun.complete(null);
+        headersSent.complete(null);
         return new HttpBody() {
             @Override
             public void write(byte[] piece) {
-                sent.writeBytes(piece);
+                responseBody.writeBytes(piece);
             }
 
             @Override
             public void end() {
-                ended.complete(null);
+                responseEnded.complete(null);
             }
         };
     }

@@ -38,7 +38,7 @@ public interface HttpExchange {
     /// token in the header `Authorization`, with or without `Bearer`, or else the client's
     /// certificate. The call is cancelled if the client disconnects. Make it on [#loop()].
     default CallContext caller() {
-        return ExchangeCaller.of(this);
+        return HttpCallContext.of(this);
     }
 
     /// The event loop that owns the connection.

@@ -23,18 +23,19 @@ public final class MemoryBudget {
     /// memory anyway, and most calls then touch no shared state.
     public static final int FREE_BYTES = 4 << 10;
 
-    private static final int SMALL_BYTES = 64 << 10;
+    private static final int MAX_SMALL_BYTES = 64 << 10;
 
     private final long limitBytes;
-    private final AtomicLong used = new AtomicLong();
+    private final AtomicLong heldBytes = new AtomicLong();
     /// The waiting reservations of each client, in round-robin order. This object's lock guards
     /// them and `smallBytes`.
-    private final SequencedMap<Object, SequencedSet<Reservation>> turns = new LinkedHashMap<>();
+    private final SequencedMap<Object, SequencedSet<Reservation>> waitingByClient =
+            new LinkedHashMap<>();
     private long smallBytes;
     /// The callbacks of granted reservations that the current thread still has to run; null outside
     /// of `grantWaiting`.
-    private final ThreadLocal<Queue<Runnable>> due = new ThreadLocal<>();
-    private volatile int waiting;
+    private final ThreadLocal<Queue<Runnable>> pendingCallbacks = new ThreadLocal<>();
+    private volatile int waitingCount;
 
     /// @param limitBytes the most bytes that all consumers together may hold
     public MemoryBudget(long limitBytes) {
@@ -48,34 +49,35 @@ public final class MemoryBudget {
 
     /// The bytes that all consumers hold now. May exceed the limit.
     public long usedBytes() {
-        return used.get();
+        return heldBytes.get();
     }
 
     /// The number of reservations that wait.
     public int waiting() {
-        return waiting;
+        return waitingCount;
     }
 
     /// Whether memory is scarce: a reservation is waiting, or the limit is exceeded.
     public boolean scarce() {
-        return waiting > 0 || used.get() > limitBytes;
+        return waitingCount > 0 || heldBytes.get() > limitBytes;
     }
 
     /// Whether usage is more than 50% above the limit. Then even small reservations wait.
     public boolean overdrawn() {
-        return overdraws(0);
+        return wouldOverdraw(0);
     }
 
-    private boolean overdraws(long more) {
-        return used.get() + more - limitBytes > limitBytes / 2;
+    private boolean wouldOverdraw(long more) {
+        return heldBytes.get() + more - limitBytes > limitBytes / 2;
     }
 
     /// Takes bytes from the budget if they fit within the limit.
     ///
     /// @return false if they do not fit; nothing is counted then
     public boolean tryTake(long bytes) {
-        for (long before = used.get(); bytes <= limitBytes - before; before = used.get()) {
-            if (used.compareAndSet(before, before + bytes)) {
+        for (long before = heldBytes.get(); bytes <= limitBytes - before;
+                before = heldBytes.get()) {
+            if (heldBytes.compareAndSet(before, before + bytes)) {
                 return true;
             }
         }
@@ -85,13 +87,13 @@ public final class MemoryBudget {
     /// Takes bytes from the budget even beyond the limit, for memory that is already allocated or
     /// cannot be refused.
     public void take(long bytes) {
-        used.addAndGet(bytes);
+        heldBytes.addAndGet(bytes);
     }
 
     /// Gives bytes back to the budget, and grants waiting reservations that now fit.
     public void release(long bytes) {
-        used.addAndGet(-bytes);
-        grant();
+        heldBytes.addAndGet(-bytes);
+        grantWaiting();
     }
 
     /// Creates a reservation that holds nothing yet.
@@ -105,14 +107,15 @@ public final class MemoryBudget {
     /// Grants the waiting reservations that now fit. A callback may release memory and so grant
     /// another reservation. The second callback then runs after the first, not nested in it,
     /// because thousands of cancelled calls would overflow the stack.
-    private void grant() {
-        if (waiting == 0) {
+    private void grantWaiting() {
+        if (waitingCount == 0) {
             return;
         }
-        Queue<Runnable> outer = due.get();
+        Queue<Runnable> outer = pendingCallbacks.get();
         Queue<Runnable> granted = outer == null ? new ArrayDeque<>() : outer;
         synchronized (this) {
-            while (!turns.isEmpty() && turns.firstEntry().getValue().getFirst().takeTurn(granted)) {
+            while (!waitingByClient.isEmpty()
+                    && waitingByClient.firstEntry().getValue().getFirst().tryGrant(granted)) {
                 continue;
             }
         }
@@ -122,13 +125,13 @@ public final class MemoryBudget {
     }
 
     private void runAll(Queue<Runnable> granted) {
-        due.set(granted);
+        pendingCallbacks.set(granted);
         try {
             while (!granted.isEmpty()) {
                 granted.remove().run();
             }
         } finally {
-            due.remove();
+            pendingCallbacks.remove();
         }
     }
 
@@ -157,8 +160,8 @@ public final class MemoryBudget {
         public boolean tryGrow(long sizeBytes) {
             long size = Math.min(sizeBytes, limitBytes);
             synchronized (MemoryBudget.this) {
-                boolean hasTurn = waiting == 0 || bytes > 0 && !small;
-                return size <= bytes || holdSmall(size) || hasTurn && holdLarge(size);
+                boolean hasTurn = waitingCount == 0 || bytes > 0 && !small;
+                return size <= bytes || tryHoldSmall(size) || hasTurn && tryHoldLarge(size);
             }
         }
 
@@ -167,7 +170,7 @@ public final class MemoryBudget {
         public boolean overdraw(long sizeBytes) {
             long size = Math.min(sizeBytes, limitBytes);
             synchronized (MemoryBudget.this) {
-                return size <= bytes || !overdraws(size - bytes) && hold(size, false);
+                return size <= bytes || !wouldOverdraw(size - bytes) && hold(size, false);
             }
         }
 
@@ -182,10 +185,10 @@ public final class MemoryBudget {
                 hold(0, false);
                 wantedBytes = Math.min(sizeBytes, limitBytes);
                 whenGranted = () -> runOn(loop, granted);
-                turns.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(this);
-                waiting++;
+                waitingByClient.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(this);
+                waitingCount++;
             }
-            grant();
+            grantWaiting();
         }
 
         private void runOn(Executor loop, Runnable granted) {
@@ -202,7 +205,7 @@ public final class MemoryBudget {
             synchronized (MemoryBudget.this) {
                 hold(Math.min(sizeBytes, limitBytes), small && sizeBytes <= bytes);
             }
-            grant();
+            grantWaiting();
         }
 
         /// Removes this reservation from the queue of waiting reservations.
@@ -214,7 +217,7 @@ public final class MemoryBudget {
             synchronized (MemoryBudget.this) {
                 waited = leaveQueue();
             }
-            grant();
+            grantWaiting();
             return waited;
         }
 
@@ -225,18 +228,18 @@ public final class MemoryBudget {
                 leaveQueue();
                 hold(0, false);
             }
-            grant();
+            grantWaiting();
         }
 
-        private boolean takeTurn(Queue<Runnable> granted) {
-            if (!holdLarge(wantedBytes) && !holdSmall(wantedBytes)) {
+        private boolean tryGrant(Queue<Runnable> granted) {
+            if (!tryHoldLarge(wantedBytes) && !tryHoldSmall(wantedBytes)) {
                 return false;
             }
             granted.add(whenGranted);
             leaveQueue();
-            SequencedSet<Reservation> further = turns.get(client);
+            SequencedSet<Reservation> further = waitingByClient.get(client);
             if (further != null) {
-                turns.putLast(client, further);
+                waitingByClient.putLast(client, further);
             }
             return true;
         }
@@ -246,23 +249,23 @@ public final class MemoryBudget {
                 return false;
             }
             whenGranted = null;
-            waiting--;
-            SequencedSet<Reservation> ofClient = turns.get(client);
+            waitingCount--;
+            SequencedSet<Reservation> ofClient = waitingByClient.get(client);
             ofClient.remove(this);
             if (ofClient.isEmpty()) {
-                turns.remove(client);
+                waitingByClient.remove(client);
             }
             return true;
         }
 
-        private boolean holdSmall(long size) {
+        private boolean tryHoldSmall(long size) {
             long others = smallBytes - (small ? bytes : 0);
-            return size <= SMALL_BYTES && others + size <= limitBytes / 8 && !overdrawn()
+            return size <= MAX_SMALL_BYTES && others + size <= limitBytes / 8 && !overdrawn()
                     && hold(size, true);
         }
 
-        private boolean holdLarge(long size) {
-            long others = used.get() - smallBytes - (small ? 0 : bytes);
+        private boolean tryHoldLarge(long size) {
+            long others = heldBytes.get() - smallBytes - (small ? 0 : bytes);
             return (size <= limitBytes - limitBytes / 8 - others || others <= limitBytes / 4)
                     && hold(size, false);
         }
@@ -270,7 +273,7 @@ public final class MemoryBudget {
         /// Sets the bytes that this reservation holds. Always returns true, for use in conditions.
         private boolean hold(long size, boolean asSmall) {
             smallBytes += (asSmall ? size : 0) - (small ? bytes : 0);
-            used.addAndGet(size - bytes);
+            heldBytes.addAndGet(size - bytes);
             small = asSmall;
             bytes = size;
             return true;

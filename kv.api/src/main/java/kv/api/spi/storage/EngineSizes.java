@@ -24,12 +24,14 @@ public final class EngineSizes {
     /// @throws StorageException if a value is no size
     public static StorageOptions apply(StorageOptions options) {
         Map<String, String> others = new LinkedHashMap<>(options.settings());
-        long cacheBytes = take(others, CACHE_SIZE, options.cacheBytes());
-        long writeBufferBytes = take(others, WRITE_BUFFER_SIZE, options.writeBufferBytes());
+        long cacheBytes = removeSizeSetting(others, CACHE_SIZE, options.cacheBytes());
+        long writeBufferBytes =
+                removeSizeSetting(others, WRITE_BUFFER_SIZE, options.writeBufferBytes());
         return new StorageOptions(cacheBytes, writeBufferBytes, others);
     }
 
-    private static long take(Map<String, String> settings, String name, long plannedBytes) {
+    private static long removeSizeSetting(Map<String, String> settings, String name,
+            long plannedBytes) {
         String text = settings.remove(name);
         long bytes = text == null ? plannedBytes : SizeText.parse(text).orElse(0);
         if (text != null && bytes < MIN_BYTES) {

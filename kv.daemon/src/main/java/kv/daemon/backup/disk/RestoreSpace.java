@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.text.SizeText;
-import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.DamagedPiece;
 import kv.member.backup.archive.EngineSize;
-import kv.member.backup.archive.Header;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.PieceHeader;
 
 /// The disk space that a restore needs, and the space that was free before it began. The need is
 /// a low estimate, so that no restore is refused on a disk on which the member could run.
@@ -26,17 +26,19 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     /// The inputs for estimating the disk space of a restore.
     ///
     /// @param snapshot the snapshot from which the restore starts
-    /// @param end the piece with the last restored entry, which may be the snapshot
+    /// @param lastPiece the piece with the last restored entry, which may be the snapshot
     /// @param engine the name of the storage engine to restore into
     /// @param writesFile whether the restore writes a snapshot file beside the engine's files
-    public record Plan(Piece snapshot, Piece end, String engine, boolean writesFile) {
+    public record Plan(BackupPiece snapshot, BackupPiece lastPiece, String engine,
+            boolean writesFile) {
     }
 
     /// Estimates the needed space from the sizes in the backup, and measures the free space.
     /// Blocks.
     ///
     /// @param destination the directory or the file that the restore creates
-    public static RestoreSpace of(Archive archive, Plan plan, Path destination) throws IOException {
+    public static RestoreSpace of(BackupArchive archive, Plan plan, Path destination)
+            throws IOException {
         Path existing = destination.toAbsolutePath();
         while (!Files.isDirectory(existing)) {
             existing = existing.getParent();
@@ -48,25 +50,26 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
                 existing, measured ? neededBytes(archive, plan) : 0, disk.getUsableSpace());
     }
 
-    private static long neededBytes(Archive archive, Plan plan) throws IOException {
-        Optional<Header> snapshot = header(archive, plan.snapshot());
+    private static long neededBytes(BackupArchive archive, Plan plan) throws IOException {
+        Optional<PieceHeader> snapshot = header(archive, plan.snapshot());
         Optional<Long> recorded = inUseBytes(snapshot, plan.engine());
         // Without a recorded size, assume that the engine compresses as well as the backup.
         long first = recorded.isPresent() ? recorded.get() : archive.storedBytes(plan.snapshot());
-        long last = inUseBytes(header(archive, plan.end()), plan.engine()).orElse(first);
+        long last = inUseBytes(header(archive, plan.lastPiece()), plan.engine()).orElse(first);
         // A snapshot file is uncompressed. Scale its size down if the data has shrunk since the
         // backup's snapshot.
-        double fileBytes = plan.writesFile() ? snapshot.map(Header::sizeBytes).orElse(0L)
+        double fileBytes = plan.writesFile() ? snapshot.map(PieceHeader::sizeBytes).orElse(0L)
                 * Math.min(1, (last + 1.0) / (first + 1)) : 0;
         return Math.max(first, last + (long) fileBytes);
     }
 
-    private static Optional<Long> inUseBytes(Optional<Header> header, String engine) {
-        return header.map(read -> read.origin().size()).filter(size -> size.engine().equals(engine))
-                .map(EngineSize::inUseBytes);
+    private static Optional<Long> inUseBytes(Optional<PieceHeader> header, String engine) {
+        return header.map(read -> read.origin().engineSize())
+                .filter(size -> size.engine().equals(engine)).map(EngineSize::inUseBytes);
     }
 
-    private static Optional<Header> header(Archive archive, Piece piece) throws IOException {
+    private static Optional<PieceHeader> header(BackupArchive archive, BackupPiece piece)
+            throws IOException {
         try {
             return Optional.of(archive.header(piece));
         } catch (DamagedPiece _) {
@@ -84,7 +87,8 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
 
     /// The message for the operator, if a restore has failed because the estimate was too low.
     public Optional<String> explain(Exception failure) {
-        return Shortage.in(failure).filter(Shortage.SPACE::equals).map(_ -> "a disk is full ("
+        return ResourceShortage.in(failure).filter(ResourceShortage.SPACE::equals)
+                .map(_ -> "a disk is full ("
                 + failure.getMessage() + "). Before the restore, " + SizeText.of(freeBytes)
                 + " were free in " + directory + "." + nextStep(freeBytes));
     }

@@ -12,20 +12,20 @@ public final class ProgressLines {
     private static final long STEP_BYTES = 64L << 20;
 
     private final PrintStream err;
-    private final String done;
-    private long shownBytes;
+    private final String linePrefix;
+    private long lastPrintedBytes;
     private long addedBytes;
 
-    /// @param done the beginning of each line, such as `saved`
-    public ProgressLines(PrintStream err, String done) {
+    /// @param linePrefix the beginning of each line, such as `saved`
+    public ProgressLines(PrintStream err, String linePrefix) {
         this.err = err;
-        this.done = done;
+        this.linePrefix = linePrefix;
     }
 
     /// Adds to the processed bytes, and prints a line after every 64 MiB.
     public void add(long bytes) {
         addedBytes += bytes;
-        reached(addedBytes);
+        onProgress(addedBytes);
     }
 
     /// Returns a stream that counts the byte arrays written through it as progress.
@@ -40,18 +40,18 @@ public final class ProgressLines {
     }
 
     /// Takes the bytes processed so far of an unknown total, and prints a line after every 64 MiB.
-    public void reached(long bytes) {
-        if (bytes - shownBytes >= STEP_BYTES) {
-            shownBytes = bytes;
-            err.println(done + " " + SizeText.of(bytes));
+    public void onProgress(long bytes) {
+        if (bytes - lastPrintedBytes >= STEP_BYTES) {
+            lastPrintedBytes = bytes;
+            err.println(linePrefix + " " + SizeText.of(bytes));
         }
     }
 
     /// Takes the bytes processed so far and their total, and prints a line after every 64 MiB.
-    public void reached(long bytes, long totalBytes) {
-        if (bytes - shownBytes >= STEP_BYTES) {
-            shownBytes = bytes;
-            err.println(done + " " + SizeText.of(bytes) + " of " + SizeText.of(totalBytes));
+    public void onProgress(long bytes, long totalBytes) {
+        if (bytes - lastPrintedBytes >= STEP_BYTES) {
+            lastPrintedBytes = bytes;
+            err.println(linePrefix + " " + SizeText.of(bytes) + " of " + SizeText.of(totalBytes));
         }
     }
 }

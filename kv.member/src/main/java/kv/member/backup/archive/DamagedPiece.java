@@ -13,7 +13,7 @@ public final class DamagedPiece extends IOException {
         super(message);
     }
 
-    DamagedPiece(Piece piece, String problem) {
+    DamagedPiece(BackupPiece piece, String problem) {
         super(piece.name() + " " + problem);
     }
 
@@ -26,13 +26,13 @@ public final class DamagedPiece extends IOException {
         return getCause() instanceof UnreadableObject;
     }
 
-    static DamagedPiece missing(History history, long first, long last) {
+    static DamagedPiece missing(BackupHistory history, long first, long last) {
         return new DamagedPiece("the entries " + first + " to " + last + " of history "
                 + history.id() + " are missing");
     }
 
     /// Converts an exception of a decoder.
-    static DamagedPiece of(Piece piece, Exception cause) {
+    static DamagedPiece of(BackupPiece piece, Exception cause) {
         return cause instanceof DamagedPiece damaged ? damaged
                 : new DamagedPiece(piece, "is damaged: " + cause.getMessage());
     }

@@ -6,14 +6,14 @@ import kv.store.wal.EncodedEntry;
 /// A piece of the log with its content.
 ///
 /// @param moments the newest moment before the piece's entries, and then those among them
-/// @param previous the [Fingerprint] before the first of `entries`
+/// @param previousFingerprint the [LogFingerprint] before the first of `entries`
 /// @param entries consecutive, up to the piece's last; none in the piece of an idle cluster
-public record LogPiece(Piece piece, Origin origin, List<Moment> moments, long previous,
-        List<EncodedEntry> entries) {
+public record LogPiece(BackupPiece piece, PieceOrigin origin, List<BackupMoment> moments,
+        long previousFingerprint, List<EncodedEntry> entries) {
 
     /// The fingerprint after one of the entries, or before the first.
     long fingerprintAt(long index) {
-        return Fingerprint.after(previous, entries.subList(0, countUpTo(index)));
+        return LogFingerprint.after(previousFingerprint, entries.subList(0, countUpTo(index)));
     }
 
     /// The same piece without the entries up to an index.
@@ -23,6 +23,6 @@ public record LogPiece(Piece piece, Origin origin, List<Moment> moments, long pr
     }
 
     private int countUpTo(long index) {
-        return entries.size() - (int) (piece.last() - index);
+        return entries.size() - (int) (piece.lastIndex() - index);
     }
 }

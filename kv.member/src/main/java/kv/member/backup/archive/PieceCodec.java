@@ -39,8 +39,9 @@ final class PieceCodec {
     /// Writes the header.
     ///
     /// @return the stream for the content; closing it ends the piece and closes `out`
-    static OutputStream begin(Piece piece, Header header, OutputStream out) throws IOException {
-        byte[] json = HeaderJson.encode(piece, header).getBytes(UTF_8);
+    static OutputStream writeHeader(BackupPiece piece, PieceHeader header, OutputStream out)
+            throws IOException {
+        byte[] json = PieceHeaderJson.encode(piece, header).getBytes(UTF_8);
         out.write(littleEndian(new byte[FRAME_HEAD_BYTES + Integer.BYTES + json.length])
                 .putInt(SKIPPABLE_FRAME).putInt(Integer.BYTES + json.length)
                 .putInt(checksum(json)).put(json).array());
@@ -51,8 +52,8 @@ final class PieceCodec {
     }
 
     /// Reads the header, and no more.
-    static Header header(Piece piece, InputStream in) throws IOException {
-        ByteBuffer head = littleEndian(exactly(piece, in, FRAME_HEAD_BYTES + Integer.BYTES));
+    static PieceHeader readHeader(BackupPiece piece, InputStream in) throws IOException {
+        ByteBuffer head = littleEndian(readExactly(piece, in, FRAME_HEAD_BYTES + Integer.BYTES));
         if (head.getInt() != SKIPPABLE_FRAME) {
             throw new DamagedPiece(piece, "does not begin like a piece of a backup; if it is"
                     + " encrypted, give the key file");
@@ -61,15 +62,15 @@ final class PieceCodec {
         if (length < 0 || length > MAX_HEADER_BYTES) {
             throw new DamagedPiece(piece, "has a header of an impossible length");
         }
-        byte[] json = exactly(piece, in, length);
+        byte[] json = readExactly(piece, in, length);
         if (head.getInt() != checksum(json)) {
             throw new DamagedPiece(piece, "has a header with a wrong checksum");
         }
-        return HeaderJson.decode(piece, new String(json, UTF_8));
+        return PieceHeaderJson.decode(piece, new String(json, UTF_8));
     }
 
     /// Opens the content after the header. Each block is checked before it is read.
-    static InputStream content(InputStream in) throws IOException {
+    static InputStream openContent(InputStream in) throws IOException {
         return new LZ4FrameInputStream(in, LZ4Factory.safeInstance().safeDecompressor(),
                 XXHashFactory.safeInstance().hash32());
     }
@@ -94,10 +95,10 @@ final class PieceCodec {
         coded.flush();
     }
 
-    static List<EncodedEntry> readEntries(Piece piece, InputStream in) throws IOException {
+    static List<EncodedEntry> readEntries(BackupPiece piece, InputStream in) throws IOException {
         CodedInputStream coded = CodedInputStream.newInstance(in);
         List<EncodedEntry> entries = new ArrayList<>();
-        for (long index = piece.first(); index <= piece.last(); index++) {
+        for (long index = piece.firstIndex(); index <= piece.lastIndex(); index++) {
             long term = coded.readUInt64();
             int type = coded.readUInt32();
             if (term <= 0 || type < 0 || type >= EntryKind.values().length) {
@@ -111,7 +112,8 @@ final class PieceCodec {
         return entries;
     }
 
-    private static byte[] exactly(Piece piece, InputStream in, int length) throws IOException {
+    private static byte[] readExactly(BackupPiece piece, InputStream in, int length)
+            throws IOException {
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {
             throw new DamagedPiece(piece, "ends within its header");

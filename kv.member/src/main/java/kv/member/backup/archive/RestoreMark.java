@@ -16,7 +16,7 @@ import kv.store.file.StoreFile;
 /// its data comes from.
 ///
 /// @param index the last restored entry of the history
-public record RestoreMark(String history, long index) {
+public record RestoreMark(String historyId, long index) {
 
     private static final int MAX_BYTES = 256;
     private static final Pattern CONTENT = Pattern.compile("([\\w-]+) (\\d{1,18})\n");
@@ -39,7 +39,7 @@ public record RestoreMark(String history, long index) {
     public void write(FileAccess files, Path dataDirectory) throws IOException {
         Path path = DataDirectory.restoreMark(dataDirectory);
         try (StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
-            file.write(StandardCharsets.UTF_8.encode(history + " " + index + "\n"), 0);
+            file.write(StandardCharsets.UTF_8.encode(historyId + " " + index + "\n"), 0);
             file.syncAll();
         }
         files.syncDirectory(path.getParent());

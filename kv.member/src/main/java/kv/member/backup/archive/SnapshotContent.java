@@ -30,9 +30,9 @@ final class SnapshotContent {
         out.write(sha256.digest());
     }
 
-    static void read(Piece piece, long sizeBytes, InputStream stored, OutputStream out)
+    static void read(BackupPiece piece, long sizeBytes, InputStream stored, OutputStream out)
             throws IOException {
-        InputStream content = PieceCodec.content(new Source(stored));
+        InputStream content = PieceCodec.openContent(new UncheckedTargetStream(stored));
         MessageDigest sha256 = SnapshotTrailer.digest();
         byte[] part = new byte[PART_BYTES];
         for (long left = sizeBytes - SnapshotTrailer.SIZE; left > 0; left -= PART_BYTES) {
@@ -50,7 +50,7 @@ final class SnapshotContent {
         out.write(trailer);
     }
 
-    private static int fill(Piece piece, InputStream content, byte[] part, int length)
+    private static int fill(BackupPiece piece, InputStream content, byte[] part, int length)
             throws IOException {
         try {
             return content.readNBytes(part, 0, length);
@@ -63,9 +63,9 @@ final class SnapshotContent {
 
     /// Wraps I/O errors of the target as unchecked, to tell them from the decompressor's own
     /// exceptions, which mean damage.
-    private static final class Source extends FilterInputStream {
+    private static final class UncheckedTargetStream extends FilterInputStream {
 
-        Source(InputStream stored) {
+        UncheckedTargetStream(InputStream stored) {
             super(stored);
         }
 

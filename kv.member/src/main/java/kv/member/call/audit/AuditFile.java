@@ -23,38 +23,38 @@ import kv.member.log.StandardStream;
 /// and is open only during a write, so it may be moved or deleted at any time. A [NamedPipe] and a
 /// [StandardStream] stay open.
 public final class AuditFile implements AuditSink {
-    private static final int FILES = 5;
+    private static final int FILE_COUNT = 5;
     private static final int WRITE_CHARS = 16 << 10;
 
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
     private final NamedPipe pipe;
-    private final Optional<OutputStream> standard;
+    private final Optional<OutputStream> standardStream;
     /// False until a write has succeeded: a crash or a full disk may have cut the last line.
-    private boolean wholeLines;
+    private boolean lastLineComplete;
 
     /// @param maxBytes the size of this file and its predecessors together
     public AuditFile(Path file, long maxBytes, InstantSource clock) {
         this.file = file;
-        this.rotation = new LogRotation(maxBytes / FILES, 0, FILES - 1, false, false);
+        this.rotation = new LogRotation(maxBytes / FILE_COUNT, 0, FILE_COUNT - 1, false, false);
         this.clock = clock;
         pipe = new NamedPipe(file);
-        standard = StandardStream.at(file);
+        standardStream = StandardStream.at(file);
     }
 
     @Override
     public void write(List<AuditRecord> records) throws IOException {
-        if (standard.isPresent() || NamedPipe.isAt(file)) {
-            write(records, "", standard.orElse(pipe));
+        if (standardStream.isPresent() || NamedPipe.isAt(file)) {
+            write(records, "", standardStream.orElse(pipe));
             return;
         }
-        String start = wholeLines || endsWithLine() ? "" : "\n";
-        wholeLines = false;
+        String start = lastLineComplete || endsWithLine() ? "" : "\n";
+        lastLineComplete = false;
         try (var out = new RotatingFile(file, rotation, clock, false)) {
             write(records, start, out);
         }
-        wholeLines = true;
+        lastLineComplete = true;
     }
 
     private static void write(List<AuditRecord> records, String start, OutputStream out)

@@ -28,16 +28,16 @@ public final class AuditSearch {
     private static final long WAIT_MS = 500;
     /// The JSON text before a record's revision. No string value can contain it, because its quotes
     /// would be escaped.
-    private static final String REVISION = "\"revision\":";
+    private static final String REVISION_FIELD = "\"revision\":";
 
     /// The revisions to search for; null to match all records.
     private final NavigableSet<Long> revisions;
     private final List<AuditReport.Line> found = new ArrayList<>();
-    private int roomRecords;
-    private int roomChars = MAX_CHARS;
+    private int remainingRecords;
+    private int remainingChars = MAX_CHARS;
 
     private AuditSearch(AuditQuery query) {
-        roomRecords =
+        remainingRecords =
                 query.limit() == null ? DEFAULT_RECORDS : Math.clamp(query.limit(), 0, MAX_RECORDS);
         revisions = query.revisions() == null ? null : new TreeSet<>(query.revisions());
     }
@@ -58,14 +58,14 @@ public final class AuditSearch {
         } catch (IOException e) {
             throw new KvException(StatusCode.DATA_LOSS, "kvd: cannot read the audit file: " + e);
         }
-        return new AuditReport(queue.lost(), search.found);
+        return new AuditReport(queue.lostCount(), search.found);
     }
 
     private void readAll(Path current) throws IOException {
         List<Path> files = new ArrayList<>(RotatingFile.full(current));
         files.addFirst(current);
         for (Path file : files) {
-            if (roomRecords == 0 || Files.isRegularFile(file) && !read(file)) {
+            if (remainingRecords == 0 || Files.isRegularFile(file) && !read(file)) {
                 return;
             }
         }
@@ -82,11 +82,11 @@ public final class AuditSearch {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 long revision = revision(line);
                 highest = Math.max(highest, revision);
-                if (wanted(line, revision)) {
+                if (isWanted(line, revision)) {
                     newest.addFirst(line);
                     chars += line.length();
                 }
-                while (newest.size() > roomRecords || chars > roomChars) {
+                while (newest.size() > remainingRecords || chars > remainingChars) {
                     chars -= newest.removeLast().length();
                     full = true;
                 }
@@ -96,16 +96,16 @@ public final class AuditSearch {
         return !full && (revisions == null || highest == 0 || revisions.floor(highest) != null);
     }
 
-    private boolean wanted(String line, long revision) {
+    private boolean isWanted(String line, long revision) {
         return line.endsWith("\"}") && (revisions == null
                 || revisions.contains(revision) && !line.contains("\"changed\":0,"));
     }
 
     /// The revision in a line, without parsing all of it; 0 if it has none.
     private static long revision(String line) {
-        int at = line.lastIndexOf(REVISION);
+        int at = line.lastIndexOf(REVISION_FIELD);
         long revision = 0;
-        for (int digit = at + REVISION.length(); at >= 0 && digit < line.length()
+        for (int digit = at + REVISION_FIELD.length(); at >= 0 && digit < line.length()
                 && Character.isDigit(line.charAt(digit)); digit++) {
             revision = 10 * revision + Character.digit(line.charAt(digit), 10);
         }
@@ -116,8 +116,8 @@ public final class AuditSearch {
         ReportJson.readLine(line, AuditReport.Line.class).filter(record -> record.time() != null)
                 .ifPresent(record -> {
                     found.add(record);
-                    roomRecords--;
-                    roomChars -= line.length();
+                    remainingRecords--;
+                    remainingChars -= line.length();
                 });
     }
 }

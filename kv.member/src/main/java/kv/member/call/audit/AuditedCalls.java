@@ -33,7 +33,7 @@ import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
 
 /// Decides which requests are audited, and which of their fields. A field appears in a record only
-/// if it is named here or in [Effect], so a new field cannot leak a secret. Stateless.
+/// if it is named here or in [CallEffect], so a new field cannot leak a secret. Stateless.
 final class AuditedCalls {
     private AuditedCalls() {
     }
@@ -90,11 +90,11 @@ final class AuditedCalls {
                             + member(alarm.getMemberID());
             case DefragmentRequest _, SnapshotRequest _, AuthEnableRequest _,
                     AuthDisableRequest _ -> "";
-            default -> aboutUsers(request);
+            default -> authDetail(request);
         });
     }
 
-    private static String aboutUsers(MessageLite request) {
+    private static String authDetail(MessageLite request) {
         return switch (request) {
             case AuthUserAddRequest add -> "user=" + add.getName();
             case AuthUserDeleteRequest delete -> "user=" + delete.getName();

@@ -10,18 +10,20 @@ import kv.member.log.OutputQueue;
 
 /// Adapts an audit sink to be the output of an `OutputQueue`.
 ///
-/// @param notes creates the record that reports to the sink how many records it has missed
-record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> notes)
+/// @param lossRecordFactory creates the record that reports to the sink how many records it has
+///     missed
+record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> lossRecordFactory)
         implements OutputQueue.Output<AuditRecord> {
     private static final Log LOG = Log.of(SinkOutput.class);
-    private static final int RECORD_BYTES = 200;
+    private static final int RECORD_OVERHEAD_BYTES = 200;
 
     /// About how much memory a record takes in a queue.
     static long sizeBytes(AuditRecord record) {
-        long sizeBytes = RECORD_BYTES + record.user().length() + record.forwardedFor().length()
-                + record.detail().length() + record.result().length();
+        long sizeBytes =
+                RECORD_OVERHEAD_BYTES + record.user().length() + record.forwardedFor().length()
+                        + record.detail().length() + record.result().length();
         for (AuditRecord.Keys keys : record.keys()) {
-            sizeBytes += RECORD_BYTES / 2 + keys.key().length() + keys.end().length();
+            sizeBytes += RECORD_OVERHEAD_BYTES / 2 + keys.key().length() + keys.end().length();
         }
         return sizeBytes;
     }
@@ -33,11 +35,11 @@ record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> notes)
 
     @Override
     public AuditRecord lossNote(long records) {
-        return notes.apply(records);
+        return lossRecordFactory.apply(records);
     }
 
     @Override
-    public void failed(Throwable failure) {
+    public void onFailure(Throwable failure) {
         LOG.warn("audit records are being lost; requests are still served",
                 "sink", name, "error", failure,
                 "next-step", "free space for the audit file, or check the plugin");

@@ -16,8 +16,8 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.limit.Allowance.Spared;
-import kv.member.call.traffic.Source;
+import kv.member.call.limit.LimitAllowance.ReserveKind;
+import kv.member.call.traffic.TrafficSource;
 import kv.member.loop.Clock;
 import kv.member.loop.TokenBucket;
 import kv.store.auth.AuthState;
@@ -28,25 +28,25 @@ public final class ClientLimits {
 
     /// The key that `endpoint health` reads.
     private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
-    private static final int MAX_HOSTS = 1_024;
-    private static final int MAX_RENEWING = 1_024;
-    private static final String RENEWAL = "etcdserverpb.Lease/LeaseKeepAlive";
+    private static final int MAX_CACHED_HOSTS = 1_024;
+    private static final int MAX_RENEWING_PEERS = 1_024;
+    private static final String KEEP_ALIVE_METHOD = "etcdserverpb.Lease/LeaseKeepAlive";
 
     private final Clock clock;
     private final Supplier<AuthState> accounts;
-    /// Caches the results of [Subject#host(String)], which is too slow for each call and watch
+    /// Caches the results of [LimitSubject#host(String)], which is too slow for each call and watch
     /// event.
-    private final Map<String, String> hosts = new ConcurrentHashMap<>();
+    private final Map<String, String> normalizedHosts = new ConcurrentHashMap<>();
     /// The connections under a limit that have lately asked to renew a lease.
-    private final Set<String> renewing = ConcurrentHashMap.newKeySet();
-    private volatile Map<String, Allowance> users = Map.of();
-    private volatile Map<String, Allowance> addresses = Map.of();
+    private final Set<String> renewingPeers = ConcurrentHashMap.newKeySet();
+    private volatile Map<String, LimitAllowance> users = Map.of();
+    private volatile Map<String, LimitAllowance> addresses = Map.of();
     /// The refusals of limits that were replaced or lifted, so that the metric never falls. Guarded
     /// by this object's lock.
     private long refusalsOfFormerLimits;
 
     /// The properties of a call on which rate limits depend.
-    public interface Use {
+    public interface LimitedCall {
 
         /// The caller's name; empty without a valid login, and while authentication is off.
         String user();
@@ -71,33 +71,35 @@ public final class ClientLimits {
     }
 
     /// Creates an allowance that is full now.
-    Allowance allow(Limit limit) {
-        return new Allowance(limit, clock.nowNs());
+    LimitAllowance newAllowance(RateLimit limit) {
+        return new LimitAllowance(limit, clock.nowNs());
     }
 
     /// Replaces all limits.
-    synchronized void use(Collection<Allowance> all) {
-        long refusals = refusals();
-        users = byName(all, Subject.Kind.USER);
-        addresses = byName(all, Subject.Kind.ADDRESS);
-        refusalsOfFormerLimits += Math.max(0, refusals - refusals());
+    synchronized void use(Collection<LimitAllowance> all) {
+        long refusals = refusalCount();
+        users = byName(all, LimitSubject.Kind.USER);
+        addresses = byName(all, LimitSubject.Kind.ADDRESS);
+        refusalsOfFormerLimits += Math.max(0, refusals - refusalCount());
     }
 
-    private synchronized long refusals() {
+    private synchronized long refusalCount() {
         return refusalsOfFormerLimits + Stream.of(users, addresses)
-                .flatMap(byName -> byName.values().stream()).mapToLong(Allowance::refused).sum();
+                .flatMap(byName -> byName.values().stream())
+                .mapToLong(LimitAllowance::refusalCount).sum();
     }
 
     /// Registers the metrics.
-    public void export(MetricRegistry metrics) {
+    public void registerMetrics(MetricRegistry metrics) {
         metrics.gauge("kvd_client_limits", "The users and addresses that have a limit.", Map.of(),
                 () -> users.size() + addresses.size());
         metrics.counter("kvd_client_limit_refusals_total",
                 "Calls that were refused for the limit of their user or address.", Map.of(),
-                this::refusals);
+                this::refusalCount);
     }
 
-    private static Map<String, Allowance> byName(Collection<Allowance> all, Subject.Kind kind) {
+    private static Map<String, LimitAllowance> byName(Collection<LimitAllowance> all,
+            LimitSubject.Kind kind) {
         return all.stream().filter(one -> one.limit().subject().kind() == kind).collect(
                 Collectors.toUnmodifiableMap(one -> one.limit().subject().name(), one -> one));
     }
@@ -105,7 +107,7 @@ public final class ClientLimits {
     /// Checks a unary call, or the opening of a stream.
     ///
     /// @throws kv.api.KvException if the caller has used up a limit
-    public void admit(Use call) {
+    public void admit(LimitedCall call) {
         count(call, call.request(), true);
     }
 
@@ -113,22 +115,22 @@ public final class ClientLimits {
     /// any other refusal would end the stream.
     ///
     /// @throws kv.api.KvException to refuse the watcher
-    public void received(Use call, MessageLite request) {
+    public void onStreamRequest(LimitedCall call, MessageLite request) {
         count(call, request, request instanceof WatchRequest watch && watch.hasCreateRequest());
     }
 
-    private void count(Use call, MessageLite request, boolean mayRefuse) {
-        Allowance user = ofUser(call);
-        Allowance address = ofAddress(call.address());
+    private void count(LimitedCall call, MessageLite request, boolean mayRefuse) {
+        LimitAllowance user = userAllowance(call);
+        LimitAllowance address = addressAllowance(call.address());
         if (user == null && address == null) {
             return;
         }
-        if (exempt(call)) {
+        if (isExempt(call)) {
             noteRenewal(call);
             return;
         }
         long nowNs = clock.nowNs();
-        Spared kind = spared(call);
+        ReserveKind kind = reserveKind(call);
         if (kind != null && (user == null || user.reserve(kind, nowNs).tryUse(nowNs))
                 && (address == null || address.reserve(kind, nowNs).tryUse(nowNs))) {
             return;
@@ -144,30 +146,30 @@ public final class ClientLimits {
 
     /// Remembers a connection that renews leases. Clearing the full set does little harm: a renewal
     /// whose token has expired adds its connection again, just before the login.
-    private void noteRenewal(Use call) {
-        if (call.method().equals(RENEWAL)) {
-            if (renewing.size() >= MAX_RENEWING) {
-                renewing.clear();
+    private void noteRenewal(LimitedCall call) {
+        if (call.method().equals(KEEP_ALIVE_METHOD)) {
+            if (renewingPeers.size() >= MAX_RENEWING_PEERS) {
+                renewingPeers.clear();
             }
-            renewing.add(call.peer());
+            renewingPeers.add(call.peer());
         }
     }
 
     /// Counts a response.
-    public void sent(Use call, long bytes) {
-        Allowance user = ofUser(call);
-        Allowance address = ofAddress(call.address());
-        if ((user != null || address != null) && !exempt(call) && spared(call) == null) {
+    public void onResponse(LimitedCall call, long bytes) {
+        LimitAllowance user = userAllowance(call);
+        LimitAllowance address = addressAllowance(call.address());
+        if ((user != null || address != null) && !isExempt(call) && reserveKind(call) == null) {
             use(user, address, 0, bytes);
         }
     }
 
     /// Whether the caller's byte limit is used up, so that the events of its stream must wait.
-    public boolean outOfBytes(Use call) {
-        Allowance user = ofUser(call);
-        Allowance address = ofAddress(call.address());
-        return (user != null && user.outOfBytes(clock.nowNs())
-                || address != null && address.outOfBytes(clock.nowNs())) && !exempt(call);
+    public boolean isOutOfBytes(LimitedCall call) {
+        LimitAllowance user = userAllowance(call);
+        LimitAllowance address = addressAllowance(call.address());
+        return (user != null && user.isOutOfBytes(clock.nowNs())
+                || address != null && address.isOutOfBytes(clock.nowNs())) && !isExempt(call);
     }
 
     /// Admits the expensive password check of a call under `/kvd/`, according to the limit of the
@@ -177,47 +179,47 @@ public final class ClientLimits {
     /// @return the action that refunds the attempt; to be run if the password is right
     /// @throws kv.api.KvException if the sender has sent too many wrong passwords
     public Runnable admitPassword(String peer) {
-        Allowance address = ofAddress(Source.host(peer));
+        LimitAllowance address = addressAllowance(TrafficSource.host(peer));
         if (address != null) {
             long nowNs = clock.nowNs();
-            TokenBucket reserve = address.reserve(Spared.Call.LOCAL_PASSWORD, nowNs);
+            TokenBucket reserve = address.reserve(ReserveKind.Call.LOCAL_PASSWORD, nowNs);
             if (reserve.tryUse(nowNs)) {
                 return () -> reserve.use(-1, clock.nowNs());
             }
             address.check(nowNs);
-            address.use(1, 0, nowNs);
+            address.consume(1, 0, nowNs);
         }
         return () -> { };
     }
 
-    private void use(Allowance user, Allowance address, int requests, long bytes) {
+    private void use(LimitAllowance user, LimitAllowance address, int requests, long bytes) {
         long nowNs = clock.nowNs();
         if (user != null) {
-            user.use(requests, bytes, nowNs);
+            user.consume(requests, bytes, nowNs);
         }
         if (address != null) {
-            address.use(requests, bytes, nowNs);
+            address.consume(requests, bytes, nowNs);
         }
     }
 
-    private Allowance ofUser(Use call) {
+    private LimitAllowance userAllowance(LimitedCall call) {
         return users.isEmpty() ? null : users.get(call.user());
     }
 
-    private Allowance ofAddress(String address) {
+    private LimitAllowance addressAllowance(String address) {
         return addresses.isEmpty() ? null
                 : addresses.get(address.startsWith("[") ? host(address) : address);
     }
 
     /// The canonical form of an IPv6 address, cached so that it is parsed only for its first call.
     String host(String address) {
-        String host = hosts.get(address);
+        String host = normalizedHosts.get(address);
         if (host == null) {
-            if (hosts.size() >= MAX_HOSTS) {
-                hosts.clear();
+            if (normalizedHosts.size() >= MAX_CACHED_HOSTS) {
+                normalizedHosts.clear();
             }
-            host = Subject.host(address);
-            hosts.put(address, host);
+            host = LimitSubject.host(address);
+            normalizedHosts.put(address, host);
         }
         return host;
     }
@@ -227,24 +229,24 @@ public final class ClientLimits {
     /// time.
     ///
     /// @return null for all other calls
-    private Spared spared(Use call) {
+    private ReserveKind reserveKind(LimitedCall call) {
         return switch (call.request()) {
-            case AlarmRequest _ -> Spared.Call.ALARM;
-            case AuthenticateRequest login -> new Spared.Login(
+            case AlarmRequest _ -> ReserveKind.Call.ALARM;
+            case AuthenticateRequest login -> new ReserveKind.Login(
                     accounts.get().account(login.getName()).isPresent() ? login.getName() : "",
-                    renewing.contains(call.peer()));
+                    renewingPeers.contains(call.peer()));
             case null, default -> null;
         };
     }
 
     /// Whether a call is never limited: a limit must not let leases expire, or make a member look
     /// dead.
-    private boolean exempt(Use call) {
+    private boolean isExempt(LimitedCall call) {
         return switch (call.request()) {
             case StatusRequest _, MemberListRequest _ -> true;
             case RangeRequest range ->
                     range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
-            case null, default -> call.method().equals(RENEWAL)
+            case null, default -> call.method().equals(KEEP_ALIVE_METHOD)
                     || call.method().startsWith("grpc.health.");
         };
     }

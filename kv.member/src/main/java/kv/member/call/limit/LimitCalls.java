@@ -23,19 +23,19 @@ public final class LimitCalls {
     private static final int MAX_LIMITS = 1_000;
 
     private final LimitFile file;
-    private final ClientLimits admission;
+    private final ClientLimits clientLimits;
     /// The allowance of each limited user or address. This object's lock guards this field and the
     /// next.
-    private final Map<Subject, Allowance> limits = new LinkedHashMap<>();
+    private final Map<LimitSubject, LimitAllowance> limits = new LinkedHashMap<>();
     /// Why the limits could not be saved; null while the file has the current limits.
-    private String unsaved;
+    private String saveError;
 
     /// Reads the saved limits, and passes them to [ClientLimits].
-    public LimitCalls(FileAccess files, Path path, ClientLimits admission) {
+    public LimitCalls(FileAccess files, Path path, ClientLimits clientLimits) {
         this.file = new LimitFile(files, path);
-        this.admission = admission;
-        file.read().forEach(limit -> limits.put(limit.subject(), admission.allow(limit)));
-        admission.use(limits.values());
+        this.clientLimits = clientLimits;
+        file.read().forEach(limit -> limits.put(limit.subject(), clientLimits.newAllowance(limit)));
+        clientLimits.use(limits.values());
         if (!limits.isEmpty()) {
             LOG.warn("some clients are limited", "limits", limits.size(), "path", path);
         }
@@ -44,8 +44,9 @@ public final class LimitCalls {
     /// The calls under `/kvd/` that list and change limits. Only root may make them.
     public List<LocalCall> calls() {
         return List.of(LocalCall.forRoot("limits", (_, _) -> list()),
-                LocalCall.change("set-limit", (request, _) -> set(Limit.of(read(request)))),
-                LocalCall.change("lift-limit", (request, _) -> lift(Subject.of(read(request)))),
+                LocalCall.change("set-limit", (request, _) -> set(RateLimit.of(read(request)))),
+                LocalCall.change("lift-limit",
+                        (request, _) -> lift(LimitSubject.of(read(request)))),
                 LocalCall.change("lift-all-limits", (_, _) -> liftAll()));
     }
 
@@ -53,36 +54,36 @@ public final class LimitCalls {
         return ReportJson.read(request, LimitRecord.class);
     }
 
-    private synchronized LimitsReport set(Limit limit) {
+    private synchronized LimitsReport set(RateLimit limit) {
         if (limits.size() >= MAX_LIMITS && !limits.containsKey(limit.subject())) {
-            throw Subject.invalid("there are " + MAX_LIMITS + " limits already; lift some");
+            throw LimitSubject.invalid("there are " + MAX_LIMITS + " limits already; lift some");
         }
-        limits.put(limit.subject(), admission.allow(limit));
+        limits.put(limit.subject(), clientLimits.newAllowance(limit));
         LOG.info("set a limit", "limit", ReportJson.tree(limit.toRecord()));
-        return changed();
+        return applyAndSave();
     }
 
-    private synchronized LimitsReport lift(Subject subject) {
+    private synchronized LimitsReport lift(LimitSubject subject) {
         if (limits.remove(subject) != null) {
             LOG.info("lifted a limit", subject.kind().toString(), subject.name());
         }
-        return changed();
+        return applyAndSave();
     }
 
     private synchronized LimitsReport liftAll() {
         LOG.info("lifted all limits", "limits", limits.size());
         limits.clear();
-        return changed();
+        return applyAndSave();
     }
 
-    private LimitsReport changed() {
-        admission.use(limits.values());
+    private LimitsReport applyAndSave() {
+        clientLimits.use(limits.values());
         try {
-            file.write(limits.values().stream().map(Allowance::limit).toList());
-            unsaved = null;
+            file.write(limits.values().stream().map(LimitAllowance::limit).toList());
+            saveError = null;
         } catch (IOException failed) {
-            unsaved = failed.toString();
-            LOG.warn("the limits of clients are not saved", "path", file.path(), "error", unsaved,
+            saveError = failed.toString();
+            LOG.warn("the limits of clients are not saved", "path", file.path(), "error", saveError,
                     "next-step", "repeat the change when the file can be written");
         }
         return list();
@@ -90,7 +91,8 @@ public final class LimitCalls {
 
     private synchronized LimitsReport list() {
         return new LimitsReport(limits.values().stream()
-                .map(allowance -> allowance.limit().toRecord().withRefused(allowance.refused()))
-                .toList(), unsaved);
+                .map(allowance -> allowance.limit().toRecord()
+                        .withRefused(allowance.refusalCount()))
+                .toList(), saveError);
     }
 }

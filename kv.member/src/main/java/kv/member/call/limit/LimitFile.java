@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kv.api.report.LimitRecord;
 import kv.api.report.ReportJson;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.member.log.Log;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
@@ -27,16 +27,16 @@ record LimitFile(FileAccess files, Path path) {
 
     /// Reads the limits. A damaged file yields no limits, because serving without limits is better
     /// than not serving.
-    List<Limit> read() {
+    List<RateLimit> read() {
         if (!files.exists(path)) {
             return List.of();
         }
         try (StoreFile file = files.open(path, OpenMode.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.sizeBytes(), MAX_BYTES));
             file.read(content, 0);
-            return JsonParser.parseString(SavedText.decode(content.array()))
+            return JsonParser.parseString(TextFileReader.decode(content.array()))
                     .getAsJsonArray().asList().stream()
-                    .map(limit -> Limit.of(ReportJson.read(limit, LimitRecord.class))).toList();
+                    .map(limit -> RateLimit.of(ReportJson.read(limit, LimitRecord.class))).toList();
         } catch (IOException | RuntimeException unreadable) {
             LOG.warn("ignoring the unreadable limits of clients", "path", path,
                     "error", unreadable.getMessage(),
@@ -48,7 +48,7 @@ record LimitFile(FileAccess files, Path path) {
     /// Replaces the limits atomically and durably.
     ///
     /// @throws IOException if the file may still have the former limits
-    void write(List<Limit> limits) throws IOException {
+    void write(List<RateLimit> limits) throws IOException {
         Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {
             files.delete(unfinished);
@@ -64,7 +64,7 @@ record LimitFile(FileAccess files, Path path) {
         }
     }
 
-    private void create(Path target, List<Limit> limits) throws IOException {
+    private void create(Path target, List<RateLimit> limits) throws IOException {
         JsonArray all = new JsonArray();
         limits.forEach(limit -> all.add(ReportJson.tree(limit.toRecord())));
         try (StoreFile file = files.open(target, OpenMode.CREATE_NEW)) {

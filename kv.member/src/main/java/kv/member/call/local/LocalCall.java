@@ -11,9 +11,9 @@ import kv.store.schema.MemberRow;
 ///
 /// @param name the path after `/kvd/`
 /// @param rights who may make it while authentication is on
-/// @param changes whether it changes something, so that it must be posted and is audited
+/// @param mutating whether it changes something, so that it must be posted and is audited
 /// @param handler answers it
-public record LocalCall(String name, Rights rights, boolean changes, Handler handler) {
+public record LocalCall(String name, Rights rights, boolean mutating, Handler handler) {
 
     /// Who may make a call.
     public enum Rights { ROOT, USER }

@@ -8,50 +8,51 @@ import kv.api.report.ClientsReport;
 /// and Gries. Not thread-safe.
 ///
 /// When a new name finds the table full, the median weight is subtracted from all, and those with
-/// nothing left are dropped. So no tally is too high, and none lacks more load than [#error]. That
-/// is 0 up to [#CAPACITY] names, and never above 1/64 of all load, also after tables were merged.
+/// nothing left are dropped. So no tally is too high, and none lacks more load than
+/// [#maxLoadError]. That is 0 up to [#CAPACITY] names, and never above 1/64 of all load, also after
+/// tables were merged.
 final class HeavyHitters {
     static final int CAPACITY = 128;
     private static final int SLOT_BITS = 8;
 
-    private final boolean ofPrefixes;
+    private final boolean tracksPrefixes;
     /// The first [#size] tallies are in use. The others are kept for reuse, or are null.
-    private final Tally[] tallies = new Tally[CAPACITY];
+    private final TrafficTally[] tallies = new TrafficTally[CAPACITY];
     /// A hash table with linear probing.
-    private final Tally[] slots = new Tally[1 << SLOT_BITS];
+    private final TrafficTally[] slots = new TrafficTally[1 << SLOT_BITS];
     private final long[] weights = new long[CAPACITY];
     private int size;
-    private long error;
+    private long maxLoadError;
 
-    HeavyHitters(boolean ofPrefixes) {
-        this.ofPrefixes = ofPrefixes;
+    HeavyHitters(boolean tracksPrefixes) {
+        this.tracksPrefixes = tracksPrefixes;
     }
 
-    void add(long id, Tally amount, Source source) {
-        Tally tally = slots[slot(id)];
+    void add(long id, TrafficTally amount, TrafficSource source) {
+        TrafficTally tally = slots[slot(id)];
         (tally == null ? insert(id, source) : tally).add(amount, source);
     }
 
     /// The slot of a name, or the free one where it belongs.
     private int slot(long id) {
         int slot = (int) (id >>> Long.SIZE - SLOT_BITS);
-        while (slots[slot] != null && slots[slot].id != id) {
+        while (slots[slot] != null && slots[slot].nameHash != id) {
             slot = (slot + 1) % slots.length;
         }
         return slot;
     }
 
-    private Tally insert(long id, Source source) {
+    private TrafficTally insert(long id, TrafficSource source) {
         if (size == CAPACITY) {
             dropLighterHalf();
         }
         if (tallies[size] == null) {
-            tallies[size] = new Tally();
+            tallies[size] = new TrafficTally();
         }
-        Tally tally = tallies[size++];
-        tally.reuse(id);
-        if (ofPrefixes) {
-            tally.namePrefix(source);
+        TrafficTally tally = tallies[size++];
+        tally.resetFor(id);
+        if (tracksPrefixes) {
+            tally.setPrefix(source);
         }
         slots[slot(id)] = tally;
         return tally;
@@ -61,38 +62,38 @@ final class HeavyHitters {
         Arrays.setAll(weights, at -> tallies[at].weight);
         Arrays.sort(weights);
         long median = weights[CAPACITY / 2];
-        error += median;
+        maxLoadError += median;
         Arrays.fill(slots, null);
         size = 0;
         for (int at = 0; at < CAPACITY; at++) {
-            Tally tally = tallies[at];
+            TrafficTally tally = tallies[at];
             tally.weight -= median;
             if (tally.weight > 0) {
                 tallies[at] = tallies[size];
                 tallies[size++] = tally;
-                slots[slot(tally.id)] = tally;
+                slots[slot(tally.nameHash)] = tally;
             }
         }
     }
 
     void addAll(HeavyHitters other) {
-        error += other.error;
+        maxLoadError += other.maxLoadError;
         for (int at = 0; at < other.size; at++) {
-            add(other.tallies[at].id, other.tallies[at], other.tallies[at].source());
+            add(other.tallies[at].nameHash, other.tallies[at], other.tallies[at].source());
         }
     }
 
     void clear() {
         Arrays.fill(slots, null);
         size = 0;
-        error = 0;
+        maxLoadError = 0;
     }
 
-    Stream<Tally> tallies() {
+    Stream<TrafficTally> tallies() {
         return Arrays.stream(tallies, 0, size);
     }
 
     ClientsReport.Table report() {
-        return new ClientsReport.Table(error, tallies().map(Tally::report).toList());
+        return new ClientsReport.Table(maxLoadError, tallies().map(TrafficTally::report).toList());
     }
 }

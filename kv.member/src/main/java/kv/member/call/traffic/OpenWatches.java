@@ -18,20 +18,20 @@ import kv.store.watch.WatchStream;
 public final class OpenWatches {
     /// The number of watchers on one event loop above which their prefixes are estimated from a
     /// sample.
-    private static final int MAX_SAMPLE = 20_000;
+    private static final int MAX_SAMPLED_WATCHERS = 20_000;
     private static final long WAIT_MS = 5_000;
 
     /// For each event loop, the head of a circular linked list of its streams, which is confined to
     /// that loop.
-    private final Map<Executor, Link> rings = new ConcurrentHashMap<>();
+    private final Map<Executor, StreamNode> rings = new ConcurrentHashMap<>();
 
-    private static final class Link {
-        private final Source source;
+    private static final class StreamNode {
+        private final TrafficSource source;
         private final WatchStream stream;
-        private Link before = this;
-        private Link after = this;
+        private StreamNode previous = this;
+        private StreamNode next = this;
 
-        Link(Source source, WatchStream stream) {
+        StreamNode(TrafficSource source, WatchStream stream) {
             this.source = source;
             this.stream = stream;
         }
@@ -42,28 +42,28 @@ public final class OpenWatches {
     /// @return the action that removes the stream; must be run on the same loop when the stream has
     ///     ended
     public Runnable add(CallContext call, String user, WatchStream stream) {
-        Link head = rings.computeIfAbsent(call.loop(), _ -> new Link(null, null));
-        var link = new Link(Source.ofKey(user, call.peer(), ByteString.EMPTY), stream);
-        link.before = head;
-        link.after = head.after;
-        head.after.before = link;
-        head.after = link;
+        StreamNode head = rings.computeIfAbsent(call.loop(), _ -> new StreamNode(null, null));
+        var link = new StreamNode(TrafficSource.ofKey(user, call.peer(), ByteString.EMPTY), stream);
+        link.previous = head;
+        link.next = head.next;
+        head.next.previous = link;
+        head.next = link;
         return () -> {
-            link.before.after = link.after;
-            link.after.before = link.before;
+            link.previous.next = link.next;
+            link.next.previous = link.previous;
         };
     }
 
     /// Counts the watchers. Blocks.
     ///
     /// @throws KvException if an event loop is too busy to answer
-    public Counts count() {
-        List<CompletableFuture<Counts>> asked = rings.entrySet().stream()
-                .map(ring -> CompletableFuture.supplyAsync(() -> count(ring.getValue()),
+    public TrafficCounts countWatchers() {
+        List<CompletableFuture<TrafficCounts>> asked = rings.entrySet().stream()
+                .map(ring -> CompletableFuture.supplyAsync(() -> countWatchers(ring.getValue()),
                         ring.getKey()).completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS))
                 .toList();
-        var all = new Counts();
-        for (CompletableFuture<Counts> one : asked) {
+        var all = new TrafficCounts();
+        for (CompletableFuture<TrafficCounts> one : asked) {
             if (one.join() == null) {
                 throw new KvException(StatusCode.UNAVAILABLE, "kvd: an event loop does not answer");
             }
@@ -72,20 +72,20 @@ public final class OpenWatches {
         return all;
     }
 
-    private static Counts count(Link head) {
-        var counts = new Counts();
+    private static TrafficCounts countWatchers(StreamNode head) {
+        var counts = new TrafficCounts();
         int watchers = 0;
-        for (Link link = head.after; link != head; link = link.after) {
+        for (StreamNode link = head.next; link != head; link = link.next) {
             if (link.stream.size() > 0) {
                 counts.addToClient(link.source, link.stream.size());
                 watchers += link.stream.size();
             }
         }
-        int step = Math.ceilDiv(watchers, MAX_SAMPLE);
+        int step = Math.ceilDiv(watchers, MAX_SAMPLED_WATCHERS);
         int skip = 0;
-        for (Link link = head.after; link != head; link = link.after) {
-            Source client = link.source;
-            skip = link.stream.sample(skip, step, keys -> counts.addToPrefix(Source.ofKey(
+        for (StreamNode link = head.next; link != head; link = link.next) {
+            TrafficSource client = link.source;
+            skip = link.stream.sample(skip, step, keys -> counts.addToPrefix(TrafficSource.ofKey(
                     client.user(), client.peer(), UnsafeByteOperations.unsafeWrap(keys.from())),
                     step));
         }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
-import kv.member.cluster.version.Program;
-import kv.member.cluster.version.Programs;
+import kv.member.cluster.version.ReportedProgram;
+import kv.member.cluster.version.ReportedPrograms;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.PeerVersion;
@@ -25,52 +25,53 @@ import kv.transport.peer.PeerVersion;
 public final class MemberSurvey {
 
     private final long selfId;
-    private final Supplier<PeerVersion> own;
+    private final Supplier<PeerVersion> localVersion;
     private final Supplier<Membership> membership;
-    private final Function<List<URI>, CompletableFuture<Optional<Program>>> remote;
+    private final Function<List<URI>, CompletableFuture<Optional<ReportedProgram>>> fetchProgram;
     private final LongUnaryOperator linkedSinceNs;
     private final Map<Long, Response> responses = new ConcurrentHashMap<>();
     /// Whether each member needs etcd's compaction hashes, by member id. Unlike a response, the
     /// value is kept while the member is down.
     private final Map<Long, Boolean> needsHashes = new ConcurrentHashMap<>();
-    private volatile Consumer<Programs> listener = _ -> { };
+    private volatile Consumer<ReportedPrograms> listener = _ -> { };
 
     /// The program that a member has last reported.
     ///
     /// @param linkedSinceNs when the link to the member was established, as of the request
-    private record Response(Program program, long linkedSinceNs) {
+    private record Response(ReportedProgram program, long linkedSinceNs) {
     }
 
-    /// @param own returns the version that this member reports
-    /// @param remote requests the program of the member at some URLs
+    /// @param localVersion returns the version that this member reports
+    /// @param fetchProgram requests the program of the member at some URLs
     /// @param linkedSinceNs returns when the link to a member was established, see
     ///     [PeerLinks#activeSinceNs(long)]
-    public MemberSurvey(long selfId, Supplier<PeerVersion> own, Supplier<Membership> membership,
-            Function<List<URI>, CompletableFuture<Optional<Program>>> remote,
+    public MemberSurvey(long selfId, Supplier<PeerVersion> localVersion,
+            Supplier<Membership> membership,
+            Function<List<URI>, CompletableFuture<Optional<ReportedProgram>>> fetchProgram,
             LongUnaryOperator linkedSinceNs) {
         this.selfId = selfId;
-        this.own = own;
+        this.localVersion = localVersion;
         this.membership = membership;
-        this.remote = remote;
+        this.fetchProgram = fetchProgram;
         this.linkedSinceNs = linkedSinceNs;
     }
 
     /// The version that this member reports, from which the cluster version is determined.
-    public PeerVersion own() {
-        return own.get();
+    public PeerVersion localVersion() {
+        return localVersion.get();
     }
 
     /// Sets the listener that gets the result of each [#ask()]. It is called on any thread.
-    public void onResponses(Consumer<Programs> receiver) {
+    public void setResponseListener(Consumer<ReportedPrograms> receiver) {
         listener = receiver;
     }
 
     /// Asks all other members for their programs. Completes when each has responded or timed out.
-    public CompletableFuture<Programs> ask() {
+    public CompletableFuture<ReportedPrograms> ask() {
         return CompletableFuture.allOf(membership.get().members().stream()
                 .filter(member -> member.id() != selfId).map(this::ask)
                 .toArray(CompletableFuture[]::new)).thenApply(_ -> {
-                    Programs all = programs();
+                    ReportedPrograms all = programs();
                     listener.accept(all);
                     return all;
                 });
@@ -78,70 +79,71 @@ public final class MemberSurvey {
 
     /// Asks all members, and once more if one has not responded. On a busy machine, the first
     /// request of a process can spend all its time on loading classes.
-    public CompletableFuture<Programs> askAgainIfIncomplete() {
+    public CompletableFuture<ReportedPrograms> askAgainIfIncomplete() {
         return ask().thenCompose(
-                first -> first.complete() ? CompletableFuture.completedFuture(first) : ask());
+                first -> first.allResponded() ? CompletableFuture.completedFuture(first) : ask());
     }
 
     /// Asks peers that are not in this member's log yet for their programs, twice if necessary.
     ///
     /// @return the programs of the peers that have responded, as if there were no other members
-    public CompletableFuture<Programs> askNewPeers(List<MemberRow> peers) {
+    public CompletableFuture<ReportedPrograms> askNewPeers(List<MemberRow> peers) {
         return CompletableFuture.allOf(peers.stream().map(peer -> ask(peer).thenCompose(
                 _ -> responses.containsKey(peer.id())
                         ? CompletableFuture.completedFuture(null) : ask(peer)))
                 .toArray(CompletableFuture[]::new))
-                .thenApply(_ -> new Programs(responses.entrySet().stream().collect(
+                .thenApply(_ -> new ReportedPrograms(responses.entrySet().stream().collect(
                         Collectors.toMap(Map.Entry::getKey, one -> one.getValue().program())),
                         true));
     }
 
     private CompletableFuture<Void> ask(MemberRow member) {
         long sinceNs = linkedSinceNs.applyAsLong(member.id());
-        return remote.apply(member.peerUrls().stream().map(URI::create).toList())
+        return fetchProgram.apply(member.peerUrls().stream().map(URI::create).toList())
                 .thenAccept(program -> program.ifPresentOrElse(known -> {
                     responses.put(member.id(), new Response(known, sinceNs));
                     needsHashes.put(member.id(), known.needsHashes());
                 }, () -> responses.remove(member.id())));
     }
 
-    /// Whether another member needs etcd's compaction hashes ([Program#needsHashes()]), by its last
-    /// response. A member that has never responded may need them, unless it has never started, and
-    /// so has no client URLs.
+    /// Whether another member needs etcd's compaction hashes ([ReportedProgram#needsHashes()]), by
+    /// its last response. A member that has never responded may need them, unless it has never
+    /// started, and so has no client URLs.
     public boolean othersNeedHashes() {
         return membership.get().members().stream().anyMatch(member -> member.id() != selfId
                 && needsHashes.getOrDefault(member.id(), !member.clientUrls().isEmpty()));
     }
 
     /// The programs of the members that responded when they were last asked.
-    public Programs programs() {
+    public ReportedPrograms programs() {
         List<MemberRow> members = membership.get().members();
-        Map<Long, Program> known = new HashMap<>();
+        Map<Long, ReportedProgram> known = new HashMap<>();
         for (MemberRow member : members) {
             Response response = responses.get(member.id());
             if (member.id() == selfId) {
-                known.put(selfId, Program.own(own()));
+                known.put(selfId, ReportedProgram.local(localVersion()));
             } else if (response != null) {
                 known.put(member.id(), response.program());
             }
         }
-        return new Programs(known, !members.isEmpty() && known.size() == members.size());
+        return new ReportedPrograms(known, !members.isEmpty() && known.size() == members.size());
     }
 
     /// The etcd version that all members understand: the cluster version or, while there is none,
     /// the lowest version of the members. Empty if neither is known.
-    public Optional<PeerVersion> oldest() {
-        return ClusterVersions.decided(membership.get().version()).or(() -> programs().lowest());
+    public Optional<PeerVersion> oldestVersion() {
+        return ClusterVersions.decided(membership.get().version())
+                .or(() -> programs().lowestVersion());
     }
 
     /// Whether all members run kvd, some run etcd, or that is unknown. A response of kvd counts
     /// only while the link to that member lasts, because a member that has stopped may come back as
     /// etcd.
-    public MemberPrograms kinds() {
+    public MemberPrograms programMix() {
         boolean all = true;
         for (MemberRow member : membership.get().members()) {
             Response response = responses.get(member.id());
-            if (response != null && !response.program().kvd()) {
+            if (response != null && !response.program().isKvd()) {
                 return MemberPrograms.MIXED;
             }
             all &= member.id() == selfId || response != null

@@ -15,8 +15,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import kv.member.cluster.version.Program;
-import kv.member.cluster.version.Release;
+import kv.member.cluster.version.EtcdRelease;
+import kv.member.cluster.version.ReportedProgram;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerVersion;
@@ -30,20 +30,20 @@ public final class RemoteCluster {
     private static final Gson GSON = new Gson();
     /// A field in the response of `/version` on the peer port that only kvd members add.
     public static final String KVD = "kvd";
-    /// The field of that response in which they announce [Program#LEVEL].
+    /// The field of that response in which they announce [ReportedProgram#LEVEL].
     public static final String KVD_LEVEL = "kvdLevel";
-    /// The fields of that response with the two numbers of [Program.Room].
+    /// The fields of that response with the two numbers of [ReportedProgram.Capacity].
     public static final String KVD_DATA_LIMIT = "kvdDataLimit";
     /// See [#KVD_DATA_LIMIT].
     public static final String KVD_DATA_NEEDED = "kvdDataNeeded";
-    /// The fields of that response with the two numbers of [Program#quota()].
+    /// The fields of that response with the two numbers of [ReportedProgram#quota()].
     public static final String KVD_QUOTA = "kvdQuota";
     /// See [#KVD_QUOTA].
     public static final String KVD_QUOTA_USED = "kvdQuotaUsed";
-    /// The field of that response with [Program#releasedRevision()].
+    /// The field of that response with [ReportedProgram#releasedRevision()].
     public static final String KVD_RELEASED_REVISION = "kvdReleasedRevision";
 
-    /// The field of that response with [Program#needsHashes()], which is true without it.
+    /// The field of that response with [ReportedProgram#needsHashes()], which is true without it.
     public static final String KVD_NEEDS_HASHES = "kvdNeedsHashes";
 
     /// The field of that response that is true while a learner is going to have itself promoted.
@@ -72,12 +72,12 @@ public final class RemoteCluster {
     }
 
     /// Requests the program of the member at these URLs.
-    public CompletableFuture<Optional<Program>> program(List<URI> urls) {
+    public CompletableFuture<Optional<ReportedProgram>> program(List<URI> urls) {
         return first(urls, "/version", answer -> program(answer.text()));
     }
 
     /// Reads the response of `/version`.
-    static Optional<Program> program(String response) {
+    static Optional<ReportedProgram> program(String response) {
         try {
             JsonObject json = GSON.fromJson(response, JsonObject.class);
             if (json == null || !json.has("etcdserver")) {
@@ -89,8 +89,8 @@ public final class RemoteCluster {
             OptionalLong released = json.has(KVD_RELEASED_REVISION)
                     ? OptionalLong.of(json.get(KVD_RELEASED_REVISION).getAsLong())
                     : OptionalLong.empty();
-            return Release.parse(json.get("etcdserver").getAsString())
-                    .map(release -> new Program(release, level,
+            return EtcdRelease.parse(json.get("etcdserver").getAsString())
+                    .map(release -> new ReportedProgram(release, level,
                             room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED),
                             room(json, KVD_QUOTA, KVD_QUOTA_USED), released,
                             !json.has(KVD_NEEDS_HASHES)
@@ -101,9 +101,10 @@ public final class RemoteCluster {
         }
     }
 
-    private static Optional<Program.Room> room(JsonObject json, String limit, String needed) {
+    private static Optional<ReportedProgram.Capacity> room(JsonObject json, String limit,
+            String needed) {
         return json.has(limit) && json.has(needed)
-                ? Optional.of(new Program.Room(json.get(limit).getAsLong(),
+                ? Optional.of(new ReportedProgram.Capacity(json.get(limit).getAsLong(),
                         json.get(needed).getAsLong()))
                 : Optional.empty();
     }

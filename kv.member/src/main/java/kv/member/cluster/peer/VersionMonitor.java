@@ -9,8 +9,8 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterVersions;
-import kv.member.cluster.version.Program;
-import kv.member.cluster.version.Programs;
+import kv.member.cluster.version.ReportedProgram;
+import kv.member.cluster.version.ReportedPrograms;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.Proposer;
 import kv.member.log.Log;
@@ -19,7 +19,7 @@ import kv.transport.peer.PeerVersion;
 
 /// Asks the members for their programs every four seconds, and when it gains or loses the lead.
 /// The leader then proposes the cluster version that [ClusterVersions] selects, and every member
-/// updates the [RuleAgreement]. Runs on one thread; responses arrive on others.
+/// updates the [ApplyRulesAgreement]. Runs on one thread; responses arrive on others.
 public final class VersionMonitor implements Loop {
 
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(4);
@@ -28,7 +28,7 @@ public final class VersionMonitor implements Loop {
     private static final Log LOG = Log.of(VersionMonitor.class);
 
     private final MemberSurvey survey;
-    private final RuleAgreement agreement;
+    private final ApplyRulesAgreement agreement;
     private final LongSupplier leadingTerm;
     private final Cluster cluster;
     private final Proposer proposer;
@@ -39,8 +39,8 @@ public final class VersionMonitor implements Loop {
 
     /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
     ///     if there is none
-    public VersionMonitor(MemberSurvey survey, RuleAgreement agreement, LongSupplier leadingTerm,
-            Cluster cluster, Proposer proposer) {
+    public VersionMonitor(MemberSurvey survey, ApplyRulesAgreement agreement,
+            LongSupplier leadingTerm, Cluster cluster, Proposer proposer) {
         this.survey = survey;
         this.agreement = agreement;
         this.leadingTerm = leadingTerm;
@@ -73,7 +73,7 @@ public final class VersionMonitor implements Loop {
     }
 
     /// The agreement on the rules of apply.
-    public RuleAgreement agreement() {
+    public ApplyRulesAgreement agreement() {
         return agreement;
     }
 
@@ -89,11 +89,11 @@ public final class VersionMonitor implements Loop {
         return replayed && survey.othersNeedHashes();
     }
 
-    private void decide(long leading, Programs programs) {
+    private void decide(long leading, ReportedPrograms programs) {
         agreement.update(programs);
         List<Optional<PeerVersion>> versions = cluster.membership().members().stream()
-                .map(member -> Optional.ofNullable(programs.known().get(member.id()))
-                        .map(Program::version))
+                .map(member -> Optional.ofNullable(programs.byMemberId().get(member.id()))
+                        .map(ReportedProgram::version))
                 .toList();
         if (leading != 0) {
             ClusterVersions.next(cluster.membership().version(), cluster.downgrade(), versions)

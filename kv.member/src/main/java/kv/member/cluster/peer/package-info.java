@@ -9,7 +9,8 @@
 /// Messages that violate the protocol are rejected and counted before they reach the core.
 /// Connections follow the membership, which only applied entries change. Entries that are no longer
 /// in memory are read from the log segments for followers that are behind. Requests about leases
-/// and learner promotions go to the leader's peer port, and [LeaderChanges] lets them follow it.
+/// and learner promotions go to the leader's peer port, and [LeaderChangeWaits] lets them follow
+/// it.
 ///
 /// Not here: sockets and frames (kv.transport.peer), and the membership (cluster).
 package kv.member.cluster.peer;

@@ -15,14 +15,14 @@ import kv.raft.Status;
 /// @param connected returns whether a member is connected now
 public record LearnerProgress(Consumer<RaftEvent> raft, LongPredicate connected) {
 
-    private static final long TIMEOUT_S = 2;
+    private static final long TIMEOUT_SECONDS = 2;
 
     /// The response to the call `/kvd/learners`: by the id of each connected learner, the number of
     /// committed entries that it is missing. Empty unless this member leads. Blocks.
     public Map<String, Long> report() {
         var asked = new CompletableFuture<Status>();
         raft.accept(new RaftEvent.Inspect(asked::complete));
-        Status status = asked.orTimeout(TIMEOUT_S, TimeUnit.SECONDS).join();
+        Status status = asked.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         Map<String, Long> lags = new LinkedHashMap<>();
         status.peers().stream().filter(peer -> peer.learner() && connected.test(peer.id()))
                 .forEach(peer -> lags.put(Long.toHexString(peer.id()),

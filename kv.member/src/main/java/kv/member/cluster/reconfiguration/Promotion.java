@@ -11,7 +11,7 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
 import kv.member.cluster.Membership;
-import kv.member.cluster.peer.LeaderChanges;
+import kv.member.cluster.peer.LeaderChangeWaits;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
@@ -38,7 +38,7 @@ public final class Promotion {
     /// @param remote sends it to the leader
     /// @param leaderChanges ends the wait for a leader that was replaced
     /// @param catchUp completes when this member has applied all that is committed
-    public record Forwarding(RemoteCluster remote, LeaderChanges leaderChanges,
+    public record Forwarding(RemoteCluster remote, LeaderChangeWaits leaderChanges,
             Supplier<CompletableFuture<Void>> catchUp) {
     }
 

@@ -18,13 +18,13 @@ import kv.transport.peer.PeerVersion;
 /// none or it has set [#BY_VERSION], on the cluster version.
 ///
 /// @param deviations the deviations from the rules of etcd 3.7.1
-public record ApplyRules(Set<Deviation> deviations) {
+public record ApplyRules(Set<ApplyDeviation> deviations) {
 
     /// The rules of etcd 3.7.1, and of kvd at level 0.
     public static final ApplyRules CURRENT = new ApplyRules(Set.of());
 
     /// The rules of etcd 3.4.23, the release in Debian.
-    public static final ApplyRules ETCD_34 = of(Release.of("3.4.23"));
+    public static final ApplyRules ETCD_34 = of(EtcdRelease.of("3.4.23"));
 
     /// A marker for "the rules of the cluster version": in an entry or a row, the rules of 3.4 have
     /// that meaning. So they end with version 3.4 at all members, whether or not a member has
@@ -32,11 +32,11 @@ public record ApplyRules(Set<Deviation> deviations) {
     public static final ApplyRules BY_VERSION = ETCD_34;
 
     /// The lowest level of kvd that follows deviations.
-    static final int LEVEL = 1;
+    static final int MIN_KVD_LEVEL = 1;
 
     /// The number of the field of `InternalRaftRequest` that sets the rules, far above etcd's field
     /// numbers.
-    private static final int FIELD = 1_000_000;
+    private static final int RULES_FIELD_NUMBER = 1_000_000;
 
     /// Copies the set, so that the record is immutable.
     public ApplyRules {
@@ -44,15 +44,15 @@ public record ApplyRules(Set<Deviation> deviations) {
     }
 
     /// The rules of a release of etcd.
-    static ApplyRules of(Release release) {
-        return new ApplyRules(Stream.of(Deviation.values())
-                .filter(deviation -> deviation.in(release)).collect(Collectors.toSet()));
+    static ApplyRules of(EtcdRelease release) {
+        return new ApplyRules(Stream.of(ApplyDeviation.values())
+                .filter(deviation -> deviation.isPresentIn(release)).collect(Collectors.toSet()));
     }
 
     /// The rules that hold at a cluster version, as long as no entry has set other rules.
     ///
     /// @param clusterVersion empty if there is none
-    public static ApplyRules at(String clusterVersion) {
+    public static ApplyRules forClusterVersion(String clusterVersion) {
         return PeerVersion.parse(clusterVersion).filter(EntryFields.ETCD_34::equals).isPresent()
                 ? ETCD_34 : CURRENT;
     }
@@ -63,7 +63,7 @@ public record ApplyRules(Set<Deviation> deviations) {
     public static ApplyRules decode(String text) {
         try {
             return new ApplyRules(Stream.of(text.split(",")).filter(name -> !name.isEmpty())
-                    .map(Deviation::valueOf).collect(Collectors.toSet()));
+                    .map(ApplyDeviation::valueOf).collect(Collectors.toSet()));
         } catch (IllegalArgumentException unknown) {
             throw new InvariantError("the cluster applies entries by rules that this release does"
                     + " not know: " + text + ". Next: start the release of kvd that the other"
@@ -73,8 +73,8 @@ public record ApplyRules(Set<Deviation> deviations) {
 
     /// The rules that a command sets; empty unless [#command()] has created the command.
     public static Optional<ApplyRules> setBy(InternalRaftRequest command) {
-        return command.getUnknownFields().getField(FIELD).getLengthDelimitedList().stream()
-                .findFirst().map(text -> decode(text.toStringUtf8()));
+        return command.getUnknownFields().getField(RULES_FIELD_NUMBER).getLengthDelimitedList()
+                .stream().findFirst().map(text -> decode(text.toStringUtf8()));
     }
 
     /// Creates the command that sets these rules. For etcd and for kvd at level 0, it is a
@@ -82,7 +82,7 @@ public record ApplyRules(Set<Deviation> deviations) {
     public InternalRaftRequest.Builder command() {
         return InternalRaftRequest.newBuilder()
                 .setLeaseCheckpoint(LeaseCheckpointRequest.getDefaultInstance())
-                .setUnknownFields(UnknownFieldSet.newBuilder().addField(FIELD,
+                .setUnknownFields(UnknownFieldSet.newBuilder().addField(RULES_FIELD_NUMBER,
                         UnknownFieldSet.Field.newBuilder()
                                 .addLengthDelimited(ByteString.copyFromUtf8(encode())).build())
                         .build());
@@ -90,7 +90,8 @@ public record ApplyRules(Set<Deviation> deviations) {
 
     /// The names of the deviations, separated by commas.
     public String encode() {
-        return deviations.stream().sorted().map(Deviation::name).collect(Collectors.joining(","));
+        return deviations.stream().sorted().map(ApplyDeviation::name)
+                .collect(Collectors.joining(","));
     }
 
     /// The value of the row with these rules in the table `cluster`.
@@ -99,14 +100,14 @@ public record ApplyRules(Set<Deviation> deviations) {
     }
 
     /// Whether members follow this deviation.
-    public boolean has(Deviation deviation) {
+    public boolean has(ApplyDeviation deviation) {
         return deviations.contains(deviation);
     }
 
     /// Returns a check of permissions that follows these rules.
     public AccessCheck adapt(AccessCheck access) {
         return deviations.isEmpty() ? access : access.with(new AccessCheck.Scope(
-                !has(Deviation.NESTED_TXN_UNCHECKED), !has(Deviation.TXN_PUT_KEY_ONLY),
-                has(Deviation.ROOT_LEASE_CHECKED)));
+                !has(ApplyDeviation.NESTED_TXN_UNCHECKED), !has(ApplyDeviation.TXN_PUT_KEY_ONLY),
+                has(ApplyDeviation.ROOT_LEASE_CHECKED)));
     }
 }

@@ -1,13 +1,13 @@
 package kv.member.cluster.version;
 
-import static kv.member.cluster.version.Deviation.ALARM_NONE_RAISED;
-import static kv.member.cluster.version.Deviation.EMPTY_PASSWORD_VALID;
-import static kv.member.cluster.version.Deviation.EMPTY_RANGE_GRANTED;
-import static kv.member.cluster.version.Deviation.NESTED_PUT_FREE;
-import static kv.member.cluster.version.Deviation.NESTED_TXN_UNCHECKED;
-import static kv.member.cluster.version.Deviation.ROOT_LEASE_CHECKED;
-import static kv.member.cluster.version.Deviation.TXN_PUT_KEY_ONLY;
-import static kv.member.cluster.version.Deviation.UPDATE_UNMARKS_LEARNER;
+import static kv.member.cluster.version.ApplyDeviation.ALARM_NONE_RAISED;
+import static kv.member.cluster.version.ApplyDeviation.EMPTY_PASSWORD_VALID;
+import static kv.member.cluster.version.ApplyDeviation.EMPTY_RANGE_GRANTED;
+import static kv.member.cluster.version.ApplyDeviation.NESTED_PUT_FREE;
+import static kv.member.cluster.version.ApplyDeviation.NESTED_TXN_UNCHECKED;
+import static kv.member.cluster.version.ApplyDeviation.ROOT_LEASE_CHECKED;
+import static kv.member.cluster.version.ApplyDeviation.TXN_PUT_KEY_ONLY;
+import static kv.member.cluster.version.ApplyDeviation.UPDATE_UNMARKS_LEARNER;
 
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ import kv.api.pb.etcdserverpb.InternalRaftRequestOrBuilder;
 import kv.transport.peer.PeerVersion;
 
 /// The table of all fields of log entries: from which version of etcd on a field is understood,
-/// what becomes of a proposal that older members would misread, and which [Deviation]s concern it.
-/// A test compares it with the messages. Stateless.
+/// what becomes of a proposal that older members would misread, and which [ApplyDeviation]s concern
+/// it. A test compares it with the messages. Stateless.
 public final class EntryFields {
 
     /// The version that understands the fewest fields.
@@ -28,7 +28,7 @@ public final class EntryFields {
 
     private static final PeerVersion ETCD_35 = new PeerVersion(3, 5);
     private static final PeerVersion ETCD_36 = new PeerVersion(3, 6);
-    private static final String COMMAND = "InternalRaftRequest";
+    private static final String COMMAND_MESSAGE = "InternalRaftRequest";
 
     /// What is done with a proposal while a member is too old for one of its fields.
     public enum Fallback {
@@ -45,34 +45,34 @@ public final class EntryFields {
     ///
     /// @param message the name of a message
     /// @param fields names of its fields, separated by spaces
-    /// @param since the first version that understands all their values
-    /// @param misread whether older versions would misread a command because of these fields
-    /// @param what how an error message names such a command
+    /// @param sinceVersion the first version that understands all their values
+    /// @param isMisread whether older versions would misread a command because of these fields
+    /// @param errorSubject how an error message names such a command
     /// @param deviations how older releases apply these fields differently
-    public record Row(String message, String fields, PeerVersion since,
-            Predicate<InternalRaftRequestOrBuilder> misread, Fallback fallback, String what,
-            List<Deviation> deviations) {
+    public record Row(String message, String fields, PeerVersion sinceVersion,
+            Predicate<InternalRaftRequestOrBuilder> isMisread, Fallback fallback,
+            String errorSubject, List<ApplyDeviation> deviations) {
     }
 
     static final List<Row> ROWS = List.of(
-            always(COMMAND, "header ID range put delete_range txn compaction lease_grant"
+            always(COMMAND_MESSAGE, "header ID range put delete_range txn compaction lease_grant"
                     + " lease_revoke alarm auth_enable auth_disable authenticate auth_user_add"
                     + " auth_user_delete auth_user_get auth_user_change_password"
                     + " auth_user_grant_role auth_user_revoke_role auth_user_list auth_role_list"
                     + " auth_role_add auth_role_delete auth_role_get auth_role_grant_permission"
                     + " auth_role_revoke_permission"),
             // An etcd leader does not reset checkpoints, so kvd writes them only among kvd members.
-            always(COMMAND, "lease_checkpoint"),
+            always(COMMAND_MESSAGE, "lease_checkpoint"),
             // 3.4 panics on each of the following commands. A cluster at 3.5 can still go back to
             // 3.4, so etcd 3.5 itself writes the first two in the form of the v2 API.
-            new Row(COMMAND, "cluster_version_set cluster_member_attr_set", ETCD_36,
+            new Row(COMMAND_MESSAGE, "cluster_version_set cluster_member_attr_set", ETCD_36,
                     command -> command.hasClusterVersionSet() || command.hasClusterMemberAttrSet(),
                     Fallback.ALSO_AS_V2, "", List.of()),
-            since(ETCD_35, COMMAND, "auth_status", "a query of the auth status",
+            since(ETCD_35, COMMAND_MESSAGE, "auth_status", "a query of the auth status",
                     InternalRaftRequestOrBuilder::hasAuthStatus),
-            since(ETCD_35, COMMAND, "downgrade_info_set", "a downgrade",
+            since(ETCD_35, COMMAND_MESSAGE, "downgrade_info_set", "a downgrade",
                     InternalRaftRequestOrBuilder::hasDowngradeInfoSet),
-            since(ETCD_36, COMMAND, "downgrade_version_test", "a test of a downgrade",
+            since(ETCD_36, COMMAND_MESSAGE, "downgrade_version_test", "a test of a downgrade",
                     InternalRaftRequestOrBuilder::hasDowngradeVersionTest),
             always("RequestHeader", "ID username auth_revision"),
 
@@ -147,18 +147,20 @@ public final class EntryFields {
             always("ConfChange", "type node_id context id", UPDATE_UNMARKS_LEARNER));
 
     /// For each known etcd version, the rows of the fields that it does not understand.
-    private static final Map<PeerVersion, List<Row>> NEWER = EtcdVersions.ALL.stream()
-            .collect(Collectors.toUnmodifiableMap(version -> version, EntryFields::newerThan));
+    private static final Map<PeerVersion, List<Row>> NEWER_ROWS_BY_VERSION =
+            EtcdVersions.ALL.stream()
+                    .collect(Collectors.toUnmodifiableMap(version -> version,
+                            EntryFields::newerThan));
 
     private EntryFields() {
     }
 
-    private static Row always(String message, String fields, Deviation... deviations) {
+    private static Row always(String message, String fields, ApplyDeviation... deviations) {
         return since(ETCD_34, message, fields, "", _ -> false, deviations);
     }
 
     private static Row since(PeerVersion version, String message, String fields, String what,
-            Predicate<InternalRaftRequestOrBuilder> misread, Deviation... deviations) {
+            Predicate<InternalRaftRequestOrBuilder> misread, ApplyDeviation... deviations) {
         return new Row(
                 message, fields, version, misread, Fallback.REFUSED, what, List.of(deviations));
     }
@@ -170,13 +172,14 @@ public final class EntryFields {
     }
 
     /// Returns the rows of the fields for which a member of this version would misread a command.
-    public static List<Row> misread(InternalRaftRequestOrBuilder command, PeerVersion version) {
-        List<Row> newer = NEWER.containsKey(version) ? NEWER.get(version) : newerThan(version);
+    public static List<Row> misreadRows(InternalRaftRequestOrBuilder command, PeerVersion version) {
+        List<Row> newer = NEWER_ROWS_BY_VERSION.containsKey(version)
+                ? NEWER_ROWS_BY_VERSION.get(version) : newerThan(version);
         return newer.isEmpty() ? newer
-                : newer.stream().filter(row -> row.misread().test(command)).toList();
+                : newer.stream().filter(row -> row.isMisread().test(command)).toList();
     }
 
     private static List<Row> newerThan(PeerVersion version) {
-        return ROWS.stream().filter(row -> row.since().compareTo(version) > 0).toList();
+        return ROWS.stream().filter(row -> row.sinceVersion().compareTo(version) > 0).toList();
     }
 }

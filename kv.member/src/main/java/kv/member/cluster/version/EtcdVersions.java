@@ -9,7 +9,7 @@ public final class EtcdVersions {
 
     /// The versions beside which kvd runs, the oldest first.
     public static final List<PeerVersion> ALL =
-            EtcdReleases.ALL.stream().map(release -> Release.of(release).version()).toList();
+            EtcdReleases.ALL.stream().map(release -> EtcdRelease.of(release).version()).toList();
 
     /// The oldest version beside which kvd runs.
     public static final PeerVersion OLDEST = ALL.getFirst();

@@ -3,11 +3,11 @@
 ///
 /// - [EtcdVersions] are the versions of etcd that kvd knows.
 /// - [EntryFields] is the table of all fields of log entries: from which version of etcd on each is
-///   understood, and in which releases it has a [Deviation].
+///   understood, and in which releases it has a [ApplyDeviation].
 /// - [ApplyRules] are the deviations that the members currently follow. They are replicated state.
-/// - [Program] is what a member runs, and [Programs] what all of them run. This is local knowledge:
-///   it decides about proposals. Only a member that joins beside etcd applies entries by it, see
-///   [kv.member.cluster.StandingRules#assume].
+/// - [ReportedProgram] is what a member runs, and [ReportedPrograms] what all of them run. This is
+///   local knowledge: it decides about proposals. Only a member that joins beside etcd applies
+///   entries by it, see [kv.member.cluster.ActiveApplyRules#assume].
 ///
 /// Read [EntryFields] first.
 ///

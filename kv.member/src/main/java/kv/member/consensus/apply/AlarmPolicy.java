@@ -4,8 +4,8 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 
 /// Which alarms refuse a command. Checked when the command is applied, because an alarm may have
 /// been raised after the proposal. All members have the same alarms, so they reach the same
@@ -28,7 +28,7 @@ enum AlarmPolicy {
         if (alarms.raised(AlarmType.CORRUPT)) {
             throw new KvException(ErrorCode.CORRUPT);
         }
-        boolean free = rules.has(Deviation.NESTED_PUT_FREE) && command.hasTxn()
+        boolean free = rules.has(ApplyDeviation.NESTED_PUT_FREE) && command.hasTxn()
                 && !GrowthCost.putsDirectly(command.getTxn());
         if (alarms.raised(AlarmType.NOSPACE) && growthBytes(command) > 0 && !free) {
             throw new KvException(ErrorCode.NO_SPACE);

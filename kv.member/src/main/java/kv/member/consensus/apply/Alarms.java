@@ -9,8 +9,8 @@ import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.spi.storage.Table;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.store.mvcc.WriteTxn;
 import kv.store.rows.TableRows;
 import kv.store.schema.AlarmRow;
@@ -84,7 +84,7 @@ public final class Alarms {
             case GET -> answer.addAllAlarms(ofKind(request.getAlarmValue()));
             case ACTIVATE -> {
                 if (request.getAlarm() != AlarmType.NONE
-                        || rules.has(Deviation.ALARM_NONE_RAISED)) {
+                        || rules.has(ApplyDeviation.ALARM_NONE_RAISED)) {
                     change(alarm, active.contains(alarm), true, txn);
                     answer.addAlarms(alarm);
                 }

@@ -48,7 +48,7 @@ public final class ApplyLoop implements Loop {
     private final ProposalRegistry registry;
     private final Consumer<RaftEvent> raft;
     private final Wakeup engine;
-    private final EntryQueue committed;
+    private final ApplyQueue committed;
     private final Mailbox<ReadBatch> confirmed;
     private final Mailbox<Runnable> tasks;
     private final PendingResponses responses;
@@ -83,7 +83,7 @@ public final class ApplyLoop implements Loop {
         this.responses = new PendingResponses(parts.meter()::start);
         this.raft = raft;
         this.engine = engine;
-        this.committed = new EntryQueue(wakeup);
+        this.committed = new ApplyQueue(wakeup);
         this.confirmed = new Mailbox<>(wakeup);
         this.tasks = new Mailbox<>(wakeup);
         store.watch().onTimer(wakeup::wake);
@@ -178,7 +178,7 @@ public final class ApplyLoop implements Loop {
         int count = 0;
         while (count < MAX_ENTRIES && !store.batchFull()) {
             Entry entry =
-                    store.compactionFirst() ? committed.pollUnlessGrowing() : committed.poll();
+                    store.compactionFirst() ? committed.pollUnlessAddsData() : committed.poll();
             if (entry == null) {
                 break;
             }

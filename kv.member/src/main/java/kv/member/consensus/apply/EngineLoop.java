@@ -34,7 +34,7 @@ public final class EngineLoop implements Loop {
     private final Wakeup apply;
     private final Mailbox<Runnable> tasks;
     private final EngineMeter meter;
-    private final MeasureSchedule measures = new MeasureSchedule();
+    private final SizeMeasurementSchedule measures = new SizeMeasurementSchedule();
     private Synced synced;
     private long syncDueNs = Long.MAX_VALUE;
     private long targetBytes = Long.MAX_VALUE;
@@ -243,8 +243,8 @@ public final class EngineLoop implements Loop {
     private void measure() {
         long beforeBytes = sizes().totalBytes();
         measured = new Measurement(committer);
-        meter.garbage().measured(engine().garbage());
+        meter.garbage().onMeasurement(engine().garbage());
         // An engine that lacks room continues whenever it gets some.
-        measures.onMeasure(sizes().totalBytes() < beforeBytes || garbage().missingBytes() > 0);
+        measures.onMeasurement(sizes().totalBytes() < beforeBytes || garbage().missingBytes() > 0);
     }
 }

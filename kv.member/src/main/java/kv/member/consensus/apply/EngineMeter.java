@@ -27,7 +27,7 @@ public final class EngineMeter {
     private final Stopwatch commits;
     private final Stopwatch defragmentations;
     private final MetricRegistry.Gauge defragmenting;
-    private final GarbageWatch garbage;
+    private final EngineGarbageMonitor garbage;
     private long compactionNs = NONE;
 
     /// @param commits measures the turns of kvd-engine that have changed the engine
@@ -37,10 +37,10 @@ public final class EngineMeter {
         this.defragmentations = defragmentations;
         defragmenting = metrics.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active"
                 + " on the member. 1 means active, 0 means not.", Map.of());
-        garbage = new GarbageWatch(metrics);
+        garbage = new EngineGarbageMonitor(metrics);
     }
 
-    GarbageWatch garbage() {
+    EngineGarbageMonitor garbage() {
         return garbage;
     }
 

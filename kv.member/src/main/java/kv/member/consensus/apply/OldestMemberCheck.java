@@ -15,8 +15,8 @@ import kv.api.spi.authentication.Identity;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.peer.MemberSurvey;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.member.cluster.version.EntryFields;
 import kv.member.cluster.version.EtcdVersions;
 import kv.member.consensus.command.ProposalCheck;
@@ -28,11 +28,11 @@ import kv.transport.peer.PeerVersion;
 /// Checks that the member with the oldest etcd version understands a proposal, by the table
 /// [EntryFields]. That version counts as 3.4 until it is known. Any thread.
 ///
-/// If a [Deviation] may make the apply loop skip a check, that check is made here before the
+/// If a [ApplyDeviation] may make the apply loop skip a check, that check is made here before the
 /// proposal. So clients of this member get the rules of 3.7 beside any version.
 public final class OldestMemberCheck implements ProposalCheck {
 
-    private static final String NEWEST_TEXT = ClusterVersions.text(EtcdVersions.NEWEST);
+    private static final String NEWEST_VERSION_TEXT = ClusterVersions.text(EtcdVersions.NEWEST);
 
     private final MemberSurvey survey;
     private final Cluster cluster;
@@ -50,23 +50,23 @@ public final class OldestMemberCheck implements ProposalCheck {
 
     @Override
     public void admit(InternalRaftRequest.Builder command) {
-        PeerVersion oldest = oldest(command);
+        PeerVersion oldest = oldestVersion(command);
         boolean older = oldest.compareTo(EtcdVersions.NEWEST) < 0
                 || !cluster.rules().deviations().isEmpty();
         if (command.hasTxn() && older) {
             checkTxn(command.getTxn(), CommandApplier.caller(command.getHeader()));
         } else if (command.hasAuthEnable() && !view.get().users().enabled()) {
-            survey.programs().refusal(Set.of(Deviation.Feature.USERS), ApplyRules.CURRENT)
+            survey.programs().startRefusal(Set.of(ApplyDeviation.Feature.USERS), ApplyRules.CURRENT)
                     .ifPresent(reason -> {
                         throw new KvException(StatusCode.FAILED_PRECONDITION, "kvd: " + reason);
                     });
         } else if (command.hasAuthRoleGrantPermission() && older) {
             AuthEdits.requireValid(command.getAuthRoleGrantPermission());
         }
-        for (EntryFields.Row row : EntryFields.misread(command, oldest)) {
+        for (EntryFields.Row row : EntryFields.misreadRows(command, oldest)) {
             switch (row.fallback()) {
                 case ALSO_AS_V2 -> V2Request.addTo(command);
-                case REFUSED -> throw refusal(row.what(), row.since());
+                case REFUSED -> throw refusal(row.errorSubject(), row.sinceVersion());
             }
         }
     }
@@ -74,26 +74,26 @@ public final class OldestMemberCheck implements ProposalCheck {
     /// The oldest version that must understand a command. During a downgrade the cluster version is
     /// lower than the members' versions; the downgrade can be canceled as long as all members
     /// understand the command that cancels it.
-    private PeerVersion oldest(InternalRaftRequest.Builder command) {
-        if (cluster.membership().version().equals(NEWEST_TEXT)) {
+    private PeerVersion oldestVersion(InternalRaftRequest.Builder command) {
+        if (cluster.membership().version().equals(NEWEST_VERSION_TEXT)) {
             return EtcdVersions.NEWEST; // spares every write the parsing of the version
         }
         Optional<PeerVersion> running =
                 command.hasDowngradeInfoSet() && cluster.downgrade().enabled()
-                        ? survey.programs().lowest() : Optional.empty();
-        return running.or(survey::oldest).orElse(EntryFields.ETCD_34);
+                        ? survey.programs().lowestVersion() : Optional.empty();
+        return running.or(survey::oldestVersion).orElse(EntryFields.ETCD_34);
     }
 
     @Override
     public void admitLearner() {
         if (!cluster.membership().learners().isEmpty()
-                && survey.oldest().orElse(EntryFields.ETCD_34).equals(EntryFields.ETCD_34)) {
+                && survey.oldestVersion().orElse(EntryFields.ETCD_34).equals(EntryFields.ETCD_34)) {
             throw refusal("a second learner", new PeerVersion(3, 5));
         }
     }
 
     private KvException refusal(String what, PeerVersion since) {
-        return survey.oldest().map(oldest -> new KvException(StatusCode.FAILED_PRECONDITION,
+        return survey.oldestVersion().map(oldest -> new KvException(StatusCode.FAILED_PRECONDITION,
                 "kvd: " + what + " needs cluster version " + since + ", but the cluster has "
                         + oldest + "; replace or update the members that run etcd " + oldest
                         + ", and delete etcd-original in the data directories of kvd"))
@@ -104,7 +104,7 @@ public final class OldestMemberCheck implements ProposalCheck {
 
     private void checkTxn(TxnRequest txn, Identity caller) {
         ReadView now = view.get();
-        if (!refusedByAll(txn, caller, now)) {
+        if (!isRefusedUnderAllRules(txn, caller, now)) {
             now.access(caller).txn(txn);
         }
         if (alarms.raised(AlarmType.NOSPACE) && !GrowthCost.putsDirectly(txn)
@@ -118,7 +118,7 @@ public final class OldestMemberCheck implements ProposalCheck {
     /// Whether the apply loop denies a transaction under the rules of every version. The refusal is
     /// then left to the apply loop, whose error makes the client retry if this member has missed a
     /// change of permissions.
-    private static boolean refusedByAll(TxnRequest txn, Identity caller, ReadView now) {
+    private static boolean isRefusedUnderAllRules(TxnRequest txn, Identity caller, ReadView now) {
         try {
             // Up to 3.6, the members that do not answer the client remove a transaction's ranges
             // before they check anything.

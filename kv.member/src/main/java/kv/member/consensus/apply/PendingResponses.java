@@ -2,7 +2,7 @@ package kv.member.consensus.apply;
 
 import java.util.ArrayList;
 import java.util.function.LongSupplier;
-import kv.member.consensus.command.ApplyTurn;
+import kv.member.consensus.command.ApplyTurnTimes;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Outbox;
 
@@ -14,7 +14,7 @@ final class PendingResponses {
     private final Outbox outbox = new Outbox();
     private final LongSupplier nowNs;
     /// Null between two turns.
-    private ApplyTurn turn;
+    private ApplyTurnTimes turn;
     private long lastStartNs;
     private boolean behind;
 
@@ -27,7 +27,7 @@ final class PendingResponses {
     void applying() {
         if (turn == null) {
             long startNs = nowNs.getAsLong();
-            turn = new ApplyTurn(behind ? lastStartNs : startNs);
+            turn = new ApplyTurnTimes(behind ? lastStartNs : startNs);
             lastStartNs = startNs;
         }
     }
@@ -42,7 +42,7 @@ final class PendingResponses {
     ///
     /// @param more whether committed entries wait
     void release(boolean more) {
-        turn.published(nowNs.getAsLong());
+        turn.onPublished(nowNs.getAsLong());
         turn = null;
         behind = more;
         for (PendingProposal proposal : ready) {

@@ -13,7 +13,7 @@ import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.pb.etcdserverpb.InternalAuthenticateRequest;
 import kv.api.spi.authentication.Identity;
 import kv.member.cluster.ClusterVersions;
-import kv.member.cluster.version.Deviation;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.log.Log;
 import kv.member.service.auth.token.Login;
 import kv.store.auth.Account;
@@ -82,7 +82,7 @@ final class UserCommands {
 
     private static String hash(ReplicatedState state, String name, String password, String hash) {
         boolean empty = password.isEmpty() && hash.isEmpty();
-        return empty && state.cluster().rules().has(Deviation.EMPTY_PASSWORD_VALID)
+        return empty && state.cluster().rules().has(ApplyDeviation.EMPTY_PASSWORD_VALID)
                 ? state.txn().userEdits().emptyPasswordHash(name) : hash;
     }
 
@@ -116,7 +116,7 @@ final class UserCommands {
     }
 
     static void grantPermission(ReplicatedState state, AuthRoleGrantPermissionRequest request) {
-        if (request.hasPerm() && state.cluster().rules().has(Deviation.EMPTY_RANGE_GRANTED)) {
+        if (request.hasPerm() && state.cluster().rules().has(ApplyDeviation.EMPTY_RANGE_GRANTED)) {
             state.txn().userEdits().grantAnyPermission(request);
         } else {
             state.txn().userEdits().grantPermission(request);

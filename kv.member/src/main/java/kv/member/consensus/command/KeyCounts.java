@@ -8,7 +8,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.loop.OutcomeTimes;
+import kv.member.loop.LatencyBySuccess;
 
 /// Counts reads, puts, deletes and transactions on this member. Any thread.
 public final class KeyCounts {
@@ -17,7 +17,7 @@ public final class KeyCounts {
     private final MetricRegistry.Counter puts;
     private final MetricRegistry.Counter deletes;
     private final MetricRegistry.Counter txns;
-    private final OutcomeTimes rangeTimes;
+    private final LatencyBySuccess rangeTimes;
     private final LongAdder putBytes = new LongAdder();
 
     public KeyCounts(MetricRegistry metrics) {
@@ -25,7 +25,7 @@ public final class KeyCounts {
         puts = counter(metrics, "put");
         deletes = counter(metrics, "delete");
         txns = counter(metrics, "txn");
-        rangeTimes = OutcomeTimes.ranges(metrics);
+        rangeTimes = LatencyBySuccess.forRangeReads(metrics);
         metrics.gauge("etcd_debugging_mvcc_total_put_size_in_bytes",
                 "The total size of put kv pairs seen by this member.", Map.of(), putBytes::sum);
     }

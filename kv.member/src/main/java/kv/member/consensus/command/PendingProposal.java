@@ -7,7 +7,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.call.TrackedCall;
 import kv.member.call.audit.LeaseKeys;
-import kv.member.call.traffic.Stage;
+import kv.member.call.traffic.CallStage;
 import kv.raft.model.ConfChange;
 import kv.store.range.ReadBudget;
 
@@ -33,7 +33,7 @@ public final class PendingProposal implements Runnable {
     /// Null unless a client waits.
     private TrackedCall call;
     /// Null unless the command was applied.
-    private ApplyTurn turn;
+    private ApplyTurnTimes turn;
 
     private record Handing(long term, boolean repeatable) {
 
@@ -64,7 +64,7 @@ public final class PendingProposal implements Runnable {
     /// before the proposal is passed on.
     public void madeBy(CallContext client) {
         call = TrackedCall.of(client);
-        call.stages().enter(Stage.CONSENSUS, startNs);
+        call.stages().enter(CallStage.CONSENSUS, startNs);
     }
 
     /// Whether a call waits for the proposal; false for a command of the member itself.
@@ -74,7 +74,7 @@ public final class PendingProposal implements Runnable {
 
     /// Whether the member makes the proposal for a client that no longer waits.
     public boolean cleansUp() {
-        return call != null && call.cleansUp();
+        return call != null && call.isCleanUp();
     }
 
     /// The address of the client; null for a command of the member itself.
@@ -122,7 +122,7 @@ public final class PendingProposal implements Runnable {
     /// [#handedTerm()] is applied. It must then be certainly lost, and a client must wait for it;
     /// see `docs/consensus.md`. Called on kvd-raft.
     public boolean repeatable() {
-        return handing.repeatable() && call != null && !call.cleansUp();
+        return handing.repeatable() && call != null && !call.isCleanUp();
     }
 
     /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.
@@ -162,7 +162,7 @@ public final class PendingProposal implements Runnable {
     }
 
     /// Notes the turn that applies the command. Called on kvd-apply.
-    public void appliedIn(ApplyTurn current) {
+    public void appliedIn(ApplyTurnTimes current) {
         turn = current;
     }
 
@@ -180,7 +180,7 @@ public final class PendingProposal implements Runnable {
     /// succeeded.
     public void succeedUnsent(MessageLite response, KvException reason) {
         if (call != null) {
-            call.done(response);
+            call.auditSuccess(response);
         }
         result = reason;
     }

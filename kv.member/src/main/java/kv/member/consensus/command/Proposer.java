@@ -10,7 +10,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.loop.Clock;
 import kv.raft.model.ConfChange;
 
@@ -28,7 +28,7 @@ public final class Proposer {
     private final ProposalRegistry registry;
     private final Consumer<PendingProposal> raft;
     private final Clock clock;
-    private final Callers callers;
+    private final CallerIdentifier callers;
     private final Limits limits;
 
     /// Limits and timeout of proposals.
@@ -49,7 +49,7 @@ public final class Proposer {
             ProposalRegistry registry,
             Consumer<PendingProposal> raft,
             Clock clock,
-            Callers callers,
+            CallerIdentifier callers,
             Limits limits) {
         this.ids = ids;
         this.budget = registry.budget();
@@ -71,7 +71,7 @@ public final class Proposer {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         long id = ids.next();
-        CommandPayload payload = encode(id, callers.of(call), command);
+        CommandPayload payload = encode(id, callers.identify(call), command);
         if (payload.sizeBytes() > limits.maxRequestBytes()) {
             throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
         }
@@ -100,7 +100,7 @@ public final class Proposer {
     public long proposeAsLeader(long term, Executor loop, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
         long id = ids.next();
-        CommandPayload payload = encode(id, callers.itself(), command);
+        CommandPayload payload = encode(id, callers.memberIdentity(), command);
         if (!budget.admitInternal(payload.sizeBytes())) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }

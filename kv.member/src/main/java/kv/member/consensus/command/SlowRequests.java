@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.Log;
-import kv.member.log.Sampler;
+import kv.member.log.LogRateLimiter;
 
 /// Counts and logs requests that took longer than `--warning-apply-duration`, with etcd's message.
 /// Any thread.
@@ -14,7 +14,7 @@ public final class SlowRequests {
 
     private final long expectedNs;
     private final MetricRegistry.Counter count;
-    private final Sampler lines = new Sampler();
+    private final LogRateLimiter lines = new LogRateLimiter();
 
     /// @param expectedNs duration above which a request is logged
     public SlowRequests(MetricRegistry metrics, long expectedNs) {
@@ -29,7 +29,7 @@ public final class SlowRequests {
             return false;
         }
         count.increment();
-        return LOG.warns() && lines.takes(startNs + tookNs);
+        return LOG.warns() && lines.tryAcquire(startNs + tookNs);
     }
 
     /// Logs a slow request.

@@ -53,7 +53,7 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
             }
             long index = row(tables, MetaRows.CONSISTENT_INDEX)
                     .map(row -> MetaRows.number(row, 0)).orElse(0L);
-            return new DatabaseMark(database, index, version, MemberTables.listed(tables),
+            return new DatabaseMark(database, index, version, MemberTables.listedMembers(tables),
                     MemberTables.configuration(tables).orElse(ConfState.EMPTY));
         } catch (BoltDamage damaged) {
             throw unreadable(database, damaged);

@@ -45,7 +45,7 @@ final class EtcdMemberReader {
     EtcdMember read(boolean running) throws IOException {
         DatabaseMark mark = DatabaseMark.of(files, snapDirectory.resolve("db"));
         Predicate<EncodedEntry> needed =
-                entry -> ReplayedMembers.concerns(entry) || LoggedRules.concerns(entry);
+                entry -> ReplayedMembers.concerns(entry) || LoggedApplyRules.maySetRules(entry);
         WalContents found = running ? Wal.inspectInUse(log, mark.index(), needed)
                 : Wal.inspect(log, mark.index(), needed);
         // The state record may be older than the database, because etcd does not always sync it.
@@ -59,7 +59,7 @@ final class EtcdMemberReader {
         Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
         return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
                 members, replayed.after(members, found, index), found.metadata(),
-                LoggedRules.at(found, index));
+                LoggedApplyRules.at(found, index));
     }
 
     private DatabaseMark received(DatabaseMark old, long index) throws IOException {

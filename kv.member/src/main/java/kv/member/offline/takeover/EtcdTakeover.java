@@ -95,7 +95,7 @@ public final class EtcdTakeover implements AutoCloseable {
     private void prepare(WalDirectory log) throws IOException {
         if (directory.engine().isEmpty()) {
             original.restoreDatabase();
-            pending = EtcdGuard.databaseIn(files, directory.root());
+            pending = EtcdGuard.hasEtcdDatabase(files, directory.root());
         }
         if (pending) {
             load(log);
@@ -105,7 +105,7 @@ public final class EtcdTakeover implements AutoCloseable {
             // A record that was lost is written again only when the engine has been checked.
             directory.claimEngine(provider.name());
         }
-        new MixedDirectory(files, directory, log, provider, options).refuse();
+        new MixedDirectoryCheck(files, directory, log, provider, options).requireUnmixed();
     }
 
     private void load(WalDirectory log) throws IOException {

@@ -18,7 +18,7 @@ import kv.store.file.FileAccess;
 import kv.store.memory.MemoryPlan;
 import kv.store.schema.ClusterRows;
 import kv.store.wal.EncodedEntry;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.Wal;
 import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
@@ -51,25 +51,26 @@ enum LogOrigin {
             return UNKNOWN;
         }
         WalPosition applied = RecoveredLog.appliedTo(engine);
-        if (at(log, 0).last().index() < applied.index()) {
-            return ReadableLog.read(log).damage().isEmpty() ? OTHER_HISTORY : UNKNOWN;
+        if (readEntryAt(log, 0).last().index() < applied.index()) {
+            return SalvagedLog.read(log).damage().isEmpty() ? OTHER_HISTORY : UNKNOWN;
         }
-        Optional<EtcdMember> taken = takenOver(root, log)
+        Optional<EtcdMember> taken = takenOverMember(root, log)
                 .filter(member -> member.at().index() <= applied.index());
         WalPosition base = taken.map(EtcdMember::at).orElse(WalPosition.START);
-        Optional<List<EncodedEntry>> found = between(log, base.index(), applied.index());
+        Optional<List<EncodedEntry>> found = entriesBetween(log, base.index(), applied.index());
         if (found.isEmpty()) {
             return UNKNOWN;
         }
         List<EncodedEntry> entries = found.get();
         boolean same = (entries.isEmpty() || entries.getLast().term() == applied.term())
-                && replays(log.files(), taken, entries, engine);
+                && replayMatches(log.files(), taken, entries, engine);
         return same ? SAME_HISTORY : OTHER_HISTORY;
     }
 
     /// The etcd member kept in `etcd-original`, if the given log continues that member's log. It
     /// does not after a restore, or if an older copy of etcd's files was put back.
-    private static Optional<EtcdMember> takenOver(Path root, WalDirectory log) throws IOException {
+    private static Optional<EtcdMember> takenOverMember(Path root, WalDirectory log)
+            throws IOException {
         Path database = EtcdGuard.path(DataDirectory.etcdOriginal(root));
         Path snap = database.getParent();
         WalDirectory kept = WalDirectory.of(log.files(), snap.resolveSibling("wal"));
@@ -77,17 +78,18 @@ enum LogOrigin {
             return Optional.empty();
         }
         EtcdMember member = new EtcdMemberReader(log.files(), snap, kept).read(false);
-        WalContents now = at(log, member.at().index());
+        WalContents now = readEntryAt(log, member.at().index());
         return Optional.of(member).filter(_ -> now.metadata().equals(member.metadata())
-                && now.entries().equals(at(kept, member.at().index()).entries()));
+                && now.entries().equals(readEntryAt(kept, member.at().index()).entries()));
     }
 
-    private static WalContents at(WalDirectory log, long index) {
+    private static WalContents readEntryAt(WalDirectory log, long index) {
         return Wal.inspectInUse(log, 0, entry -> entry.index() == index);
     }
 
     /// The entries after `base` up to `last`; empty unless all are there and fit into memory.
-    private static Optional<List<EncodedEntry>> between(WalDirectory log, long base, long last) {
+    private static Optional<List<EncodedEntry>> entriesBetween(WalDirectory log, long base,
+            long last) {
         var room = new AtomicLong(MemoryPlan.ofProcess().heapBytes() / HEAP_DIVISOR);
         WalContents found = Wal.inspectInUse(log, 0, entry -> entry.index() > base
                 && entry.index() <= last
@@ -96,7 +98,7 @@ enum LogOrigin {
                 && ReplayedMembers.continuesAfter(found, base));
     }
 
-    private static boolean replays(FileAccess files, Optional<EtcdMember> taken,
+    private static boolean replayMatches(FileAccess files, Optional<EtcdMember> taken,
             List<EncodedEntry> entries, StorageEngine engine) throws IOException {
         if (taken.isEmpty()) {
             return new TrialReplay().leadsTo(engine, entries);

@@ -14,7 +14,7 @@ import kv.store.file.FileAccess.OpenMode;
 import kv.store.file.SparseCopy;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalDirectory;
 
 /// Keeps the files of the etcd member in `<data-dir>/etcd-original`, which is a complete data
@@ -77,13 +77,14 @@ final class OriginalFiles {
 
     /// Whether a takeover is incomplete, and no program has continued the log since.
     boolean interrupted(WalDirectory log) {
-        return incomplete() && ReadableLog.read(log).last()
-                .equals(ReadableLog.read(WalDirectory.of(files, kept.resolve("wal"))).last());
+        return incomplete() && SalvagedLog.read(log).lastPosition()
+                .equals(SalvagedLog.read(WalDirectory.of(files, kept.resolve("wal")))
+                        .lastPosition());
     }
 
     /// Where etcd's database is now, if it is kept or about to be.
     Optional<Path> findDatabase() throws IOException {
-        if (incomplete() && EtcdGuard.databaseIn(files, root)) {
+        if (incomplete() && EtcdGuard.hasEtcdDatabase(files, root)) {
             return Optional.of(EtcdGuard.path(root));
         }
         return Stream.of(database(original), part).filter(files::exists).findFirst();
@@ -127,7 +128,7 @@ final class OriginalFiles {
     /// Reverts [#replaceDatabase()], if that was the last step.
     void restoreDatabase() throws IOException {
         Path place = EtcdGuard.path(root);
-        if (files.exists(part) && EtcdGuard.is(files, place)) {
+        if (files.exists(part) && EtcdGuard.isGuard(files, place)) {
             if (!rename(part, place)) {
                 moveByCopy(part, place);
             }

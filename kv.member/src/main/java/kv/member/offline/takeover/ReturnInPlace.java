@@ -36,7 +36,7 @@ public final class ReturnInPlace {
     private static final String NEW = "new";
     /// The name of the file that stores the log's path, if the log is outside of the data
     /// directory.
-    private static final String LOG = "wal-dir";
+    private static final String WAL_PATH_FILE = "wal-dir";
 
     /// Writes the member's data as a directory of etcd.
     @FunctionalInterface
@@ -48,30 +48,30 @@ public final class ReturnInPlace {
 
     private final FileAccess files;
     private final DataDirectory directory;
-    private final Path staged;
+    private final Path stagingDirectory;
 
     /// Prepares to return a data directory to etcd. Changes nothing yet.
     public ReturnInPlace(FileAccess files, DataDirectory directory) {
         this.files = files;
         this.directory = directory;
-        staged = staged(directory.root());
+        stagingDirectory = stagingDirectory(directory.root());
     }
 
-    private static Path staged(Path dataDirectory) {
+    private static Path stagingDirectory(Path dataDirectory) {
         return dataDirectory.resolve(MEMBER).resolve("returning");
     }
 
     /// Whether a return to etcd was interrupted between steps 2 and 5, where neither kvd nor etcd
     /// can use the directory.
-    public static boolean unfinished(FileAccess files, Path dataDirectory) {
-        return files.exists(EtcdGuard.path(staged(dataDirectory)));
+    public static boolean isUnfinished(FileAccess files, Path dataDirectory) {
+        return files.exists(EtcdGuard.path(stagingDirectory(dataDirectory)));
     }
 
     /// Checks that the directory is not in the middle of a return to etcd.
     ///
     /// @throws StoreRefusal if a return is unfinished
     public static void refuseUnfinished(FileAccess files, Path dataDirectory) {
-        if (unfinished(files, dataDirectory)) {
+        if (isUnfinished(files, dataDirectory)) {
             throw new StoreRefusal(dataDirectory, "is on its way back to etcd",
                     "finish that with kvd migrate --in-place --data-dir " + dataDirectory
                             + "; then start etcd, or kvd.");
@@ -84,27 +84,29 @@ public final class ReturnInPlace {
     /// @param log the member's log
     public void begin(WalDirectory log, Export export) throws IOException {
         deleteStaged();
-        files.createDurably(staged);
-        export.write(staged.resolve(NEW));
+        files.createDurably(stagingDirectory);
+        export.write(stagingDirectory.resolve(NEW));
         Path logPath = log.path().toAbsolutePath().normalize();
         if (!logPath.equals(directory.walDirectory())) {
-            try (StoreFile file = files.open(staged.resolve(LOG), OpenMode.CREATE_NEW)) {
+            try (StoreFile file =
+                    files.open(stagingDirectory.resolve(WAL_PATH_FILE), OpenMode.CREATE_NEW)) {
                 file.write(StandardCharsets.UTF_8.encode(logPath.toString()), 0);
                 file.syncAll();
             }
-            files.syncDirectory(staged);
+            files.syncDirectory(stagingDirectory);
         }
         EtcdGuard.write(files, directory.root()); // earlier releases have written none
-        files.rename(staged.resolve(NEW).resolve(MEMBER), staged.resolve(MEMBER));
-        files.syncDirectory(staged);
+        files.rename(stagingDirectory.resolve(NEW).resolve(MEMBER),
+                stagingDirectory.resolve(MEMBER));
+        files.syncDirectory(stagingDirectory);
     }
 
     private void deleteStaged() throws IOException {
-        if (!List.of(NEW, MEMBER, LOG).containsAll(files.list(staged))) {
-            throw new StoreRefusal(staged, "contains files that kvd has not written",
+        if (!List.of(NEW, MEMBER, WAL_PATH_FILE).containsAll(files.list(stagingDirectory))) {
+            throw new StoreRefusal(stagingDirectory, "contains files that kvd has not written",
                     "move them away.");
         }
-        files.deleteTree(staged);
+        files.deleteTree(stagingDirectory);
     }
 
     /// Replaces kvd's files by the staged files of etcd, as far as that is still to do (steps 3 to
@@ -113,7 +115,7 @@ public final class ReturnInPlace {
     /// @return the new name of `etcd-original`, if this call has renamed it
     public Optional<Path> finish() throws IOException {
         Optional<Path> renamed = Optional.empty();
-        if (unfinished(files, directory.root())) {
+        if (isUnfinished(files, directory.root())) {
             WalDirectory log = log();
             refuseDataOfEtcd(log);
             deleteEngine();
@@ -139,10 +141,10 @@ public final class ReturnInPlace {
     }
 
     private WalDirectory log() throws IOException {
-        if (!files.exists(staged.resolve(LOG))) {
+        if (!files.exists(stagingDirectory.resolve(WAL_PATH_FILE))) {
             return WalDirectory.of(files, directory.walDirectory());
         }
-        try (StoreFile file = files.open(staged.resolve(LOG), OpenMode.READ)) {
+        try (StoreFile file = files.open(stagingDirectory.resolve(WAL_PATH_FILE), OpenMode.READ)) {
             ByteBuffer text = ByteBuffer.allocate((int) file.sizeBytes());
             file.read(text, 0);
             return WalDirectory.of(
@@ -154,7 +156,7 @@ public final class ReturnInPlace {
     /// other files are found through it.
     private void deleteEngine() throws IOException {
         if (directory.engine().isPresent()) {
-            for (Path part : EngineParts.in(files, directory)) {
+            for (Path part : KvdOnlyFiles.listExisting(files, directory)) {
                 files.deleteTree(part);
             }
             files.syncDirectory(directory.memberDirectory());
@@ -168,7 +170,7 @@ public final class ReturnInPlace {
         for (Path segment : log.segmentFiles()) {
             files.delete(segment);
         }
-        Path written = staged.resolve(MEMBER).resolve("wal");
+        Path written = stagingDirectory.resolve(MEMBER).resolve("wal");
         for (Path segment : WalDirectory.of(files, written).segmentFiles()) {
             OriginalFiles.copy(files, segment, log.path().resolve(segment.getFileName()));
         }
@@ -176,7 +178,7 @@ public final class ReturnInPlace {
     }
 
     private void replaceGuard() throws IOException {
-        Path database = EtcdGuard.path(staged);
+        Path database = EtcdGuard.path(stagingDirectory);
         Path snap = directory.snapDirectory();
         for (Path members : SnapFile.list(files, database.getParent())) {
             files.rename(members, snap.resolve(members.getFileName()));

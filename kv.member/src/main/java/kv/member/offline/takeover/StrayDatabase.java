@@ -23,7 +23,7 @@ public final class StrayDatabase {
     /// database.
     public static boolean hasData(FileAccess files, Path dataDirectory) throws IOException {
         Path path = EtcdGuard.path(dataDirectory);
-        if (!EtcdGuard.databaseIn(files, dataDirectory) || sizeBytes(files, path) == 0) {
+        if (!EtcdGuard.hasEtcdDatabase(files, dataDirectory) || sizeBytes(files, path) == 0) {
             return false;
         }
         try (BoltFile file = BoltFile.open(files, path)) {

@@ -12,7 +12,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Membership;
-import kv.member.cluster.version.Deviation.Feature;
+import kv.member.cluster.version.ApplyDeviation.Feature;
 import kv.member.consensus.apply.Alarms;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
@@ -29,11 +29,11 @@ public final class TakeoverPreview {
 
     /// The key index needs at most this much for a key, besides the key itself.
     private static final int INDEX_BYTES_PER_KEY = 60;
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     private final TakeoverPlan plan;
     private final Set<Feature> features;
-    private final long indexBytes;
+    private final long keyIndexBytes;
 
     private TakeoverPreview(TakeoverPlan plan, BoltFile database, boolean running) {
         this.plan = plan;
@@ -41,7 +41,7 @@ public final class TakeoverPreview {
         if (!running) {
             database.check();
         }
-        indexBytes = indexBytes(database, running);
+        keyIndexBytes = keyIndexBytes(database, running);
     }
 
     /// Makes the checks with which a takeover begins.
@@ -57,7 +57,7 @@ public final class TakeoverPreview {
             try {
                 return of(files, TakeoverPlan.read(files, root, log, provider, running), running);
             } catch (StoreRefusal refusal) {
-                if (!running || attempt == ATTEMPTS || refusal.getMessage().equals(previous)) {
+                if (!running || attempt == MAX_ATTEMPTS || refusal.getMessage().equals(previous)) {
                     throw refusal;
                 }
                 previous = refusal.getMessage();
@@ -87,7 +87,7 @@ public final class TakeoverPreview {
 
     /// Estimates the size of the key index. Counts each revision as a separate key, so that no key
     /// must be remembered.
-    private static long indexBytes(BoltFile database, boolean running) {
+    private static long keyIndexBytes(BoltFile database, boolean running) {
         AtomicLong bytes = new AtomicLong();
         try {
             new BoltRows(database).scan(Table.KEY, new byte[0], null, (_, value) -> {
@@ -128,8 +128,8 @@ public final class TakeoverPreview {
     }
 
     /// An upper estimate of the heap that the key index needs.
-    public long indexBytes() {
-        return indexBytes;
+    public long keyIndexBytes() {
+        return keyIndexBytes;
     }
 
     /// Checks the free space.

@@ -8,7 +8,7 @@
 /// that the operator can return to etcd. [ReturnInPlace] gives the directory back, and
 /// [ReturnToEtcd] marks one whose member has returned with another.
 ///
-/// [MixedDirectory] refuses a directory in which etcd has run after kvd.
+/// [MixedDirectoryCheck] refuses a directory in which etcd has run after kvd.
 ///
 /// [TakeoverPreview] makes the same checks for a dry run.
 ///

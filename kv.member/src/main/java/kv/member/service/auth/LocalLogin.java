@@ -11,12 +11,12 @@ import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.BasicLogin;
 import kv.api.spi.http.HttpExchange;
-import kv.member.call.Access;
-import kv.member.call.Callers;
+import kv.member.call.CallAuthorizer;
+import kv.member.call.CallerIdentifier;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.local.LocalCall;
-import kv.member.call.local.LocalCalls;
-import kv.member.call.traffic.Source;
+import kv.member.call.local.LocalCallHandler;
+import kv.member.call.traffic.TrafficSource;
 import kv.member.log.Log;
 import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthState;
@@ -26,18 +26,20 @@ import kv.store.auth.AuthState;
 ///
 /// @param logins checks passwords
 /// @param limits bound the rate of wrong passwords, and of the calls of users
-public record LocalLogin(Access access, Logins logins, ClientLimits limits)
-        implements LocalCalls.Access {
+public record LocalLogin(CallAuthorizer access, Logins logins, ClientLimits limits)
+        implements LocalCallHandler.CallerChecks {
     private static final Log LOG = Log.of(LocalLogin.class);
     /// Headers that mark a request from a proxy or a browser. The connection's certificate then
     /// does not identify the sender, who may be any client of the proxy, or any page in the
     /// browser.
-    private static final List<String> RELAYED = List.of("x-forwarded-for", "forwarded", "origin");
+    private static final List<String> RELAY_HEADERS =
+            List.of("x-forwarded-for", "forwarded", "origin");
 
-    private record Use(HttpExchange exchange, String user) implements ClientLimits.Use {
+    private record LimitedHttpCall(HttpExchange exchange, String user)
+            implements ClientLimits.LimitedCall {
         @Override
         public String address() {
-            return Source.host(peer());
+            return TrafficSource.host(peer());
         }
 
         @Override
@@ -60,17 +62,19 @@ public record LocalLogin(Access access, Logins logins, ClientLimits limits)
     public CompletableFuture<Identity> identify(HttpExchange exchange) {
         Optional<BasicLogin> basic = BasicLogin.of(exchange);
         if (basic.isPresent() && users().enabled()) {
-            return byPassword(basic.get().readings(name -> users().account(name).isPresent()),
+            return identifyByPassword(
+                    basic.get().readings(name -> users().account(name).isPresent()),
                     exchange.peer());
         }
         CallContext call = exchange.caller();
-        if (Callers.token(call).isEmpty()
-                && RELAYED.stream().anyMatch(name -> exchange.header(name).isPresent())) {
+        if (CallerIdentifier.token(call).isEmpty()
+                && RELAY_HEADERS.stream().anyMatch(name -> exchange.header(name).isPresent())) {
             return CompletableFuture.completedFuture(Identity.NONE);
         }
         var caller = new CompletableFuture<Identity>();
         access.awaitLogin(call, null,
-                () -> caller.complete(access.callers().of(call)), caller::completeExceptionally);
+                () -> caller.complete(access.callers().identify(call)),
+                caller::completeExceptionally);
         return caller;
     }
 
@@ -78,7 +82,8 @@ public record LocalLogin(Access access, Logins logins, ClientLimits limits)
         return access.view().get().users();
     }
 
-    private CompletableFuture<Identity> byPassword(List<AuthenticateRequest> tries, String peer) {
+    private CompletableFuture<Identity> identifyByPassword(List<AuthenticateRequest> tries,
+            String peer) {
         Runnable right = limits.admitPassword(peer);
         CompletableFuture<Optional<String>> found =
                 CompletableFuture.completedFuture(Optional.empty());
@@ -99,12 +104,12 @@ public record LocalLogin(Access access, Logins logins, ClientLimits limits)
 
     @Override
     public void admit(HttpExchange exchange, Identity user) {
-        limits.admit(new Use(exchange, user.user()));
+        limits.admit(new LimitedHttpCall(exchange, user.user()));
     }
 
     @Override
-    public void sent(HttpExchange exchange, Identity user, int bytes) {
-        limits.sent(new Use(exchange, user.user()), bytes);
+    public void onResponse(HttpExchange exchange, Identity user, int bytes) {
+        limits.onResponse(new LimitedHttpCall(exchange, user.user()), bytes);
     }
 
     @Override

@@ -15,7 +15,7 @@ import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.log.Log;
 import kv.member.service.ServiceContext;
-import kv.member.service.auth.plugin.PluginCallers;
+import kv.member.service.auth.plugin.PluginCallerIdentifier;
 import kv.member.service.auth.plugin.PluginLogin;
 import kv.member.service.auth.token.Login;
 import kv.member.service.auth.token.Tokens;
@@ -41,7 +41,7 @@ public final class Logins {
     private final ServiceContext context;
     private final Passwords passwords;
     private final Tokens tokens;
-    private final Optional<PluginCallers> plugins;
+    private final Optional<PluginCallerIdentifier> plugins;
 
     /// @param passwords verifies passwords
     /// @param tokens creates the clients' tokens
@@ -49,7 +49,7 @@ public final class Logins {
         this.context = context;
         this.passwords = passwords;
         this.tokens = tokens;
-        plugins = context.callers() instanceof PluginCallers callers
+        plugins = context.callers() instanceof PluginCallerIdentifier callers
                 ? Optional.of(callers) : Optional.empty();
     }
 

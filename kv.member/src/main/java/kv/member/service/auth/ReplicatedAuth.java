@@ -116,7 +116,7 @@ public final class ReplicatedAuth implements AuthService {
             Consumer<AccessCheck> allowed, Answer<M> answer) {
         Supplier<M> response = () -> {
             ReadView view = context.view().get();
-            allowed.accept(view.access(context.callers().of(call)));
+            allowed.accept(view.access(context.callers().identify(call)));
             return answer.of(view.users(), context.headers().at(view.revision()));
         };
         context.reads().linearizable(call, () -> {
@@ -206,7 +206,8 @@ public final class ReplicatedAuth implements AuthService {
     }
 
     private String forEtcd34(String password) {
-        return survey.oldest().filter(EntryFields.ETCD_34::equals).isPresent() ? password : "";
+        return survey.oldestVersion().filter(EntryFields.ETCD_34::equals).isPresent()
+                ? password : "";
     }
 
     /// Hashes a password. If the cluster is too new to have a version, asks its members as well,
@@ -214,7 +215,8 @@ public final class ReplicatedAuth implements AuthService {
     private void hash(
             CallContext call, String password, Reply<?> reply, Consumer<String> hashed) {
         CompletableFuture<?> asked =
-                survey.oldest().isEmpty() ? survey.ask() : CompletableFuture.completedFuture(null);
+                survey.oldestVersion().isEmpty()
+                        ? survey.ask() : CompletableFuture.completedFuture(null);
         passwords.hash(password, hash -> after(asked, call, reply, () -> hashed.accept(hash)));
     }
 
@@ -310,8 +312,8 @@ public final class ReplicatedAuth implements AuthService {
         context.reads().linearizable(call, () -> {
             try {
                 ReadView view = context.view().get();
-                if (WiderPermission.wouldStay(view.users(), request)) {
-                    view.access(context.callers().of(call)).root();
+                if (WiderPermission.wouldSurviveGrant(view.users(), request)) {
+                    view.access(context.callers().identify(call)).root();
                     throw notNarrowed("the role would keep");
                 }
                 propose(call, InternalRaftRequest.newBuilder().setAuthRoleGrantPermission(request),
@@ -325,7 +327,7 @@ public final class ReplicatedAuth implements AuthService {
     /// Checks again, because another change of the role may have entered the log first.
     private void confirmGrant(
             AuthRoleGrantPermissionRequest request, Reply<AuthRoleGrantPermissionResponse> reply) {
-        if (WiderPermission.hasStayed(context.view().get().users(), request)) {
+        if (WiderPermission.hasSurvivedGrant(context.view().get().users(), request)) {
             reply.fail(notNarrowed("the permission was added, but the role also has"));
         } else {
             reply.complete(AuthRoleGrantPermissionResponse.newBuilder()

@@ -6,7 +6,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.call.TrackedCall;
 import kv.member.service.auth.token.Tokens;
 import kv.store.auth.Account;
@@ -16,7 +16,7 @@ import kv.store.mvcc.ReadView;
 /// Identifies the caller by the token in the call's metadata: `token`, or `authorization` as HTTP
 /// clients send it. Without a token the caller is the user named in the client's certificate, if
 /// `--client-cert-auth` is set. Any thread.
-public final class TokenCallers implements Callers {
+public final class TokenCallers implements CallerIdentifier {
 
     /// Name of the metadata entry that a JSON gateway in front of this member adds. The certificate
     /// of such a call belongs to the gateway and does not identify the gateway's client.
@@ -36,19 +36,19 @@ public final class TokenCallers implements Callers {
 
     /// Identifies the caller. While authentication is off, tokens are ignored.
     @Override
-    public Identity of(CallContext call) {
+    public Identity identify(CallContext call) {
         AuthState users = view.get().users();
         if (!users.enabled()) {
             return Identity.NONE;
         }
-        Identity known = TrackedCall.of(call).callerAmong(users);
+        Identity known = TrackedCall.of(call).cachedCaller(users);
         if (known != null) {
             return known;
         }
         if (call.internal()) {
-            return itself();
+            return memberIdentity();
         }
-        Optional<String> token = Callers.token(call);
+        Optional<String> token = CallerIdentifier.token(call);
         if (token.isPresent()) {
             return tokens.find(token.get(), Tokens.Accounts.of(users))
                     .orElseThrow(() -> new KvException(ErrorCode.INVALID_AUTH_TOKEN));
@@ -62,14 +62,14 @@ public final class TokenCallers implements Callers {
     @Override
     public boolean knowsLogin(CallContext call) {
         ReadView now = view.get();
-        return !now.users().enabled() || Callers.token(call)
+        return !now.users().enabled() || CallerIdentifier.token(call)
                 .filter(token -> tokens.madeBy(token) > now.appliedIndex()).isEmpty();
     }
 
     /// The identity of the member's own calls: root. This user cannot be deleted or lose its role
     /// while authentication is on.
     @Override
-    public Identity itself() {
+    public Identity memberIdentity() {
         AuthState users = view.get().users();
         return users.enabled() ? new Identity(Account.ROOT, users.revision()) : Identity.NONE;
     }

@@ -27,7 +27,7 @@ final class Campaign extends QueuedCall<CampaignResponse> {
     }
 
     @Override
-    CampaignResponse response(Place place, ResponseHeader header) {
+    CampaignResponse response(QueuePosition place, ResponseHeader header) {
         return CampaignResponse.newBuilder().setHeader(place.header())
                 .setLeader(LeaderKey.newBuilder().setName(request.getName()).setKey(place.key())
                         .setLease(place.lease()).setRev(place.createRevision()))
@@ -35,7 +35,7 @@ final class Campaign extends QueuedCall<CampaignResponse> {
     }
 
     @Override
-    KvException keyLost() {
+    KvException keyLostError() {
         return LeaderKeys.notLeader();
     }
 

@@ -24,12 +24,12 @@ final class LockAttempt extends QueuedCall<LockResponse> {
     }
 
     @Override
-    LockResponse response(Place place, ResponseHeader header) {
+    LockResponse response(QueuePosition place, ResponseHeader header) {
         return LockResponse.newBuilder().setHeader(header).setKey(place.key()).build();
     }
 
     @Override
-    KvException keyLost() {
+    KvException keyLostError() {
         return new KvException(StatusCode.UNKNOWN, "mutex: session is expired");
     }
 

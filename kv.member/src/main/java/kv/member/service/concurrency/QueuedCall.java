@@ -23,7 +23,7 @@ abstract class QueuedCall<R extends MessageLite> {
     private final LocalServices services;
     private final KeyQueue queue;
     private final Reply<R> reply;
-    private boolean leaseNamed;
+    private boolean clientGaveLease;
     /// Removes the key as this call has written it; null if the key must stay.
     private TxnRequest removal;
     private boolean ended;
@@ -31,7 +31,7 @@ abstract class QueuedCall<R extends MessageLite> {
     /// The place of a client in the queue.
     ///
     /// @param header the header of the transaction that has created or found the key
-    record Place(ByteString key, long lease, long createRevision, ResponseHeader header) {
+    record QueuePosition(ByteString key, long lease, long createRevision, ResponseHeader header) {
     }
 
     QueuedCall(LocalServices.Backend backend, CallContext call, ByteString name, Reply<R> reply) {
@@ -46,10 +46,10 @@ abstract class QueuedCall<R extends MessageLite> {
     abstract ByteString value(ByteString present);
 
     /// @param header the header of the read that has found the key to be first
-    abstract R response(Place place, ResponseHeader header);
+    abstract R response(QueuePosition place, ResponseHeader header);
 
     /// The error for a call whose key was deleted while it waited.
-    abstract KvException keyLost();
+    abstract KvException keyLostError();
 
     /// Whether a call that fails while it waits removes its key.
     abstract boolean removesKeyAfterError();
@@ -58,22 +58,23 @@ abstract class QueuedCall<R extends MessageLite> {
     ///
     /// @param lease the client's lease; 0 if the member must grant one
     final void start(long lease) {
-        leaseNamed = lease != 0;
-        services.session(lease, this::enter);
+        clientGaveLease = lease != 0;
+        services.session(lease, this::enterQueue);
     }
 
     /// Creates the client's key in the queue, or adopts an existing one. Like every step, this
     /// writes nothing once the client has cancelled the call.
-    private void enter(long lease) {
+    private void enterQueue(long lease) {
         ByteString key = queue.key(lease);
         services.txn(queue.enter(key, value(ByteString.EMPTY), lease), response -> {
             ResponseHeader header = response.getHeader();
             long firstRevision = row(response, 1).getCreateRevision();
             if (response.getSucceeded()) {
-                onCreated(new Place(key, lease, header.getRevision(), header), firstRevision);
+                onCreated(new QueuePosition(key, lease, header.getRevision(), header),
+                        firstRevision);
             } else {
                 KeyValue found = row(response, 0);
-                adopt(new Place(key, lease, found.getCreateRevision(), header), found,
+                adopt(new QueuePosition(key, lease, found.getCreateRevision(), header), found,
                         found.getCreateRevision() == firstRevision);
             }
         });
@@ -86,11 +87,11 @@ abstract class QueuedCall<R extends MessageLite> {
     /// Continues after the key was created. A call that was cancelled meanwhile leaves its key, as
     /// in etcd, because a retry may have been granted it without a write. But the key is removed if
     /// the member has granted the lease, which no retry can name.
-    private void onCreated(Place place, long firstRevision) {
+    private void onCreated(QueuePosition place, long firstRevision) {
         removal = KeyQueue.remove(place.key(), place.createRevision());
         if (!ended) {
             await(place, place.createRevision() == firstRevision);
-        } else if (!leaseNamed) {
+        } else if (!clientGaveLease) {
             services.cleanUp(removal);
         }
     }
@@ -98,7 +99,7 @@ abstract class QueuedCall<R extends MessageLite> {
     /// Adopts the key of an earlier call. A key that was first from its creation is never removed
     /// by its creator, so it need not be rewritten. That keeps etcd's revisions for a client that
     /// asks again for an uncontended lock.
-    private void adopt(Place place, KeyValue found, boolean first) {
+    private void adopt(QueuePosition place, KeyValue found, boolean first) {
         Runnable claim = () -> claim(place, found, first);
         if (value(found.getValue()).equals(found.getValue())) {
             queue.ifFirstAtCreation(
@@ -110,19 +111,19 @@ abstract class QueuedCall<R extends MessageLite> {
 
     /// Writes the key again, so that the removal by an earlier call no longer matches it. As in
     /// etcd, only a new value attaches the key to this call's lease.
-    private void claim(Place place, KeyValue found, boolean first) {
+    private void claim(QueuePosition place, KeyValue found, boolean first) {
         ByteString value = value(found.getValue());
         long lease = value.equals(found.getValue()) ? found.getLease() : place.lease();
         services.txn(KeyQueue.rewrite(found, value, lease), response -> {
             if (response.getSucceeded()) {
                 onClaimed(place, response.getHeader().getRevision(), first);
             } else {
-                enter(place.lease());
+                enterQueue(place.lease());
             }
         });
     }
 
-    private void onClaimed(Place place, long revision, boolean first) {
+    private void onClaimed(QueuePosition place, long revision, boolean first) {
         removal = queue.removeUnlessFirst(place.key(), place.createRevision(), revision);
         if (ended) {
             services.cleanUp(removal);
@@ -131,7 +132,7 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
-    private void await(Place place, boolean first) {
+    private void await(QueuePosition place, boolean first) {
         if (first) {
             complete(place, place.header());
         } else {
@@ -140,7 +141,7 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
-    private void complete(Place place, ResponseHeader header) {
+    private void complete(QueuePosition place, ResponseHeader header) {
         if (end(false)) {
             reply.complete(response(place, header));
         }
@@ -148,7 +149,7 @@ abstract class QueuedCall<R extends MessageLite> {
 
     private void onKeyLost() {
         if (end(false)) {
-            reply.fail(keyLost());
+            reply.fail(keyLostError());
         }
     }
 

@@ -87,13 +87,14 @@ public final class LeaseRouting implements LeaderLeases {
         ask(new Query(renewal.loop(), outcome::refused,
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
-                (query, leader) -> leader.lane().forward(new RenewalLane.Forwarded(counted,
-                        () -> renewAlone(counted, query, leader.client()),
-                        () -> retry(query, leader.client().view()))),
+                (query, leader) ->
+                        leader.batcher().forward(new RenewalBatcher.ForwardedRenewal(counted,
+                                () -> renewAlone(counted, query, leader.client()),
+                                () -> retry(query, leader.client().view()))),
                 clock.nowNs() + timeoutNs));
     }
 
-    private void renewAlone(Renewal renewal, Query query, LeaderClient leader) {
+    private void renewAlone(Renewal renewal, Query query, LeaseLeaderClient leader) {
         byte[] body = LeaseKeepAliveRequest.newBuilder()
                 .setID(renewal.leaseId()).build().toByteArray();
         await(query, leader.view(), leader.post("/leases", PROTOBUF, body),
@@ -149,8 +150,8 @@ public final class LeaseRouting implements LeaderLeases {
     }
 
     private void timeToLiveThere(
-            LeaseTimeToLiveRequest request, Query query, LeaderClient leader, Done done) {
-        if (request.getKeys() && (context.pool().memory().scarce() || !keyLists.tryAcquire())) {
+            LeaseTimeToLiveRequest request, Query query, LeaseLeaderClient leader, Done done) {
+        if (request.getKeys() && (context.pool().memory().isScarce() || !keyLists.tryAcquire())) {
             retry(query, leader.view());
             return;
         }
@@ -178,7 +179,7 @@ public final class LeaseRouting implements LeaderLeases {
         }
         Arrays.stream(ids).forEach(times.leases()::arrived);
         context.reads().confirmed(
-                () -> BatchResults.renew(ids, times.leases(), clock, answer), refused);
+                () -> RenewalBatchResults.renew(ids, times.leases(), clock, answer), refused);
     }
 
     private static void refuse(Renewal renewal, KvException refusal) {
@@ -241,7 +242,7 @@ public final class LeaseRouting implements LeaderLeases {
         if (urls.isEmpty()) {
             retry(query, view);
         } else {
-            query.there().accept(query, routes.to(view, urls));
+            query.there().accept(query, routes.routeTo(view, urls));
         }
     }
 

@@ -71,7 +71,7 @@ public final class ReplicatedLease implements LeaseService {
             implements PendingProposal.Waiter {
         @Override
         public void revoking(LeaseKeys keys) {
-            TrackedCall.of(call).revoking(keys);
+            TrackedCall.of(call).onLeaseRevoke(keys);
         }
 
         @Override

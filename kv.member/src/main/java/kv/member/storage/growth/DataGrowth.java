@@ -4,15 +4,16 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.store.memory.MemberMemory;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 
-/// Measures the heap that the stored data needs, and keeps it within the [DataRoom]. Any thread.
+/// Measures the heap that the stored data needs, and keeps it within the [DataCapacity]. Any
+/// thread.
 ///
 /// The proposer may have admitted a write only because it had already finished a compaction that
 /// this member has not. So compactions come before new data while this member replays entries after
@@ -20,14 +21,14 @@ import kv.store.mvcc.ReadView;
 public final class DataGrowth {
 
     /// The heap overhead of one row in an engine that keeps its rows in the heap.
-    private static final long ROW_BYTES = 64;
+    private static final long ROW_OVERHEAD_BYTES = 64;
 
     private final MvccStore store;
     private final boolean rowsInHeap;
     private final MemberMemory memory;
-    private final DataRoom room;
+    private final DataCapacity capacity;
     private volatile boolean replaying = true;
-    private volatile BooleanSupplier urgent = () -> false;
+    private volatile BooleanSupplier extraHurryCondition = () -> false;
     /// Completes when the compactions end that were pending at the first write after the replay;
     /// null until that write.
     private Future<Void> replayedCompactions;
@@ -38,29 +39,30 @@ public final class DataGrowth {
         this.store = store;
         this.rowsInHeap = rowsInHeap;
         this.memory = memory;
-        room = new DataRoom(selfId, name, memory.plan(),
-                () -> store.footprint().neededBytes() + engineBytes());
-        long shareBytes = memory.bytes(Share.DATA);
+        capacity = new DataCapacity(selfId, name, memory.plan(),
+                () -> store.footprint().worstCaseBytes() + engineBytes());
+        long shareBytes = memory.plannedBytes(MemoryShare.DATA);
         store.hurryCompactionsWhile(
-                () -> replaying || room.neededBytes() > shareBytes || urgent.getAsBoolean());
-        memory.measure(Share.DATA, () -> store.footprint().usedBytes() + engineBytes());
+                () -> replaying || capacity.neededBytes() > shareBytes
+                        || extraHurryCondition.getAsBoolean());
+        memory.addUsageMeter(MemoryShare.DATA, () -> store.footprint().usedBytes() + engineBytes());
         metrics.gauge("kvd_data_needed_bytes",
                 "The heap that the stored data needs, including the room to delete it.",
-                Map.of(), room::neededBytes);
+                Map.of(), capacity::neededBytes);
         metrics.gauge("kvd_data_limit_bytes",
                 "The needed heap at which growth is refused, for the member with the least room.",
-                Map.of(), room::limitBytes);
+                Map.of(), capacity::limitBytes);
     }
 
     /// The limit on how far the stored data may grow in the heap.
-    public DataRoom room() {
-        return room;
+    public DataCapacity capacity() {
+        return capacity;
     }
 
     /// Sets one more condition under which compactions come before new data. The condition is
     /// evaluated on any thread.
     public void hurryAlsoWhile(BooleanSupplier condition) {
-        urgent = condition;
+        extraHurryCondition = condition;
     }
 
     /// Whether the storage engine keeps its rows in the heap.
@@ -69,19 +71,19 @@ public final class DataGrowth {
     }
 
     /// Whether the member has not yet applied all that was committed before its start.
-    public boolean replaying() {
+    public boolean isReplaying() {
         return replaying;
     }
 
     /// Called when the member has applied all that was committed before its start.
-    public void replayed() {
+    public void onReplayFinished() {
         replaying = false;
     }
 
     /// Whether the replay after the start and its compactions have ended, so that the size of the
     /// data may raise an alarm. Later compactions do not count, as they may follow each other
     /// without a gap. Called on kvd-apply.
-    public boolean settled() {
+    public boolean isReplayAndCompactionDone() {
         if (replayedCompactions == null && !replaying) {
             replayedCompactions = store.compactions();
         }
@@ -91,9 +93,10 @@ public final class DataGrowth {
     /// The heap limit and usage that this member reports to the others. While it has to catch up
     /// with their compactions, it reports only its limit, or they would refuse writes because of
     /// history that they have already removed.
-    public Program.Room report() {
-        Program.Room own = room.report();
-        return replaying || store.compactionFirst() ? new Program.Room(own.limitBytes(), 0) : own;
+    public ReportedProgram.Capacity reportedCapacity() {
+        ReportedProgram.Capacity own = capacity.localCapacity();
+        return replaying || store.compactionFirst()
+                ? new ReportedProgram.Capacity(own.limitBytes(), 0) : own;
     }
 
     /// Creates the proposal check that refuses data which does not fit, and then delegates to
@@ -101,10 +104,10 @@ public final class DataGrowth {
     ///
     /// @param inFlight the proposals of this member
     /// @param alarmed whether the alarm `NOSPACE` is raised
-    public ProposalCheck check(
+    public ProposalCheck newProposalCheck(
             ProposalCheck next, ProposalRegistry inFlight, BooleanSupplier alarmed) {
-        return new GrowthCheck(next, room, new HeapCost(rowsInHeap), inFlight::size,
-                () -> memory.usedBytes(Share.PROPOSALS), store.lessor()::count, alarmed);
+        return new GrowthCheck(next, capacity, new HeapCost(rowsInHeap), inFlight::size,
+                () -> memory.usedBytes(MemoryShare.PROPOSALS), store.lessor()::count, alarmed);
     }
 
     /// Estimates the heap that the engine's rows take: one row for each key and for each revision
@@ -115,6 +118,6 @@ public final class DataGrowth {
         }
         ReadView view = store.view();
         return store.sizeBytes()
-                + ROW_BYTES * (view.keyCount() + view.revision() - view.compactRevision());
+                + ROW_OVERHEAD_BYTES * (view.keyCount() + view.revision() - view.compactRevision());
     }
 }

@@ -12,30 +12,30 @@ import kv.store.lease.Lessor;
 /// Refuses proposals whose data would not fit into the heap of some member. Any thread.
 ///
 /// @param next the check that follows
-/// @param inFlight returns the number of this member's proposals that are not applied yet
+/// @param inFlightCount returns the number of this member's proposals that are not applied yet
 /// @param inFlightBytes returns the total size of these proposals
-/// @param leases returns the number of leases
-/// @param alarmed whether the alarm `NOSPACE` is raised
-public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntSupplier inFlight,
-        LongSupplier inFlightBytes, IntSupplier leases, BooleanSupplier alarmed)
-        implements ProposalCheck {
+/// @param leaseCount returns the number of leases
+/// @param noSpaceAlarmRaised whether the alarm `NOSPACE` is raised
+public record GrowthCheck(ProposalCheck next, DataCapacity capacity, HeapCost cost,
+        IntSupplier inFlightCount, LongSupplier inFlightBytes, IntSupplier leaseCount,
+        BooleanSupplier noSpaceAlarmRaised) implements ProposalCheck {
 
     /// The growth by proposals in flight is estimated from their number alone, up to the limit
     /// divided by this number.
-    private static final int IN_FLIGHT_SHARE = 8;
+    private static final int IN_FLIGHT_DIVISOR = 8;
 
     @Override
     public void admit(InternalRaftRequest.Builder command) {
-        long bytes = cost.of(command);
+        long bytes = cost.estimateBytes(command);
         if (bytes > 0) {
-            long neededBytes = room.neededBytes() + bytes + growthInFlight(command, bytes);
+            long neededBytes = capacity.neededBytes() + bytes + inFlightGrowthBytes(command, bytes);
             if (command.hasLeaseGrant()) {
                 // The rows of leases are never freed, so leases may take only three quarters of the
                 // limit, and leave the rest for keys.
                 neededBytes = Math.max(
-                        neededBytes, (long) leases.getAsInt() * Lessor.LEASE_BYTES / 3 * 4);
+                        neededBytes, (long) leaseCount.getAsInt() * Lessor.LEASE_BYTES / 3 * 4);
             }
-            if (neededBytes > room.limitBytes()) {
+            if (neededBytes > capacity.limitBytes()) {
                 throw refusal(neededBytes);
             }
         }
@@ -45,9 +45,9 @@ public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntS
     /// Estimates the heap that the proposals in flight will add, assuming that they are like this
     /// command. A large estimate is capped by their actual size, because many small proposals may
     /// precede a large one.
-    private long growthInFlight(InternalRaftRequest.Builder command, long bytes) {
-        long byNumber = bytes * inFlight.getAsInt();
-        long plausible = room.limitBytes() / IN_FLIGHT_SHARE;
+    private long inFlightGrowthBytes(InternalRaftRequest.Builder command, long bytes) {
+        long byNumber = bytes * inFlightCount.getAsInt();
+        long plausible = capacity.limitBytes() / IN_FLIGHT_DIVISOR;
         if (byNumber <= plausible) {
             return byNumber;
         }
@@ -58,8 +58,8 @@ public record GrowthCheck(ProposalCheck next, DataRoom room, HeapCost cost, IntS
     /// Creates the error for a write that does not fit. While the alarm is raised it has etcd's
     /// exact text, because etcd's Go client recognises an error only by that.
     private KvException refusal(long neededBytes) {
-        return alarmed.getAsBoolean() ? new KvException(ErrorCode.NO_SPACE)
-                : new KvException(ErrorCode.NO_SPACE.status(), room.refusal(neededBytes));
+        return noSpaceAlarmRaised.getAsBoolean() ? new KvException(ErrorCode.NO_SPACE)
+                : new KvException(ErrorCode.NO_SPACE.status(), capacity.refusal(neededBytes));
     }
 
     @Override

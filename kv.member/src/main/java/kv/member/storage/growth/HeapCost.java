@@ -15,18 +15,18 @@ import kv.store.rows.TableRows;
 public record HeapCost(boolean valuesInHeap) {
 
     /// The heap that the smallest put adds.
-    static final long PUT_BYTES = 64;
+    static final long MIN_PUT_BYTES = 64;
 
     private static final int MAX_HASH_LENGTH = 256;
 
     /// The heap that a command adds; 0 for a command that must work even while the heap for data is
     /// full.
-    long of(InternalRaftRequestOrBuilder command) {
+    long estimateBytes(InternalRaftRequestOrBuilder command) {
         if (command.hasPut()) {
-            return of(command.getPut());
+            return estimateBytes(command.getPut());
         }
         if (command.hasTxn()) {
-            return of(command.getTxn());
+            return estimateBytes(command.getTxn());
         }
         if (command.hasLeaseGrant()) {
             return Lessor.LEASE_BYTES;
@@ -54,23 +54,23 @@ public record HeapCost(boolean valuesInHeap) {
 
     /// The heap that a put adds. The key counts twice, because a new index leaf for a long key has
     /// space for a second key; a lease doubles that, because it has a copy of its keys.
-    private long of(PutRequest put) {
-        long indexBytes = PUT_BYTES + 2L * put.getKey().size();
+    private long estimateBytes(PutRequest put) {
+        long indexBytes = MIN_PUT_BYTES + 2L * put.getKey().size();
         return (put.getLease() == 0 ? indexBytes : 2 * indexBytes)
                 + (valuesInHeap ? put.getSerializedSize() : 0);
     }
 
-    private long of(TxnRequest txn) {
-        return Math.max(of(txn.getSuccessList()), of(txn.getFailureList()));
+    private long estimateBytes(TxnRequest txn) {
+        return Math.max(estimateBytes(txn.getSuccessList()), estimateBytes(txn.getFailureList()));
     }
 
-    private long of(List<RequestOp> operations) {
+    private long estimateBytes(List<RequestOp> operations) {
         long sum = 0;
         for (RequestOp operation : operations) {
             if (operation.hasRequestPut()) {
-                sum += of(operation.getRequestPut());
+                sum += estimateBytes(operation.getRequestPut());
             } else if (operation.hasRequestTxn()) {
-                sum += of(operation.getRequestTxn());
+                sum += estimateBytes(operation.getRequestTxn());
             }
         }
         return sum;

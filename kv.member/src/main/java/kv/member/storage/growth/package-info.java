@@ -1,7 +1,7 @@
 /// Keeps the stored data within the heap that every member has planned for it.
 ///
 /// [DataGrowth] measures the data, decides when compactions come first, and creates the next two.
-/// [DataRoom] knows how much the data needs and which member has the least capacity, and warns.
+/// [DataCapacity] knows how much the data needs and which member has the least capacity, and warns.
 /// [GrowthCheck] refuses proposals that do not fit, by the estimate of [HeapCost].
 ///
 /// The index counts its bytes, and the store publishes the sum for all data. Members report their

@@ -65,7 +65,7 @@ final class ReceivedFile implements SnapshotSink {
             file.close();
             files.rename(unfinished, finished);
             files.syncDirectory(directory);
-            LoadStep.run(() -> load.file(finished));
+            SnapshotLoadStep.run(() -> load.file(finished));
         } catch (IOException | RuntimeException | Error failed) {
             discard();
             throw failed;

@@ -64,11 +64,11 @@ final class RowDecoder {
     private void beginBlock() throws IOException {
         require(header.getInt(3 * Integer.BYTES) == RowEncoder.headerChecksum(header.array()),
                 "a header with a wrong checksum");
-        rows = room(rows, header.getInt(0));
-        compressed = room(compressed, header.getInt(Integer.BYTES));
+        rows = reuseOrAllocate(rows, header.getInt(0));
+        compressed = reuseOrAllocate(compressed, header.getInt(Integer.BYTES));
     }
 
-    private ByteBuffer room(ByteBuffer used, int size) throws IOException {
+    private ByteBuffer reuseOrAllocate(ByteBuffer used, int size) throws IOException {
         require(size > 0, "a block of an invalid size");
         if (size > maxBlockBytes) {
             throw new IOException("the snapshot has a block of " + size
@@ -83,7 +83,7 @@ final class RowDecoder {
                     compressed.array(), 0, compressed.limit(), rows.array(), 0, rows.limit());
             require(size == rows.limit(), "a block that is shorter than its header says");
         } catch (LZ4Exception invalid) {
-            throw new IOException(damage("a block that cannot be decompressed"), invalid);
+            throw new IOException(damageMessage("a block that cannot be decompressed"), invalid);
         }
         checksum.update(rows.array(), 0, rows.limit());
         require(header.getInt(2 * Integer.BYTES) == (int) checksum.getValue(),
@@ -93,7 +93,7 @@ final class RowDecoder {
     private void passRows() throws IOException {
         while (rows.hasRemaining()) {
             int table = rows.get();
-            ended = table == RowEncoder.END && !rows.hasRemaining();
+            ended = table == RowEncoder.END_MARKER && !rows.hasRemaining();
             if (!ended) {
                 passRow(table);
             }
@@ -122,11 +122,11 @@ final class RowDecoder {
 
     private void require(boolean sound, String problem) throws IOException {
         if (!sound) {
-            throw new IOException(damage(problem));
+            throw new IOException(damageMessage(problem));
         }
     }
 
-    private String damage(String problem) {
+    private String damageMessage(String problem) {
         return "the snapshot is damaged at offset " + offset + ": " + problem;
     }
 }

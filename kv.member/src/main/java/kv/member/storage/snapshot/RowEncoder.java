@@ -20,11 +20,12 @@ import net.jpountz.lz4.LZ4Factory;
 /// ```
 ///
 /// Numbers are big endian. A table is its position in [EngineLoader#ORDER], and the last block ends
-/// with the byte [#END]. The CRC-32C of the rows includes all earlier blocks, so none can be lost.
+/// with the byte [#END_MARKER]. The CRC-32C of the rows includes all earlier blocks, so none can be
+/// lost.
 public final class RowEncoder implements Iterator<byte[]> {
 
     static final int HEADER_BYTES = 4 * Integer.BYTES;
-    static final byte END = -1;
+    static final byte END_MARKER = -1;
     /// The target size of a block before compression: it ends with the row that reaches this size.
     static final int BLOCK_BYTES = 512 << 10;
 
@@ -34,8 +35,8 @@ public final class RowEncoder implements Iterator<byte[]> {
     private final CRC32C checksum = new CRC32C();
     private ByteBuffer rows = ByteBuffer.allocate(1);
     private byte[] block = {};
-    private int table;
-    private byte[] from = {};
+    private int tableIndex;
+    private byte[] nextKey = {};
 
     /// @param state the rows to encode, which must not change until the last block is made
     public RowEncoder(StorageReads state) {
@@ -50,7 +51,7 @@ public final class RowEncoder implements Iterator<byte[]> {
 
     @Override
     public boolean hasNext() {
-        return table < EngineLoader.ORDER.size();
+        return tableIndex < EngineLoader.ORDER.size();
     }
 
     @Override
@@ -59,15 +60,15 @@ public final class RowEncoder implements Iterator<byte[]> {
             throw new NoSuchElementException();
         }
         rows.clear();
-        for (; hasNext(); table++) {
-            state.scan(EngineLoader.ORDER.get(table), from, null, this::add);
+        for (; hasNext(); tableIndex++) {
+            state.scan(EngineLoader.ORDER.get(tableIndex), nextKey, null, this::add);
             if (rows.position() >= BLOCK_BYTES) {
-                return compressed();
+                return compressBlock();
             }
-            from = new byte[0];
+            nextKey = new byte[0];
         }
-        rows.put(END);
-        return compressed();
+        rows.put(END_MARKER);
+        return compressBlock();
     }
 
     private boolean add(byte[] key, byte[] value) {
@@ -75,15 +76,15 @@ public final class RowEncoder implements Iterator<byte[]> {
         if (size >= rows.remaining()) { // one byte stays free for the end
             rows = ByteBuffer.allocate(2 * rows.position() + size + 1).put(rows.flip());
         }
-        rows.put((byte) table).putInt(key.length).putInt(value.length).put(key).put(value);
+        rows.put((byte) tableIndex).putInt(key.length).putInt(value.length).put(key).put(value);
         if (rows.position() < BLOCK_BYTES) {
             return true;
         }
-        from = Arrays.copyOf(key, key.length + 1);
+        nextKey = Arrays.copyOf(key, key.length + 1);
         return false;
     }
 
-    private byte[] compressed() {
+    private byte[] compressBlock() {
         LZ4Compressor lz4 = LZ4Factory.fastestInstance().fastCompressor();
         int room = HEADER_BYTES + lz4.maxCompressedLength(rows.capacity());
         if (block.length < room) {

@@ -29,7 +29,7 @@ import kv.store.memory.MemoryPlan;
 import kv.store.mvcc.EngineState;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
-import kv.store.restore.LoadedKeys;
+import kv.store.restore.LoadingIndexBuilder;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.SnapshotSink;
 
@@ -144,7 +144,7 @@ public final class SnapshotInstall {
                 OpenMode.CREATE).close();
         parts.files().syncDirectory(parts.directory());
         NewState next = new NewState(one);
-        return new ReceivedRows(next.loader, maxBlockBytes, cluster -> {
+        return new RowSnapshotSink(next.loader, maxBlockBytes, cluster -> {
             next.loader.finish(LoadedSnapshot.received(
                     cluster, members, one.message.snapshot(), parts.rules().get()));
             next.offer();
@@ -163,14 +163,14 @@ public final class SnapshotInstall {
     private final class NewState {
 
         private final Incoming one;
-        private final Optional<LoadedKeys> keys = parts.store().secondIndex();
+        private final Optional<LoadingIndexBuilder> keys = parts.store().secondIndex();
         private final StorageEngine engine;
         private final EngineLoader loader;
 
         NewState(Incoming one) throws IOException {
             this.one = one;
             engine = parts.engines().prepare(one.at);
-            loader = keys.map(index -> new EngineLoader(engine, index::row))
+            loader = keys.map(index -> new EngineLoader(engine, index::addRow))
                     .orElseGet(() -> new EngineLoader(engine));
             loader.allowBatchBytes(batchBytes);
         }

@@ -15,9 +15,9 @@ import kv.store.schema.V2Cluster;
 final class SnapshotMembers {
 
     private static final Log LOG = Log.of(SnapshotMembers.class);
-    private static final String V2_KEYS =
+    private static final String V2_KEYS_MESSAGE =
             "the cluster has keys of etcd's v2 API, which kvd cannot keep";
-    private static final String COPY_THEM =
+    private static final String V2_KEYS_ADVICE =
             "copy these keys to the v3 API and delete them, while etcd members are left";
 
     private SnapshotMembers() {
@@ -49,9 +49,9 @@ final class SnapshotMembers {
     /// error, because the cluster may need its vote.
     private static void reportV2Keys(boolean learner) throws IOException {
         if (learner) {
-            throw refusal(V2_KEYS, COPY_THEM);
+            throw refusal(V2_KEYS_MESSAGE, V2_KEYS_ADVICE);
         }
-        LOG.error(V2_KEYS, "next-step", COPY_THEM);
+        LOG.error(V2_KEYS_MESSAGE, "next-step", V2_KEYS_ADVICE);
     }
 
     private static IOException refusal(String reason, String nextStep) {

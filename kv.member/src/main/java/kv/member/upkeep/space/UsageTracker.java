@@ -9,40 +9,41 @@ final class UsageTracker {
 
     /// How long the release of space is assumed to take at a member that does not report what it
     /// has released.
-    private static final long RELEASE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long RELEASE_WAIT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private Fill fill;
-    private double usage;
+    private SpaceUsage lastMeasurement;
+    private double usedFraction;
     private long writtenBytes;
     /// The revision of the compaction whose space is not released yet; -1 for none.
     private long awaitedRevision;
     private long awaitedSinceNs;
     private boolean waitExtended;
 
-    /// @param usage the used fraction that is assumed until the compaction at `compactRevision` has
-    ///     released its space
+    /// @param usedFraction the used fraction that is assumed until the compaction at
+    ///     `compactRevision` has released its space
     /// @param writtenBytes the uncompressed size of all writes so far
-    UsageTracker(double usage, long compactRevision, long writtenBytes, long nowNs) {
-        this.usage = usage;
+    UsageTracker(double usedFraction, long compactRevision, long writtenBytes, long nowNs) {
+        this.usedFraction = usedFraction;
         this.writtenBytes = writtenBytes;
         awaitedRevision = compactRevision;
         awaitedSinceNs = nowNs;
     }
 
-    void onMeasurement(Fill measured, long newWrittenBytes, long nowNs) {
-        fill = measured;
-        if (fill.releasedRevision().isPresent()
-                ? fill.releasedRevision().getAsLong() >= awaitedRevision
-                : nowNs - awaitedSinceNs >= RELEASE_NS) {
+    void onMeasurement(SpaceUsage measured, long newWrittenBytes, long nowNs) {
+        lastMeasurement = measured;
+        if (lastMeasurement.releasedRevision().isPresent()
+                ? lastMeasurement.releasedRevision().getAsLong() >= awaitedRevision
+                : nowNs - awaitedSinceNs >= RELEASE_WAIT_NS) {
             awaitedRevision = -1;
         }
-        double written = fill.shareOf(Math.max(0, newWrittenBytes - writtenBytes));
-        usage = awaitsRelease() ? Math.min(fill.share(), usage + written) : fill.share();
+        double written = lastMeasurement.fractionOf(Math.max(0, newWrittenBytes - writtenBytes));
+        usedFraction = awaitsRelease() ? Math.min(lastMeasurement.fraction(),
+                usedFraction + written) : lastMeasurement.fraction();
         writtenBytes = newWrittenBytes;
     }
 
-    void onStep(long compactRevision, long weightBytes, long nowNs) {
-        usage -= fill.shareOf(weightBytes);
+    void onCompactionStep(long compactRevision, long weightBytes, long nowNs) {
+        usedFraction -= lastMeasurement.fractionOf(weightBytes);
         awaitedRevision = compactRevision;
         awaitedSinceNs = nowNs;
         waitExtended = false;
@@ -66,11 +67,11 @@ final class UsageTracker {
     }
 
     /// The measured or estimated usage, as a fraction of the limit.
-    double usage() {
-        return usage;
+    double usedFraction() {
+        return usedFraction;
     }
 
-    Fill fill() {
-        return fill;
+    SpaceUsage lastMeasurement() {
+        return lastMeasurement;
     }
 }

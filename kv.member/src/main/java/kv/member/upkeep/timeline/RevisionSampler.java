@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kv.api.report.RevisionTimesReport;
 import kv.member.consensus.LeaderContact;
-import kv.member.consensus.LeaderContact.Heard;
+import kv.member.consensus.LeaderContact.LastHeard;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.service.Reads;
-import kv.member.upkeep.timeline.Timeline.Content;
-import kv.member.upkeep.timeline.Timeline.Span;
+import kv.member.upkeep.timeline.RevisionTimeline.Content;
+import kv.member.upkeep.timeline.RevisionTimeline.Span;
 import kv.store.mvcc.ReadView;
 
 /// Finds between which two times each revision was made. It samples the member whenever its thread
@@ -24,25 +24,25 @@ import kv.store.mvcc.ReadView;
 /// stopped, cut off or behind, so entries that it replays or catches up on get a long span.
 public final class RevisionSampler implements Loop {
 
-    private static final long SAVE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SAVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Observed member;
-    private final TimelineFile file;
+    private final SampledMember member;
+    private final RevisionTimelineFile file;
     private final Clock clock;
-    private final Timeline timeline = new Timeline();
+    private final RevisionTimeline timeline = new RevisionTimeline();
     /// The period of contact in which a linearizable read has shown that the member is current.
-    private long confirmed;
+    private long confirmedPeriod;
     /// The linearizable read that is to confirm that the member is current; null if none is
     /// running.
-    private CompletableFuture<Void> read;
+    private CompletableFuture<Void> confirmingRead;
     /// The contact with the leader that the sampler waits to confirm: its committed entries must be
     /// applied, or its linearizable read must end.
-    private Heard awaited = new Heard(0, 0, 0);
+    private LastHeard awaitedContact = new LastHeard(0, 0, 0);
     private boolean unsaved;
     private long nextSaveNs;
 
     /// What the sampler reads from a member. Any thread.
-    public interface Observed {
+    public interface SampledMember {
 
         /// The index of the last applied entry. A revision that is read afterwards includes that
         /// entry.
@@ -52,14 +52,14 @@ public final class RevisionSampler implements Loop {
         long revision();
 
         /// The member's last contact with the cluster, with the commit index that it knew then.
-        Heard contact();
+        LastHeard contact();
 
         /// Starts a linearizable read.
         CompletableFuture<Void> linearizableRead();
     }
 
-    private record Running(Supplier<ReadView> view, LeaderContact leader, Reads reads)
-            implements Observed {
+    private record LiveSampledMember(Supplier<ReadView> view, LeaderContact leader, Reads reads)
+            implements SampledMember {
 
         @Override
         public long appliedIndex() {
@@ -72,7 +72,7 @@ public final class RevisionSampler implements Loop {
         }
 
         @Override
-        public Heard contact() {
+        public LastHeard contact() {
             return leader.latest();
         }
 
@@ -86,12 +86,12 @@ public final class RevisionSampler implements Loop {
     ///
     /// @param view returns the latest published state
     public static RevisionSampler of(Supplier<ReadView> view, LeaderContact leader, Reads reads,
-            TimelineFile file, Clock clock) {
-        return new RevisionSampler(new Running(view, leader, reads), file, clock);
+            RevisionTimelineFile file, Clock clock) {
+        return new RevisionSampler(new LiveSampledMember(view, leader, reads), file, clock);
     }
 
     /// Creates a sampler, and loads the revision times of the member's earlier runs.
-    public RevisionSampler(Observed member, TimelineFile file, Clock clock) {
+    public RevisionSampler(SampledMember member, RevisionTimelineFile file, Clock clock) {
         this.member = member;
         this.file = file;
         this.clock = clock;
@@ -103,54 +103,55 @@ public final class RevisionSampler implements Loop {
     public int doWork(long nowNs) {
         // The revision is read last, so that it covers both the finished linearizable read and the
         // applied index.
-        boolean answered = read != null && read.isDone();
+        boolean answered = confirmingRead != null && confirmingRead.isDone();
         long applied = member.appliedIndex();
-        if (answered && !read.isCompletedExceptionally() && confirmed == 0) {
-            timeline.endAt(member.revision());
+        if (answered && !confirmingRead.isCompletedExceptionally() && confirmedPeriod == 0) {
+            timeline.truncateAfter(member.revision());
         }
-        unsaved |= timeline.seen(member.revision(), clock.unixMs());
+        unsaved |= timeline.addRevision(member.revision(), clock.unixMs());
         if (answered) {
-            confirm();
+            onReadFinished();
         }
-        if (read == null) {
-            follow(applied);
+        if (confirmingRead == null) {
+            followContact(applied);
         }
         if (unsaved && nowNs - nextSaveNs >= 0) {
             file.write(timeline.content());
             unsaved = false;
-            nextSaveNs = nowNs + SAVE_NS;
+            nextSaveNs = nowNs + SAVE_INTERVAL_NS;
         }
         return 0;
     }
 
-    private void confirm() {
-        if (!read.isCompletedExceptionally()) {
-            confirmed = awaited.period();
-            completeAt(awaited);
+    private void onReadFinished() {
+        if (!confirmingRead.isCompletedExceptionally()) {
+            confirmedPeriod = awaitedContact.periodNumber();
+            markCompleteAt(awaitedContact);
         }
-        read = null;
+        confirmingRead = null;
     }
 
-    private void follow(long applied) {
-        Heard heard = member.contact();
-        if (heard.period() != confirmed) {
-            if (!heard.equals(awaited)) {
-                awaited = heard;
-                read = member.linearizableRead();
+    private void followContact(long applied) {
+        LastHeard heard = member.contact();
+        if (heard.periodNumber() != confirmedPeriod) {
+            if (!heard.equals(awaitedContact)) {
+                awaitedContact = heard;
+                confirmingRead = member.linearizableRead();
             }
-        } else if (applied >= heard.commit()) {
-            completeAt(heard);
-            awaited = heard;
-        } else if (applied >= awaited.commit()) { // under load, the newest commit is always ahead
-            completeAt(awaited);
-            awaited = heard;
+        } else if (applied >= heard.commitIndex()) {
+            markCompleteAt(heard);
+            awaitedContact = heard;
+        // Under load, the newest commit is always ahead.
+        } else if (applied >= awaitedContact.commitIndex()) {
+            markCompleteAt(awaitedContact);
+            awaitedContact = heard;
         }
     }
 
-    private void completeAt(Heard heard) {
-        if (heard.period() != 0) {
+    private void markCompleteAt(LastHeard heard) {
+        if (heard.periodNumber() != 0) {
             long ageMs = TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - heard.atNs());
-            timeline.completeAt(clock.unixMs() - ageMs);
+            timeline.markCompleteAt(clock.unixMs() - ageMs);
         }
     }
 
@@ -161,13 +162,13 @@ public final class RevisionSampler implements Loop {
 
     @Override
     public void onClose() {
-        timeline.seen(member.revision(), clock.unixMs());
+        timeline.addRevision(member.revision(), clock.unixMs());
         file.write(timeline.content());
     }
 
     /// The newest revision that is known to have at least this age; 0 if there is none. Any thread.
     public long revisionBefore(Duration age) {
-        return timeline.madeBy(clock.unixMs() - age.toMillis());
+        return timeline.newestRevisionAt(clock.unixMs() - age.toMillis());
     }
 
     /// The response to `/kvd/revision-times`. Any thread.
@@ -177,13 +178,13 @@ public final class RevisionSampler implements Loop {
         long nowMs = clock.unixMs();
         List<List<Long>> spans = new ArrayList<>();
         content.spans().forEach(span -> spans.add(numbers(span)));
-        if (content.spans().isEmpty() || content.spans().getLast().revision() < revision) {
+        if (content.spans().isEmpty() || content.spans().getLast().lastRevision() < revision) {
             spans.add(numbers(new Span(revision, Math.min(content.notBeforeMs(), nowMs), nowMs)));
         }
         return new RevisionTimesReport(nowMs, Math.min(content.notBeforeMs(), nowMs), spans);
     }
 
     private static List<Long> numbers(Span span) {
-        return List.of(span.revision(), span.earliestMs(), span.latestMs());
+        return List.of(span.lastRevision(), span.earliestMs(), span.latestMs());
     }
 }

@@ -1,8 +1,9 @@
 /// When revisions were made, approximately. The log has no times, so each member records when it
 /// sees revisions. These records are local, and the result of no entry depends on them.
 ///
-/// [RevisionSampler] observes the member and fills a [Timeline], which [TimelineFile] keeps over a
-/// restart. Not here: how clients find the revision of a time (`kv.client.history`).
+/// [RevisionSampler] observes the member and fills a [RevisionTimeline], which
+/// [RevisionTimelineFile] keeps over a restart. Not here: how clients find the revision of a time
+/// (`kv.client.history`).
 ///
 /// A member notes two bounds for its revisions whenever `kvd-engine` wakes for other work. A
 /// revision was made before the member sees it, and after the last time at which the member had

@@ -27,7 +27,7 @@ class AddressLimitTest implements Clock {
     private long nowNs;
 
     private record Call(String user, String address, String peer, String method,
-            MessageLite request) implements ClientLimits.Use {
+            MessageLite request) implements ClientLimits.LimitedCall {
 
         Call(int port, String method, MessageLite request) {
             this("", "[fe80::1]", "[fe80::1]:" + port, "etcdserverpb." + method, request);
@@ -46,8 +46,8 @@ class AddressLimitTest implements Clock {
 
     @BeforeEach
     void block() {
-        limits.use(List.of(limits.allow(new Limit(
-                new Subject(Subject.Kind.ADDRESS, "fe80:0:0:0:0:0:0:1"),
+        limits.use(List.of(limits.newAllowance(new RateLimit(
+                new LimitSubject(LimitSubject.Kind.ADDRESS, "fe80:0:0:0:0:0:0:1"),
                 OptionalLong.of(0), OptionalLong.empty()))));
     }
 
@@ -66,7 +66,7 @@ class AddressLimitTest implements Clock {
     void aFloodOfLoginsLeavesSomeToAConnectionThatRenewsLeases() {
         useUpLogins(1);
         assertThrows(KvException.class, () -> logIn(2));
-        limits.received(new Call(2, "Lease/LeaseKeepAlive", null),
+        limits.onStreamRequest(new Call(2, "Lease/LeaseKeepAlive", null),
                 LeaseKeepAliveRequest.getDefaultInstance());
         useUpLogins(2);
     }

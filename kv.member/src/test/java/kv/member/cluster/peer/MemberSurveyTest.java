@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.PeerVersion;
@@ -37,23 +37,25 @@ class MemberSurveyTest {
     }
 
     private static OptionalInt level(String response) {
-        return RemoteCluster.program(response).map(Program::level).orElseThrow();
+        return RemoteCluster.program(response).map(ReportedProgram::level).orElseThrow();
     }
 
     @Test
     void passesOnTheRoomOfMembersThatReportOne() {
-        List<Optional<Program.Room>> rooms = new ArrayList<>();
-        survey.onResponses(programs -> rooms.add(programs.known().get(2L).room()));
+        List<Optional<ReportedProgram.Capacity>> rooms = new ArrayList<>();
+        survey.setResponseListener(programs ->
+                rooms.add(programs.byMemberId().get(2L).dataMemory()));
         survey.ask().join();
         response = LEVEL_2.replace("}", ",\"kvdDataLimit\":9,\"kvdDataNeeded\":4}");
         survey.ask().join();
-        assertEquals(List.of(Optional.empty(), Optional.of(new Program.Room(9, 4))), rooms);
+        assertEquals(List.of(Optional.empty(), Optional.of(new ReportedProgram.Capacity(9, 4))),
+                rooms);
     }
 
     @Test
     void readsTheQuotaOfMembersThatReportOne() {
         assertEquals(Optional.empty(), RemoteCluster.program(LEVEL_2).orElseThrow().quota());
-        assertEquals(Optional.of(new Program.Room(9, 4)), RemoteCluster.program(
+        assertEquals(Optional.of(new ReportedProgram.Capacity(9, 4)), RemoteCluster.program(
                 LEVEL_2.replace("}", ",\"kvdQuota\":9,\"kvdQuotaUsed\":4}")).orElseThrow().quota());
     }
 
@@ -103,36 +105,37 @@ class MemberSurveyTest {
     @Test
     void withoutAClusterVersionTheOldestIsKnownOnlyWhenAllRespond() {
         members = members.withVersion("3.0.0");
-        assertEquals(Optional.empty(), survey.oldest());
+        assertEquals(Optional.empty(), survey.oldestVersion());
         response = ETCD;
         survey.ask();
-        assertEquals(Optional.of(new PeerVersion(3, 4)), survey.oldest());
+        assertEquals(Optional.of(new PeerVersion(3, 4)), survey.oldestVersion());
         members = members.with(member(3));
-        assertEquals(Optional.empty(), survey.oldest());
+        assertEquals(Optional.empty(), survey.oldestVersion());
         members = members.withVersion("3.5.0");
-        assertEquals(Optional.of(new PeerVersion(3, 5)), survey.oldest());
+        assertEquals(Optional.of(new PeerVersion(3, 5)), survey.oldestVersion());
     }
 
     @Test
     void aMemberThatHasRunOutOfTimeCanBeAskedAgain() {
-        var responses = List.of(Optional.<Program>empty(), RemoteCluster.program(ETCD)).iterator();
+        var responses =
+                List.of(Optional.<ReportedProgram>empty(), RemoteCluster.program(ETCD)).iterator();
         MemberSurvey slow = new MemberSurvey(1, () -> new PeerVersion(3, 7), () -> members,
                 _ -> CompletableFuture.completedFuture(responses.next()), _ -> linkedSinceNs);
         assertEquals(Optional.of(new PeerVersion(3, 4)),
-                slow.askAgainIfIncomplete().join().lowest());
+                slow.askAgainIfIncomplete().join().lowestVersion());
     }
 
     @Test
     void aMemberThatHasStoppedNoLongerCountsAsKvd() {
         survey.ask();
-        assertEquals(MemberPrograms.KVD_ALONE, survey.kinds());
+        assertEquals(MemberPrograms.KVD_ALONE, survey.programMix());
         linkedSinceNs = PeerLinks.NEVER;
-        assertEquals(MemberPrograms.UNKNOWN, survey.kinds());
+        assertEquals(MemberPrograms.UNKNOWN, survey.programMix());
         linkedSinceNs = 9;
-        assertEquals(MemberPrograms.UNKNOWN, survey.kinds(), "it may be back as etcd");
+        assertEquals(MemberPrograms.UNKNOWN, survey.programMix(), "it may be back as etcd");
         response = ETCD;
         survey.ask();
-        assertEquals(MemberPrograms.MIXED, survey.kinds());
+        assertEquals(MemberPrograms.MIXED, survey.programMix());
     }
 
     @Test
@@ -140,6 +143,6 @@ class MemberSurveyTest {
         survey.ask();
         response = "";
         survey.ask();
-        assertEquals(MemberPrograms.UNKNOWN, survey.kinds());
+        assertEquals(MemberPrograms.UNKNOWN, survey.programMix());
     }
 }

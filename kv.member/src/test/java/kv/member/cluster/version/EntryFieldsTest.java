@@ -41,14 +41,14 @@ class EntryFieldsTest {
 
     @Test
     void everyDeviationConcernsAField() {
-        assertEquals(Set.of(Deviation.values()), EntryFields.ROWS.stream()
+        assertEquals(Set.of(ApplyDeviation.values()), EntryFields.ROWS.stream()
                 .flatMap(row -> row.deviations().stream()).collect(Collectors.toSet()));
     }
 
     @Test
     void everyRowNamesAKnownVersion() {
         for (EntryFields.Row row : EntryFields.ROWS) {
-            assertTrue(EtcdVersions.ALL.contains(row.since()), row.fields());
+            assertTrue(EtcdVersions.ALL.contains(row.sinceVersion()), row.fields());
         }
     }
 
@@ -57,9 +57,9 @@ class EntryFieldsTest {
         for (EntryFields.Row row : EntryFields.ROWS) {
             for (InternalRaftRequest command : examples(row)) {
                 assertEquals(EtcdVersions.ALL.stream()
-                        .filter(version -> version.compareTo(row.since()) < 0).toList(),
+                        .filter(version -> version.compareTo(row.sinceVersion()) < 0).toList(),
                         EtcdVersions.ALL.stream().filter(
-                                version -> EntryFields.misread(command, version).contains(row))
+                                version -> EntryFields.misreadRows(command, version).contains(row))
                                 .toList(), row.message() + ": " + row.fields());
             }
         }
@@ -77,7 +77,8 @@ class EntryFieldsTest {
             case "AuthUserChangePasswordRequest" -> List.of(command("auth_user_change_password"));
             case "AuthRoleGrantPermissionRequest" -> List.of(command("auth_role_grant_permission"));
             default -> {
-                assertEquals(EtcdVersions.OLDEST, row.since(), "no example: " + row.fields());
+                assertEquals(EtcdVersions.OLDEST, row.sinceVersion(),
+                        "no example: " + row.fields());
                 yield List.of(InternalRaftRequest.getDefaultInstance());
             }
         };

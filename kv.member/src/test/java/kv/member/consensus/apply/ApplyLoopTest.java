@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 
 class ApplyLoopTest {
 
-    private static final int ENTRIES = 100;
+    private static final int ENTRY_COUNT = 100;
 
     private final MetricRegistry metrics = MetricRegistry.none();
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
@@ -80,15 +80,15 @@ class ApplyLoopTest {
 
     @Test
     void waitsForTheEngineInTheMiddleOfAListOfEntries() {
-        apply.apply(LongStream.rangeClosed(1, ENTRIES).mapToObj(ApplyLoopTest::put).toList());
+        apply.apply(LongStream.rangeClosed(1, ENTRY_COUNT).mapToObj(ApplyLoopTest::put).toList());
         applyAllThatIsPossible();
         assertEquals(48, store.appliedIndex(), "two batches of 16 MiB wait, and a third is full");
 
-        for (int commit = 0; commit < ENTRIES; commit++) {
-            store.committer().doWork(() -> ENTRIES);
+        for (int commit = 0; commit < ENTRY_COUNT; commit++) {
+            store.committer().doWork(() -> ENTRY_COUNT);
             applyAllThatIsPossible();
         }
-        assertEquals(ENTRIES, store.view().appliedIndex());
+        assertEquals(ENTRY_COUNT, store.view().appliedIndex());
     }
 
     @Test
@@ -107,7 +107,7 @@ class ApplyLoopTest {
         assertEquals(3, store.view().appliedIndex());
 
         while (!store.compactions().isDone()) {
-            assertTrue(store.committer().doWork(() -> ENTRIES) > 0);
+            assertTrue(store.committer().doWork(() -> ENTRY_COUNT) > 0);
             applyAllThatIsPossible();
         }
         assertEquals(List.of(4L), afterAll);
@@ -122,10 +122,11 @@ class ApplyLoopTest {
                 .setPrevKv(true);
         CommandPayload deletion = CommandPayload.of(command.build());
         List<Object> heard = new ArrayList<>();
-        var proposal = new PendingProposal(7, deletion, 0, 1, Runnable::run, new Poor(heard));
+        var proposal =
+                new PendingProposal(7, deletion, 0, 1, Runnable::run, new LowMemoryWaiter(heard));
         proposal.madeBy(new TrackedCall(ClientCall.unlimited()) {
             @Override
-            public void done(MessageLite response) {
+            public void auditSuccess(MessageLite response) {
                 heard.add(((TxnResponse) response).getResponses(0).getResponseDeleteRange()
                         .getDeleted());
             }
@@ -138,7 +139,7 @@ class ApplyLoopTest {
     }
 
     /// A waiter with next to no memory for its response.
-    private record Poor(List<Object> heard) implements PendingProposal.Waiter {
+    private record LowMemoryWaiter(List<Object> results) implements PendingProposal.Waiter {
 
         @Override
         public ReadBudget responseBudget() {
@@ -147,12 +148,12 @@ class ApplyLoopTest {
 
         @Override
         public void applied(Object result) {
-            heard.add(result);
+            results.add(result);
         }
 
         @Override
         public void refused(KvException refusal) {
-            heard.add(refusal.status());
+            results.add(refusal.status());
         }
     }
 }

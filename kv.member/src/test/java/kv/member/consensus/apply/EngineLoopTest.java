@@ -26,39 +26,39 @@ class EngineLoopTest {
     private static final long HOUR_NS = 3600 * SECOND_NS;
     private static final long SYNC_BYTES = 1 << 20;
 
-    private final List<Long> released = new ArrayList<>();
-    private final List<Long> targets = new ArrayList<>();
+    private final List<Long> releasedIndexes = new ArrayList<>();
+    private final List<Long> targetSizes = new ArrayList<>();
     private StorageEngine.Sizes sizes = new StorageEngine.Sizes(9, 9);
     private StorageEngine.Garbage garbage = StorageEngine.Garbage.NONE;
 
     @Test
     void seesSpaceThatTheEngineReleasesSecondsAfterACompactionAndThenRests() {
-        EngineLoop loop = compacted();
+        EngineLoop loop = loopAfterCompaction();
         runUntil(loop, 3 * SECOND_NS);
         sizes = new StorageEngine.Sizes(9, 1);
         runUntil(loop, 4 * SECOND_NS);
         assertEquals(sizes, loop.sizes());
         runUntil(loop, 60 * SECOND_NS);
-        assertRests(loop);
+        assertMeasuresRarely(loop);
     }
 
     @Test
     void followsAnEngineThatFreesFilesForLongAfterATimedSync() {
         sizes = new StorageEngine.Sizes(9, 1);
-        EngineLoop loop = compacted();
+        EngineLoop loop = loopAfterCompaction();
         for (int step = 1; step <= 8; step++) {
             runUntil(loop, HOUR_NS + 5 * step * SECOND_NS);
             sizes = new StorageEngine.Sizes(9 - step, 1);
         }
         runUntil(loop, 2 * HOUR_NS);
         assertEquals(sizes, loop.sizes());
-        assertRests(loop);
+        assertMeasuresRarely(loop);
     }
 
     @Test
     void reportsALackOfRoomUntilItHasBeenOverForAWhileAlsoWithoutWrites() {
         garbage = new StorageEngine.Garbage(7, 3);
-        EngineLoop loop = compacted();
+        EngineLoop loop = loopAfterCompaction();
         runUntil(loop, 100 * SECOND_NS);
         assertEquals(garbage, loop.garbage());
         garbage = new StorageEngine.Garbage(2, 0);
@@ -66,12 +66,12 @@ class EngineLoopTest {
         assertEquals(new StorageEngine.Garbage(2, 3), loop.garbage());
         runUntil(loop, 200 * SECOND_NS);
         assertEquals(garbage, loop.garbage());
-        assertRests(loop);
+        assertMeasuresRarely(loop);
     }
 
     @Test
     void seesSpaceThatTheEngineReleasesWhileTheMemberIsIdle() {
-        EngineLoop loop = compacted();
+        EngineLoop loop = loopAfterCompaction();
         runUntil(loop, 2 * HOUR_NS);
         sizes = new StorageEngine.Sizes(9, 1);
         runUntil(loop, 2 * HOUR_NS + 10 * SECOND_NS);
@@ -85,7 +85,7 @@ class EngineLoopTest {
         for (int index = 1; index <= 9; index++) {
             applyWithoutChange(store, loop, index, SYNC_BYTES / 4);
         }
-        assertEquals(List.of(4L, 8L), released);
+        assertEquals(List.of(4L, 8L), releasedIndexes);
     }
 
     @Test
@@ -96,7 +96,7 @@ class EngineLoopTest {
         for (int index = 1; index <= 4; index++) {
             applyWithoutChange(store, loop, index, 1000);
         }
-        assertEquals(List.of(2L), released);
+        assertEquals(List.of(2L), releasedIndexes);
     }
 
     @Test
@@ -117,7 +117,7 @@ class EngineLoopTest {
         loop.keepFilesBelowQuota(-1);
         loop.keepFilesBelowQuota(1000);
         loop.replaceBy(store().committer(), () -> { });
-        assertEquals(List.of(Long.MAX_VALUE, 900L, 900L), targets);
+        assertEquals(List.of(Long.MAX_VALUE, 900L, 900L), targetSizes);
     }
 
     private static void applyWithoutChange(
@@ -130,7 +130,7 @@ class EngineLoopTest {
         loop.doWork(0);
     }
 
-    private static void assertRests(EngineLoop loop) {
+    private static void assertMeasuresRarely(EngineLoop loop) {
         long nowNs = loop.nextDeadlineNs();
         loop.doWork(nowNs);
         assertEquals(nowNs + 10 * SECOND_NS, loop.nextDeadlineNs());
@@ -145,11 +145,11 @@ class EngineLoopTest {
         return new EngineLoop(store.committer(),
                 new EngineMeter(MetricRegistry.none(), times, times),
                 new EngineLoop.SyncPolicy(100, HOUR_NS, SYNC_BYTES, HOUR_NS),
-                () -> Long.MAX_VALUE, (at, _) -> released.add(at.index()), Wakeup.NONE,
+                () -> Long.MAX_VALUE, (at, _) -> releasedIndexes.add(at.index()), Wakeup.NONE,
                 Wakeup.NONE);
     }
 
-    private EngineLoop compacted() {
+    private EngineLoop loopAfterCompaction() {
         MvccStore store = store();
         EngineLoop loop = loop(store);
         WriteTxn txn = store.begin(1, 1);
@@ -177,7 +177,7 @@ class EngineLoopTest {
                         switch (method.getName()) {
                             case "sizes" -> sizes;
                             case "garbage" -> garbage;
-                            case "setTargetSize" -> targets.add((Long) arguments[0]);
+                            case "setTargetSize" -> targetSizes.add((Long) arguments[0]);
                             case "sync" -> heap.lastCommit(); // as if the heap were durable
                             default -> method.invoke(heap, arguments);
                         });

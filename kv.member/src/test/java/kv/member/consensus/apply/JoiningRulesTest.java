@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.raft.model.ConfChange;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class JoiningRulesTest {
     private final MixedCluster world = new MixedCluster(0);
 
     private void join(String release) {
-        world.others = release;
+        world.othersRelease = release;
         world.versions.agreement().join(
                 List.of(new MemberRow(2, List.of("http://127.0.0.1:2"), false, "", List.of())));
     }
@@ -27,15 +27,16 @@ class JoiningRulesTest {
     @Test
     void appliesThemAsItsPeersDoAlsoAfterARestart() {
         join("3.5.16");
-        assertTrue(world.cluster.standingRules().forEtcd().has(Deviation.NESTED_TXN_UNCHECKED));
+        assertTrue(world.cluster.standingRules().forEtcdSnapshot()
+                .has(ApplyDeviation.NESTED_TXN_UNCHECKED));
         world.setVersion("3.0.0");
         world.setVersion("3.4.0");
         assertEquals(ApplyRules.ETCD_34, world.cluster.rules());
 
         world.setVersion("3.5.0");
         ApplyRules rules = world.cluster.rules();
-        assertTrue(rules.has(Deviation.NESTED_TXN_UNCHECKED));
-        assertFalse(rules.has(Deviation.EMPTY_PASSWORD_VALID));
+        assertTrue(rules.has(ApplyDeviation.NESTED_TXN_UNCHECKED));
+        assertFalse(rules.has(ApplyDeviation.EMPTY_PASSWORD_VALID));
         assertEquals(rules, new Cluster(world.store.view().tables(), new LearnerLimit(1)).rules());
     }
 
@@ -52,12 +53,12 @@ class JoiningRulesTest {
         addBoth();
         world.setVersion("3.5.0");
         ApplyRules assumed = world.cluster.rules();
-        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().index());
+        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().setAtIndex());
 
         world.publish();
-        world.commit();
+        world.applyProposed();
         assertEquals(assumed, world.cluster.rules());
-        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().index(),
+        assertEquals(world.store.appliedIndex(), world.cluster.standingRules().setAtIndex(),
                 "the last entry has set them");
     }
 
@@ -68,14 +69,14 @@ class JoiningRulesTest {
         addBoth();
         world.setVersion("3.4.0");
         world.publish();
-        world.commit();
+        world.applyProposed();
         world.apply(ApplyRules.BY_VERSION.command());
         world.setVersion("3.7.0");
         assertEquals(ApplyRules.CURRENT, world.cluster.rules());
     }
 
     private void addBoth() {
-        world.add(1, ConfChange.Kind.ADD_VOTER);
-        world.add(2, ConfChange.Kind.ADD_VOTER);
+        world.addMember(1, ConfChange.Kind.ADD_VOTER);
+        world.addMember(2, ConfChange.Kind.ADD_VOTER);
     }
 }

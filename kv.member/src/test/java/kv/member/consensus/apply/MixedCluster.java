@@ -13,16 +13,16 @@ import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.membershippb.ClusterVersionSetRequest;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ConfChanges;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.peer.ApplyRulesAgreement;
 import kv.member.cluster.peer.MemberSurvey;
-import kv.member.cluster.peer.RuleAgreement;
 import kv.member.cluster.peer.VersionMonitor;
-import kv.member.cluster.version.Deviation;
-import kv.member.cluster.version.Program;
-import kv.member.cluster.version.Release;
+import kv.member.cluster.version.ApplyDeviation;
+import kv.member.cluster.version.EtcdRelease;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.KeyCounts;
 import kv.member.consensus.command.PendingProposal;
@@ -56,12 +56,12 @@ final class MixedCluster {
     final Cluster cluster = new Cluster(store.view().tables(), new LearnerLimit(3));
     final Alarms alarms = new Alarms(store.view().tables());
     final List<PendingProposal> proposed = new ArrayList<>();
-    final Set<Deviation.Feature> features = EnumSet.noneOf(Deviation.Feature.class);
+    final Set<ApplyDeviation.Feature> features = EnumSet.noneOf(ApplyDeviation.Feature.class);
     final VersionMonitor versions;
     final ServiceContext context;
     /// The release of etcd that the other members run; empty while they do not respond.
-    String others = "";
-    PeerVersion own = new PeerVersion(3, 7);
+    String othersRelease = "";
+    PeerVersion localVersion = new PeerVersion(3, 7);
     boolean takenOver;
     private final ApplyLoop loop;
 
@@ -73,26 +73,27 @@ final class MixedCluster {
                 new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
                         new SlowRequests(metrics, Long.MAX_VALUE)))),
                 _ -> { }, Wakeup.NONE, Wakeup.NONE);
-        MemberSurvey survey = new MemberSurvey(1, () -> own, cluster::membership,
+        MemberSurvey survey = new MemberSurvey(1, () -> localVersion, cluster::membership,
                 _ -> CompletableFuture.completedFuture(program()), _ -> 0);
         Proposer proposer = new Proposer(new RequestIds(1, 1), registry, proposed::add,
-                Clock.SYSTEM, Callers.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
+                Clock.SYSTEM, CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
                         new OldestMemberCheck(survey, cluster, alarms, store::view)));
         versions = new VersionMonitor(survey,
-                new RuleAgreement(survey, cluster, () -> features, () -> takenOver, proposer),
+                new ApplyRulesAgreement(survey, cluster, () -> features, () -> takenOver, proposer),
                 () -> 0, cluster, proposer);
-        context = new ServiceContext(proposer, Callers.UNKNOWN, null, null, store::view, cluster,
-                new Headers(1, 1, null));
+        context = new ServiceContext(proposer, CallerIdentifier.UNKNOWN, null, null, store::view,
+                cluster, new Headers(1, 1, null));
         for (int id = 1; id <= voters; id++) {
-            add(id, ConfChange.Kind.ADD_VOTER);
+            addMember(id, ConfChange.Kind.ADD_VOTER);
         }
     }
 
-    private Optional<Program> program() {
-        return Release.parse(others).map(release -> new Program(release, OptionalInt.empty()));
+    private Optional<ReportedProgram> program() {
+        return EtcdRelease.parse(othersRelease)
+                .map(release -> new ReportedProgram(release, OptionalInt.empty()));
     }
 
-    void add(long id, ConfChange.Kind kind) {
+    void addMember(long id, ConfChange.Kind kind) {
         MemberRow member = new MemberRow(id, List.of("http://127.0.0.1:" + id),
                 kind == ConfChange.Kind.ADD_LEARNER, "", List.of());
         append(EntryKind.CONF_CHANGE,
@@ -105,7 +106,7 @@ final class MixedCluster {
     }
 
     /// Sets the command's header to that of a user with the current auth revision.
-    InternalRaftRequest.Builder by(String user, InternalRaftRequest.Builder command) {
+    InternalRaftRequest.Builder asUser(String user, InternalRaftRequest.Builder command) {
         return command.setHeader(RequestHeader.newBuilder().setUsername(user)
                 .setAuthRevision(store.view().users().revision()));
     }
@@ -122,7 +123,7 @@ final class MixedCluster {
     }
 
     /// Applies the proposals of this member, and those that follow from them.
-    void commit() {
+    void applyProposed() {
         while (!proposed.isEmpty()) {
             append(EntryKind.NORMAL, proposed.removeFirst().payload().bytes());
         }

@@ -1,12 +1,12 @@
 package kv.member.consensus.apply;
 
-import static kv.member.consensus.apply.Commands.addUsers;
-import static kv.member.consensus.apply.Commands.command;
-import static kv.member.consensus.apply.Commands.grant;
-import static kv.member.consensus.apply.Commands.nested;
-import static kv.member.consensus.apply.Commands.put;
-import static kv.member.consensus.apply.Commands.raise;
-import static kv.member.consensus.apply.Commands.txn;
+import static kv.member.consensus.apply.DeviationCommands.addUsers;
+import static kv.member.consensus.apply.DeviationCommands.command;
+import static kv.member.consensus.apply.DeviationCommands.grant;
+import static kv.member.consensus.apply.DeviationCommands.nestedTxn;
+import static kv.member.consensus.apply.DeviationCommands.put;
+import static kv.member.consensus.apply.DeviationCommands.raiseAlarm;
+import static kv.member.consensus.apply.DeviationCommands.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,8 +24,8 @@ import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.member.config.RefusedStart;
 import kv.raft.model.EntryKind;
 import kv.store.mvcc.WriteTxn;
@@ -49,7 +49,7 @@ class OlderRulesTest {
 
     private void addLeaseWithAKeyOfRoot() {
         world.apply(command().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(60)));
-        world.apply(world.by("root", command().setPut(put("secret").setLease(7))));
+        world.apply(world.asUser("root", command().setPut(put("secret").setLease(7))));
     }
 
     @ParameterizedTest
@@ -58,11 +58,11 @@ class OlderRulesTest {
         world.setVersion(version);
         addUsers(world);
         addLeaseWithAKeyOfRoot();
-        assertEquals(applied, writes(world.by("app", txn(put("w").setPrevKv(true)))));
-        assertEquals(applied, writes(world.by("app", txn(put("w").setLease(7)))));
-        assertEquals(applied, writes(world.by("app", nested(put("other")))));
-        assertFalse(writes(world.by("app", txn(put("other")))));
-        assertFalse(writes(world.by("app", command().setPut(put("w").setPrevKv(true)))));
+        assertEquals(applied, writes(world.asUser("app", txn(put("w").setPrevKv(true)))));
+        assertEquals(applied, writes(world.asUser("app", txn(put("w").setLease(7)))));
+        assertEquals(applied, writes(world.asUser("app", nestedTxn(put("other")))));
+        assertFalse(writes(world.asUser("app", txn(put("other")))));
+        assertFalse(writes(world.asUser("app", command().setPut(put("w").setPrevKv(true)))));
     }
 
     @ParameterizedTest
@@ -71,9 +71,9 @@ class OlderRulesTest {
         world.setVersion(version);
         addUsers(world);
         addLeaseWithAKeyOfRoot();
-        var revoke = world.by(
+        var revoke = world.asUser(
                 "root", command().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(7)));
-        world.apply(world.by("root", grant("x", "")));
+        world.apply(world.asUser("root", grant("x", "")));
         assertEquals(applied, writes(revoke));
     }
 
@@ -83,15 +83,15 @@ class OlderRulesTest {
         world.setVersion(version);
         addUsers(world);
         long before = world.store.view().users().revision();
-        world.apply(world.by("root", grant("z", "a")));
+        world.apply(world.asUser("root", grant("z", "a")));
         assertEquals(applied, world.store.view().users().revision() > before);
 
-        world.apply(world.by(
+        world.apply(world.asUser(
                 "root", command().setAuthUserAdd(AuthUserAddRequest.newBuilder().setName("e"))));
         assertEquals(applied, Bcrypt.matches(new byte[0], world.store.view().users().account("e")
                 .orElseThrow().passwordHash().toByteArray()));
 
-        world.apply(raise(AlarmType.NONE));
+        world.apply(raiseAlarm(AlarmType.NONE));
         assertEquals(applied, world.alarms.raised(AlarmType.NONE));
     }
 
@@ -101,13 +101,13 @@ class OlderRulesTest {
     void aNestedPutDuringNospaceFollowsThePatchRelease(
             String version, String release, boolean applied) {
         world.setVersion(version);
-        world.others = release;
+        world.othersRelease = release;
         CompletableFuture<Void> ready = world.publish();
-        world.commit();
+        world.applyProposed();
         assertEquals(CompletableFuture.State.SUCCESS, ready.state());
 
-        world.apply(raise(AlarmType.NOSPACE));
-        assertEquals(applied, writes(nested(put("w"))));
+        world.apply(raiseAlarm(AlarmType.NOSPACE));
+        assertEquals(applied, writes(nestedTxn(put("w"))));
         assertFalse(writes(txn(put("w"))));
         assertEquals(world.cluster.rules(), storedRules());
     }
@@ -115,33 +115,33 @@ class OlderRulesTest {
     @Test
     void aRunningMemberFollowsAnUpdateOfEtcd() {
         world.setVersion("3.5.0");
-        world.others = "3.5.33";
+        world.othersRelease = "3.5.33";
         world.publish();
-        world.commit();
-        world.features.add(Deviation.Feature.USERS);
-        world.others = "3.5.16";
+        world.applyProposed();
+        world.features.add(ApplyDeviation.Feature.USERS);
+        world.othersRelease = "3.5.16";
         world.versions.doWork(Long.MAX_VALUE / 4);
-        world.commit();
-        assertTrue(world.cluster.rules().has(Deviation.TXN_PUT_KEY_ONLY));
+        world.applyProposed();
+        assertTrue(world.cluster.rules().has(ApplyDeviation.TXN_PUT_KEY_ONLY));
         world.versions.agreement().requireCompatible();
 
-        world.others = "3.5.33";
+        world.othersRelease = "3.5.33";
         world.versions.doWork(Long.MAX_VALUE / 2);
-        world.commit();
+        world.applyProposed();
         assertEquals(ApplyRules.CURRENT, world.cluster.rules());
     }
 
     @Test
     void theFirstStartBesideAnOldPatchReleaseIsRefusedWhileUsersAreOn() {
         world.setVersion("3.5.0");
-        world.others = "3.5.16";
+        world.othersRelease = "3.5.16";
         world.versions.agreement().requireCompatible();
-        world.features.add(Deviation.Feature.USERS);
+        world.features.add(ApplyDeviation.Feature.USERS);
         assertTrue(assertThrows(RefusedStart.class, world.versions.agreement()::requireCompatible)
                 .reason().contains("update it to 3.5.30"));
 
         CompletableFuture<Void> ready = world.publish();
-        world.commit();
+        world.applyProposed();
         assertInstanceOf(RefusedStart.class, ready.exceptionNow());
         world.versions.doWork(Long.MAX_VALUE / 4);
         assertEquals(0, world.proposed.size(), "the next start must be refused too");
@@ -150,26 +150,26 @@ class OlderRulesTest {
     @Test
     void aTakeoverIsRefusedThereEvenIfItsLogHasTheRules() {
         world.setVersion("3.5.0");
-        world.others = "3.5.16";
+        world.othersRelease = "3.5.16";
         world.publish();
-        world.commit();
-        world.features.add(Deviation.Feature.USERS);
-        world.versions.agreement().takeOver();
+        world.applyProposed();
+        world.features.add(ApplyDeviation.Feature.USERS);
+        world.versions.agreement().onTakeover();
         assertThrows(RefusedStart.class, world.versions.agreement()::requireCompatible);
     }
 
     @Test
     void aMemberThatHasConvertedTheDirectoryOfEtcdIsNoLongerRefused() {
         world.setVersion("3.5.0");
-        world.others = "3.5.16";
+        world.othersRelease = "3.5.16";
         world.takenOver = true;
-        world.features.add(Deviation.Feature.USERS);
+        world.features.add(ApplyDeviation.Feature.USERS);
         world.versions.agreement().requireCompatible();
 
         CompletableFuture<Void> ready = world.publish();
-        world.commit();
+        world.applyProposed();
         assertEquals(CompletableFuture.State.SUCCESS, ready.state());
-        assertTrue(world.cluster.rules().has(Deviation.TXN_PUT_KEY_ONLY));
+        assertTrue(world.cluster.rules().has(ApplyDeviation.TXN_PUT_KEY_ONLY));
     }
 
     @Test
@@ -182,9 +182,9 @@ class OlderRulesTest {
                 .build().toByteArray();
 
         world.append(EntryKind.NORMAL, ofEtcd);
-        assertTrue(writes(world.by("app", nested(put("other")))));
+        assertTrue(writes(world.asUser("app", nestedTxn(put("other")))));
         world.append(EntryKind.NORMAL, publication);
-        assertFalse(writes(world.by("app", nested(put("other")))));
+        assertFalse(writes(world.asUser("app", nestedTxn(put("other")))));
     }
 
     @Test
@@ -197,11 +197,11 @@ class OlderRulesTest {
         txn.end();
 
         world.cluster.reload(world.store.publish().tables());
-        assertFalse(writes(world.by("app", nested(put("other")))));
+        assertFalse(writes(world.asUser("app", nestedTxn(put("other")))));
         assertEquals(ApplyRules.CURRENT, storedRules());
 
         world.publish();
-        world.commit();
+        world.applyProposed();
         assertTrue(world.store.view().tables()
                 .get(Table.CLUSTER, ClusterRows.key(ClusterRows.APPLY_RULES)).isPresent(),
                 "a snapshot of this member must contain the rules");
@@ -215,9 +215,9 @@ class OlderRulesTest {
         world.setVersion("3.4.0");
         addUsers(world);
         world.apply(ApplyRules.ETCD_34.command());
-        assertTrue(writes(world.by("app", nested(put("other")))));
+        assertTrue(writes(world.asUser("app", nestedTxn(put("other")))));
         world.setVersion("3.7.0");
-        assertFalse(writes(world.by("app", nested(put("other")))));
+        assertFalse(writes(world.asUser("app", nestedTxn(put("other")))));
         assertEquals(ApplyRules.CURRENT, storedRules());
     }
 
@@ -235,9 +235,9 @@ class OlderRulesTest {
     @Test
     void theOnlyMemberStaysAtTheVersionOfItsEtcd() {
         MixedCluster alone = new MixedCluster(1);
-        alone.own = new PeerVersion(3, 4);
+        alone.localVersion = new PeerVersion(3, 4);
         alone.publish();
-        alone.commit();
+        alone.applyProposed();
         assertEquals("3.4.0", alone.cluster.membership().version());
     }
 

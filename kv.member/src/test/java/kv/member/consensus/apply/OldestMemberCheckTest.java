@@ -1,13 +1,13 @@
 package kv.member.consensus.apply;
 
-import static kv.member.consensus.apply.Commands.addUsers;
-import static kv.member.consensus.apply.Commands.command;
-import static kv.member.consensus.apply.Commands.enable;
-import static kv.member.consensus.apply.Commands.grant;
-import static kv.member.consensus.apply.Commands.nested;
-import static kv.member.consensus.apply.Commands.put;
-import static kv.member.consensus.apply.Commands.raise;
-import static kv.member.consensus.apply.Commands.txn;
+import static kv.member.consensus.apply.DeviationCommands.addUsers;
+import static kv.member.consensus.apply.DeviationCommands.command;
+import static kv.member.consensus.apply.DeviationCommands.enableAuth;
+import static kv.member.consensus.apply.DeviationCommands.grant;
+import static kv.member.consensus.apply.DeviationCommands.nestedTxn;
+import static kv.member.consensus.apply.DeviationCommands.put;
+import static kv.member.consensus.apply.DeviationCommands.raiseAlarm;
+import static kv.member.consensus.apply.DeviationCommands.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -77,7 +77,7 @@ class OldestMemberCheckTest {
     void theLogHasThePasswordOnlyForEtcd34(String version, String others, String inLog)
             throws Exception {
         world.setVersion(version);
-        world.others = others;
+        world.othersRelease = others;
         ReplicatedAuth auth = new ReplicatedAuth(world.context,
                 new Passwords(Runnable::run, new Random(1), 4), null, world.versions.survey());
 
@@ -105,20 +105,20 @@ class OldestMemberCheckTest {
     void clientsOfThisMemberGetAllChecksBesideEtcd34() {
         world.setVersion("3.4.0");
         addUsers(world);
-        admit(world.by("app", nested(put("w"))));
-        assertRefused("permission denied", world.by("app", nested(put("other"))));
-        assertRefused("permission denied", world.by("app", txn(put("w").setPrevKv(true))));
-        assertRefused("invalid auth management", world.by("root", grant("z", "a")));
-        assertRefused("an alarm other than", raise(AlarmType.NONE));
-        world.apply(raise(AlarmType.NOSPACE));
-        assertRefused("space exceeded", world.by("app", nested(put("w"))));
+        admit(world.asUser("app", nestedTxn(put("w"))));
+        assertRefused("permission denied", world.asUser("app", nestedTxn(put("other"))));
+        assertRefused("permission denied", world.asUser("app", txn(put("w").setPrevKv(true))));
+        assertRefused("invalid auth management", world.asUser("root", grant("z", "a")));
+        assertRefused("an alarm other than", raiseAlarm(AlarmType.NONE));
+        world.apply(raiseAlarm(AlarmType.NOSPACE));
+        assertRefused("space exceeded", world.asUser("app", nestedTxn(put("w"))));
     }
 
     @Test
     void whatAllVersionsDenyIsLeftToApplyUnlessTheTokenIsNewerThanTheState() {
         world.setVersion("3.4.0");
         addUsers(world);
-        InternalRaftRequest.Builder denied = world.by("app", txn(put("other")));
+        InternalRaftRequest.Builder denied = world.asUser("app", txn(put("other")));
         admit(denied);
         denied.getHeaderBuilder().setAuthRevision(denied.getHeader().getAuthRevision() + 1);
         assertRefused("permission denied", denied);
@@ -128,7 +128,7 @@ class OldestMemberCheckTest {
     void aWriteWithAForbiddenRangeStaysOutOfTheLogOfOlderMembers() {
         world.setVersion("3.4.0");
         addUsers(world);
-        InternalRaftRequest.Builder command = world.by("app", txn(put("w")));
+        InternalRaftRequest.Builder command = world.asUser("app", txn(put("w")));
         command.getTxnBuilder().addFailure(RequestOp.newBuilder().setRequestRange(
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("other"))));
         assertRefused("permission denied", command);
@@ -148,12 +148,12 @@ class OldestMemberCheckTest {
     @Test
     void authenticationIsNotTurnedOnBesideAnOldPatchRelease() {
         world.setVersion("3.5.0");
-        world.others = "3.5.16";
+        world.othersRelease = "3.5.16";
         world.versions.survey().ask();
-        assertRefused("update it to 3.5.30 or later", enable());
-        world.others = "3.5.30";
+        assertRefused("update it to 3.5.30 or later", enableAuth());
+        world.othersRelease = "3.5.30";
         world.versions.survey().ask();
-        admit(enable());
+        admit(enableAuth());
     }
 
     @Test
@@ -162,10 +162,10 @@ class OldestMemberCheckTest {
         world.apply(command().setDowngradeInfoSet(
                 DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.4.0")));
         var cancel = command().setDowngradeInfoSet(DowngradeInfoSetRequest.getDefaultInstance());
-        world.others = "3.5.33";
+        world.othersRelease = "3.5.33";
         world.versions.survey().ask();
         admit(cancel);
-        world.others = "3.4.23";
+        world.othersRelease = "3.4.23";
         world.versions.survey().ask();
         assertRefused("a downgrade needs", cancel);
     }
@@ -174,7 +174,7 @@ class OldestMemberCheckTest {
     void etcd34AllowsOneLearner() {
         world.setVersion("3.4.0");
         world.context.proposer().check().admitLearner();
-        world.add(3, ConfChange.Kind.ADD_LEARNER);
+        world.addMember(3, ConfChange.Kind.ADD_LEARNER);
         assertThrows(KvException.class, world.context.proposer().check()::admitLearner);
         world.setVersion("3.5.0");
         world.context.proposer().check().admitLearner();

@@ -6,8 +6,8 @@ import java.util.Set;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.store.mvcc.WriteTxn;
 import kv.store.schema.ClusterRows;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class RulesIndexTest {
 
     private long storedIndex() {
         return new Cluster(world.store.view().tables(), new LearnerLimit(1))
-                .standingRules().index();
+                .standingRules().setAtIndex();
     }
 
     @Test
@@ -28,8 +28,8 @@ class RulesIndexTest {
         assertEquals(0, storedIndex());
         world.setVersion("3.7.0");
         world.publish();
-        world.commit();
-        assertEquals(0, world.cluster.standingRules().index());
+        world.applyProposed();
+        assertEquals(0, world.cluster.standingRules().setAtIndex());
         assertEquals(0, storedIndex());
     }
 
@@ -40,8 +40,8 @@ class RulesIndexTest {
         long ended = world.store.appliedIndex();
         world.setVersion("3.7.0");
         world.publish();
-        world.commit();
-        assertEquals(ended, world.cluster.standingRules().index());
+        world.applyProposed();
+        assertEquals(ended, world.cluster.standingRules().setAtIndex());
         assertEquals(ended, storedIndex());
     }
 
@@ -49,14 +49,14 @@ class RulesIndexTest {
     /// must not need a snapshot.
     @Test
     void onlyTheFirstEntryWithTheSameRulesCountsAlsoIfTheyWereAssumed() {
-        var older = new ApplyRules(Set.of(Deviation.NESTED_PUT_FREE));
+        var older = new ApplyRules(Set.of(ApplyDeviation.NESTED_PUT_FREE));
         world.cluster.standingRules().assume(older);
         world.setVersion("3.5.0");
         world.apply(older.command());
         long first = world.store.appliedIndex();
         assertEquals(first, storedIndex());
         world.apply(older.command());
-        assertEquals(first, world.cluster.standingRules().index());
+        assertEquals(first, world.cluster.standingRules().setAtIndex());
         assertEquals(first, storedIndex());
     }
 

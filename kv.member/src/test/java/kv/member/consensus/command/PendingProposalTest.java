@@ -74,7 +74,7 @@ class PendingProposalTest {
 
     @Test
     void aWriteOfTheMemberItselfGetsItsResultWithoutACall() {
-        proposal.appliedIn(new ApplyTurn(0));
+        proposal.appliedIn(new ApplyTurnTimes(0));
         proposal.succeed("response");
         proposal.run();
 

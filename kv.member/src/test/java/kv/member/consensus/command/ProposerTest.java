@@ -14,7 +14,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.ClientCall;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal.Waiter;
 import kv.member.loop.Clock;
 import kv.raft.model.ConfChange;
@@ -32,7 +32,8 @@ class ProposerTest {
 
     private Proposer proposer(ProposalCheck check) {
         return new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
-                Callers.UNKNOWN, new Proposer.Limits(() -> backlog, MAX_REQUEST_BYTES, 1, check));
+                CallerIdentifier.UNKNOWN,
+                new Proposer.Limits(() -> backlog, MAX_REQUEST_BYTES, 1, check));
     }
 
     private void put() {

@@ -102,8 +102,9 @@ class EtcdTakeoverTest {
             KvHash hash = StateSnapshot.hashKv(engine, 0);
             assertEquals(golden.hash(hash.revision()).orElseThrow(), hash);
             Cluster cluster = new Cluster(TableRows.load(engine), new LearnerLimit(1));
-            assertEquals(ApplyRules.at(cluster.membership().version()), cluster.rules());
-            assertEquals(Math.max(1, log.applied().index()), cluster.standingRules().index());
+            assertEquals(ApplyRules.forClusterVersion(cluster.membership().version()),
+                    cluster.rules());
+            assertEquals(Math.max(1, log.applied().index()), cluster.standingRules().setAtIndex());
         }
     }
 
@@ -178,7 +179,7 @@ class EtcdTakeoverTest {
     }
 
     private static boolean guarded(Path path) throws IOException {
-        return EtcdGuard.is(DiskFiles.INSTANCE, EtcdGuard.path(path));
+        return EtcdGuard.isGuard(DiskFiles.INSTANCE, EtcdGuard.path(path));
     }
 
     @Test

@@ -19,7 +19,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
 import kv.member.consensus.RecoveredLog;
-import kv.member.offline.Replay;
+import kv.member.offline.EngineReplay;
 import kv.plugin.storage.rocksdb.RocksProvider;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -28,7 +28,7 @@ import kv.store.rows.EngineBatch;
 import kv.store.rows.PendingBatch;
 import kv.store.schema.ClusterRows;
 import kv.store.wal.EncodedEntry;
-import kv.store.wal.ReadableLog;
+import kv.store.wal.SalvagedLog;
 import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
@@ -59,7 +59,7 @@ class LogOriginTest {
             engine = new RocksProvider()
                     .open(directory.engineDirectory("rocksdb"), StorageOptions.small());
         }
-        end = ReadableLog.read(log).last();
+        end = SalvagedLog.read(log).lastPosition();
     }
 
     @AfterEach
@@ -80,8 +80,8 @@ class LogOriginTest {
 
     private LogOrigin after(List<EncodedEntry> inEngine, List<EncodedEntry> inLog)
             throws IOException {
-        var replay = new Replay(engine, MvccOptions.defaults());
-        replay.apply(ReadableLog.read(log, RecoveredLog.appliedTo(engine)).tail().entries(),
+        var replay = new EngineReplay(engine, MvccOptions.defaults());
+        replay.apply(SalvagedLog.read(log, RecoveredLog.appliedTo(engine)).tail().entries(),
                 Long.MAX_VALUE);
         replay.apply(inEngine, Long.MAX_VALUE);
         try (Wal wal = Wal.open(log, end, 0).wal()) {

@@ -39,7 +39,7 @@ class ReturnInPlaceTest {
         }
     }
 
-    private static void ofKvd(Path machine, String log) throws IOException {
+    private static void writeKvdFiles(Path machine, String log) throws IOException {
         write(machine.resolve("data"), "member/storage-engine", "heap\nheap." + AT,
                 "member/heap/a", "old engine", "member/heap." + AT + "/a", "engine",
                 "member/keys.index", "index", "member/snap/" + AT + ".snap.db", "snapshot",
@@ -55,7 +55,7 @@ class ReturnInPlaceTest {
                 "wal/" + FIRST, "etcd's log");
     }
 
-    private static void ofEtcd(Path machine, String log) throws IOException {
+    private static void writeEtcdFiles(Path machine, String log) throws IOException {
         write(machine.resolve("data"), "member/snap/db", "database",
                 "member/snap/" + AT + ".snap", "members",
                 "member/snap/backup.db", "operator's", "member/heap.copy/a", "operator's",
@@ -64,11 +64,12 @@ class ReturnInPlaceTest {
     }
 
     /// Runs what the command would run, in whichever state it finds the directory.
-    private static void goBack(FileAccess files, Path machine, String log) throws IOException {
+    private static void returnToEtcd(FileAccess files, Path machine, String log)
+            throws IOException {
         Path data = machine.resolve("data");
         try (DataDirectory directory = DataDirectory.open(DISK, data)) {
             var back = new ReturnInPlace(files, directory);
-            if (!ReturnInPlace.unfinished(files, data) && directory.engine().isPresent()) {
+            if (!ReturnInPlace.isUnfinished(files, data) && directory.engine().isPresent()) {
                 back.begin(WalDirectory.of(files, machine.resolve(log)), ReturnInPlaceTest::export);
             }
             back.finish();
@@ -85,23 +86,23 @@ class ReturnInPlaceTest {
     @ParameterizedTest
     @ValueSource(strings = {"data/member/wal", "other-disk"})
     void afterACrashAtMostOneProgramStartsAndItHasAllItsFiles(String log) throws IOException {
-        ofEtcd(temp.resolve("expected"), log);
+        writeEtcdFiles(temp.resolve("expected"), log);
         Map<String, Integer> ofEtcd = GoldenMember.tree(temp.resolve("expected"));
         int unfinished = 0;
         boolean crashed = true;
         for (int operations = 1; crashed; operations++) {
             Path machine = temp.resolve("crash" + operations);
             Path data = machine.resolve("data");
-            ofKvd(machine, log);
+            writeKvdFiles(machine, log);
             Map<String, Integer> ofKvd = state(machine);
             try {
-                goBack(new CrashingFiles(operations), machine, log);
+                returnToEtcd(new CrashingFiles(operations), machine, log);
                 crashed = false;
             } catch (CrashingFiles.Crash expected) {
                 crashed = true;
             }
-            boolean guarded = EtcdGuard.is(DISK, EtcdGuard.path(data));
-            if (ReturnInPlace.unfinished(DISK, data)) {
+            boolean guarded = EtcdGuard.isGuard(DISK, EtcdGuard.path(data));
+            if (ReturnInPlace.isUnfinished(DISK, data)) {
                 unfinished++;
                 assertTrue(guarded);
                 assertKvdRefuses(data);
@@ -109,7 +110,7 @@ class ReturnInPlaceTest {
                 assertEquals(guarded ? ofKvd : ofEtcd, state(machine));
             }
 
-            goBack(DISK, machine, log);
+            returnToEtcd(DISK, machine, log);
 
             assertEquals(ofEtcd, GoldenMember.tree(machine));
         }
@@ -126,21 +127,21 @@ class ReturnInPlaceTest {
     @Test
     void guardsADirectoryOfAnEarlierReleaseBeforeItDeletesAnything() throws IOException {
         Path data = temp.resolve("data");
-        ofKvd(temp, "log");
+        writeKvdFiles(temp, "log");
         Files.delete(EtcdGuard.path(data));
         try (DataDirectory directory = DataDirectory.open(DISK, data)) {
             new ReturnInPlace(DISK, directory)
                     .begin(WalDirectory.of(DISK, temp.resolve("log")), ReturnInPlaceTest::export);
         }
-        assertTrue(EtcdGuard.is(DISK, EtcdGuard.path(data)));
+        assertTrue(EtcdGuard.isGuard(DISK, EtcdGuard.path(data)));
     }
 
     @Test
     void keepsFilesOfTheOperatorInItsWorkingDirectory() throws IOException {
-        ofKvd(temp, "log");
+        writeKvdFiles(temp, "log");
         write(temp, "data/member/returning/notes", "operator's");
-        assertThrows(StoreRefusal.class, () -> goBack(DISK, temp, "log"));
+        assertThrows(StoreRefusal.class, () -> returnToEtcd(DISK, temp, "log"));
         assertTrue(Files.exists(temp.resolve("data/member/returning/notes")));
-        assertFalse(ReturnInPlace.unfinished(DISK, temp.resolve("data")));
+        assertFalse(ReturnInPlace.isUnfinished(DISK, temp.resolve("data")));
     }
 }

@@ -9,18 +9,18 @@ import java.util.Optional;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.HttpExchange;
-import kv.member.call.Access;
-import kv.member.call.Callers;
+import kv.member.call.CallAuthorizer;
+import kv.member.call.CallerIdentifier;
 import org.junit.jupiter.api.Test;
 
 /// Tests which user a request is attributed to, on a connection with root's certificate.
 class LocalLoginTest {
 
     /// A token is the name of its user.
-    private static final Callers CALLERS = new Callers() {
+    private static final CallerIdentifier CALLERS = new CallerIdentifier() {
         @Override
-        public Identity of(CallContext call) {
-            return new Identity(Callers.token(call).or(call::commonName).orElseThrow(), 1);
+        public Identity identify(CallContext call) {
+            return new Identity(CallerIdentifier.token(call).or(call::commonName).orElseThrow(), 1);
         }
 
         @Override
@@ -29,7 +29,7 @@ class LocalLoginTest {
         }
 
         @Override
-        public Identity itself() {
+        public Identity memberIdentity() {
             return Identity.NONE;
         }
     };
@@ -43,7 +43,7 @@ class LocalLoginTest {
                             case "caller" -> InvocationHandler.invokeDefault(self, method);
                             default -> null;
                         });
-        return new LocalLogin(new Access(CALLERS, null, null), null, null)
+        return new LocalLogin(new CallAuthorizer(CALLERS, null, null), null, null)
                 .identify(exchange).join().user();
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.service.ClientCall;
-import kv.member.call.OwnCall;
+import kv.member.call.InternalCall;
 import org.junit.jupiter.api.Test;
 
 class NestedCallTest {
@@ -30,7 +30,7 @@ class NestedCallTest {
     @Test
     void itHasTheRightsOfRootOnlyIfItsCallerHas() {
         assertFalse(NestedCall.cleanUp(client).internal());
-        assertTrue(NestedCall.cleanUp(new OwnCall()).internal());
+        assertTrue(NestedCall.cleanUp(new InternalCall()).internal());
     }
 
     /// Otherwise a watch would stay open, or be closed twice.

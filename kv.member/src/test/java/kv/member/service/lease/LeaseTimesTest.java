@@ -9,7 +9,7 @@ import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClientCall;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.consensus.RaftView;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
@@ -29,10 +29,11 @@ class LeaseTimesTest {
     void listsTheKeysOfALeaseOnAReadThread() {
         MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
                 revision -> ResponseHeader.getDefaultInstance());
-        LeaseLoop loop = new LeaseLoop(store.lessor(), new BatchResultsTest.World(),
-                LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
+        LeaseLoop loop =
+                new LeaseLoop(store.lessor(), new RenewalBatchResultsTest.FakeClockAndLog(),
+                        LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
         ArrayDeque<Runnable> readThreads = new ArrayDeque<>();
-        ServiceContext context = new ServiceContext(null, Callers.UNKNOWN, null,
+        ServiceContext context = new ServiceContext(null, CallerIdentifier.UNKNOWN, null,
                 new ReadPool(readThreads::add), store::view, null,
                 new Headers(1, 1, () -> RaftView.UNKNOWN));
         List<LeaseTimeToLiveResponse> responses = new ArrayList<>();

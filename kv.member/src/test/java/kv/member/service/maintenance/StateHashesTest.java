@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.member.call.Callers;
+import kv.member.call.CallerIdentifier;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.consensus.RaftView;
@@ -59,9 +59,10 @@ class StateHashesTest {
     private final ArrayDeque<Runnable> readThreads = new ArrayDeque<>();
     private final Stopwatch times = new Stopwatch(Clock.SYSTEM,
             metrics.histogram("times", "", Map.of(), new double[] {1}));
-    private final StateHashes hashes = new StateHashes(new ServiceContext(null, Callers.UNKNOWN,
-            null, new ReadPool(readThreads::add), store::view, null,
-            new Headers(1, 1, () -> RaftView.UNKNOWN)), apply, store, times, times);
+    private final StateHashes hashes =
+            new StateHashes(new ServiceContext(null, CallerIdentifier.UNKNOWN,
+                    null, new ReadPool(readThreads::add), store::view, null,
+                    new Headers(1, 1, () -> RaftView.UNKNOWN)), apply, store, times, times);
     private final List<HashKVResponse> responses = new ArrayList<>();
     private final List<Optional<ErrorCode>> refusals = new ArrayList<>();
 

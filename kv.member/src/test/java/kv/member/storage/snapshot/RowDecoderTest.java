@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RowDecoderTest {
 
-    private static final int LIMIT = 4 * RowEncoder.BLOCK_BYTES;
+    private static final int MAX_BLOCK_BYTES = 4 * RowEncoder.BLOCK_BYTES;
 
     private final List<Row> sent = new ArrayList<>();
     private final List<Row> received = new ArrayList<>();
@@ -52,7 +52,7 @@ class RowDecoderTest {
     @Test
     void readsTheRecordedFormat() throws IOException {
         decode(HexFormat.of().parseHex(
-                "0000000d0000000e8c763e38bab9c3c5d00900000001000000026b7677ff"), LIMIT);
+                "0000000d0000000e8c763e38bab9c3c5d00900000001000000026b7677ff"), MAX_BLOCK_BYTES);
         assertEquals(Table.KEY, received.getFirst().table());
         assertArrayEquals(new byte[] {'k'}, received.getFirst().key());
         assertArrayEquals(new byte[] {'v', 'w'}, received.getFirst().value());
@@ -90,12 +90,13 @@ class RowDecoderTest {
 
     @Test
     void refusesABlockThatExceedsItsMemoryByItsHeader() {
-        add(Table.KEY, LIMIT);
+        add(Table.KEY, MAX_BLOCK_BYTES);
         assertRefused(Arrays.copyOf(joined(blocks()), RowEncoder.HEADER_BYTES), "has memory for");
     }
 
     private void assertRefused(byte[] bytes, String reason) {
-        String said = assertThrows(IOException.class, () -> decode(bytes, LIMIT)).getMessage();
+        String said =
+                assertThrows(IOException.class, () -> decode(bytes, MAX_BLOCK_BYTES)).getMessage();
         assertTrue(said.contains(reason), said);
     }
 
@@ -122,7 +123,7 @@ class RowDecoderTest {
 
     private void decode(byte[] bytes, int pieceBytes) throws IOException {
         RowDecoder decoder = new RowDecoder(
-                LIMIT, (table, key, value) -> received.add(new Row(table, key, value)));
+                MAX_BLOCK_BYTES, (table, key, value) -> received.add(new Row(table, key, value)));
         for (int at = 0; at < bytes.length; at += pieceBytes) {
             decoder.write(ByteBuffer.wrap(bytes, at, Math.min(pieceBytes, bytes.length - at)));
         }

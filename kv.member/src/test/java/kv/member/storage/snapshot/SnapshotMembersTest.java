@@ -22,8 +22,8 @@ import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.ApplyRules;
-import kv.member.cluster.version.Deviation;
 import kv.member.storage.LoadedSnapshot;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
@@ -94,7 +94,7 @@ class SnapshotMembersTest {
     /// The database is that of another cluster, like the list in one that etcd 3.4 has restored.
     @Test
     void theMembersOfTheMessageReplaceThoseOfTheFile(@TempDir Path temp) throws IOException {
-        var standing = new ApplyRules(Set.of(Deviation.NESTED_TXN_UNCHECKED));
+        var standing = new ApplyRules(Set.of(ApplyDeviation.NESTED_TXN_UNCHECKED));
         Path file = temp.resolve("db");
         try (InputStream packed = new GZIPInputStream(Files.newInputStream(Path.of(
                 System.getProperty("kvd.root"),
@@ -105,7 +105,7 @@ class SnapshotMembersTest {
             LoadedSnapshot.load(DiskFiles.INSTANCE, file, new EngineLoader(engine),
                     new SnapshotMeta(9, 2, CONFIGURATION),
                     Optional.of(receive(3, document(MEMBERS))), standing);
-            Membership stored = MemberTables.listed(TableRows.load(engine));
+            Membership stored = MemberTables.listedMembers(TableRows.load(engine));
             assertEquals(MEMBERS, stored.members());
             assertEquals(List.of(7L), stored.removed());
             assertEquals("3.5.0", stored.version());

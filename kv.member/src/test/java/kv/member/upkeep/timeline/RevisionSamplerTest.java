@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import kv.member.consensus.LeaderContact.Heard;
+import kv.member.consensus.LeaderContact.LastHeard;
 import kv.member.loop.Clock;
 import kv.store.file.DiskFiles;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each entry of the observed member makes a revision, and time passes in seconds.
-class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
+class RevisionSamplerTest implements RevisionSampler.SampledMember, Clock {
 
     @TempDir
     private Path directory;
     private RevisionSampler sampler;
     private long second = 100;
     private long applied = 1;
-    private Heard heard = new Heard(0, 0, 0);
+    private LastHeard heard = new LastHeard(0, 0, 0);
     private CompletableFuture<Void> read;
 
     @Override
@@ -47,7 +47,7 @@ class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
     }
 
     @Override
-    public Heard contact() {
+    public LastHeard contact() {
         return heard;
     }
 
@@ -65,9 +65,9 @@ class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
     }
 
     private void start(long clusterId) {
-        heard = new Heard(0, 0, 0);
+        heard = new LastHeard(0, 0, 0);
         sampler = new RevisionSampler(
-                this, new TimelineFile(DiskFiles.INSTANCE, directory, clusterId), this);
+                this, new RevisionTimelineFile(DiskFiles.INSTANCE, directory, clusterId), this);
         sampler.doWork(nowNs());
     }
 
@@ -79,7 +79,7 @@ class RevisionSamplerTest implements RevisionSampler.Observed, Clock {
 
     private void hear(long at, long commit, long period) {
         second = at;
-        heard = new Heard(nowNs(), commit, period);
+        heard = new LastHeard(nowNs(), commit, period);
         sampler.doWork(nowNs());
     }
 

@@ -44,7 +44,7 @@ public final class UrlText {
         }
         try {
             Url url = Url.parse(text);
-            if (url.isTcp() && !url.hasPortMark()) {
+            if (url.isTcp() && !url.hasPortColon()) {
                 throw new BadValue("URL address does not have the form \"host:port\": " + text);
             }
             if (url.isTcp() && !url.path().isEmpty()) {
@@ -61,7 +61,7 @@ public final class UrlText {
     /// @throws BadValue with etcd's text if it is invalid
     public static URI ofEtcd(String text) {
         URI url = one(text);
-        if (!Url.of(url).isOfEtcd()) {
+        if (!Url.of(url).hasEtcdScheme()) {
             throw unknownScheme(text);
         }
         return url;

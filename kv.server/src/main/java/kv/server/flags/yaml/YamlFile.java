@@ -3,7 +3,7 @@ package kv.server.flags.yaml;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -83,9 +83,10 @@ public final class YamlFile {
     }
 
     private static String text(byte[] bytes) {
-        String text = SavedText.decode(bytes);
-        if (SavedText.isDamaged(text)) {
-            long intact = text.lines().takeWhile(line -> !SavedText.isDamaged(line)).count();
+        String text = TextFileReader.decode(bytes);
+        if (TextFileReader.hasInvalidBytes(text)) {
+            long intact =
+                    text.lines().takeWhile(line -> !TextFileReader.hasInvalidBytes(line)).count();
             throw new BadYaml((int) intact + 1, "the text is not in UTF-8; save the file as UTF-8");
         }
         return text;

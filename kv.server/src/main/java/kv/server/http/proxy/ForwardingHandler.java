@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.loop.Clock;
-import kv.transport.forward.Forwarder;
+import kv.transport.forward.HttpForwarder;
 import kv.transport.http.ForwardableExchange;
 import kv.transport.http.PlainText;
 
@@ -26,13 +26,13 @@ final class ForwardingHandler implements HttpHandler {
     private static final double NS_PER_SECOND = 1e9;
 
     private final Endpoints endpoints;
-    private final Forwarder client;
+    private final HttpForwarder client;
     private final Clock clock;
     private final ProxyCounts counts;
     private final long responseMs;
 
     /// @param responseMs timeout for the beginning of a response; 0 for none
-    ForwardingHandler(Endpoints endpoints, Forwarder client, Clock clock, ProxyCounts counts,
+    ForwardingHandler(Endpoints endpoints, HttpForwarder client, Clock clock, ProxyCounts counts,
             long responseMs) {
         this.endpoints = endpoints;
         this.client = client;

@@ -19,7 +19,7 @@ import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.net.Url;
-import kv.transport.forward.Forwarder;
+import kv.transport.forward.HttpForwarder;
 import kv.transport.http.PlainText;
 
 /// A running proxy. Any thread may close it.
@@ -34,7 +34,7 @@ public final class HttpProxy implements AutoCloseable {
     private final boolean readOnly;
 
     private HttpProxy(ProcessConfig.Proxy config, Endpoints endpoints, MemberSearch search,
-            Forwarder client, MetricRegistry metrics) {
+            HttpForwarder client, MetricRegistry metrics) {
         this.endpoints = endpoints;
         this.search = search;
         this.readOnly = config.mode() == ProcessConfig.ProxyMode.READONLY;
@@ -50,7 +50,7 @@ public final class HttpProxy implements AutoCloseable {
     /// @param client passes requests on to members
     /// @param metrics counts requests
     public static HttpProxy open(ServerConfig server, Path directory,
-            Supplier<List<URI>> initial, RemoteCluster cluster, Forwarder client,
+            Supplier<List<URI>> initial, RemoteCluster cluster, HttpForwarder client,
             MetricRegistry metrics) {
         ProcessConfig.Proxy config = server.process().proxy();
         var file = new ClusterFile(directory);

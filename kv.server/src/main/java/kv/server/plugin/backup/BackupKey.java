@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.member.config.RefusedStart;
 
 /// An encryption key for backups.
@@ -30,7 +30,7 @@ public record BackupKey(long id, StreamingAead cipher) {
     public static List<BackupKey> readAll(Path file) {
         List<BackupKey> keys = new ArrayList<>();
         try {
-            List<String> lines = SavedText.read(file).lines().toList();
+            List<String> lines = TextFileReader.read(file).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i).strip();
                 if (line.matches(KEY_LINE)) {

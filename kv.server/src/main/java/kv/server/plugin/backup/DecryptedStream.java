@@ -12,14 +12,14 @@ import kv.api.spi.backup.UnreadableObject;
 final class DecryptedStream extends InputStream {
 
     private final String name;
-    private final InputStream clear;
+    private final InputStream plaintext;
     private boolean targetFailed;
 
     /// @param stored the encrypted stream, positioned at Tink's header
     DecryptedStream(String name, BackupKey key, InputStream stored) throws IOException {
         this.name = name;
         try {
-            clear = key.cipher().newDecryptingStream(new Watched(stored),
+            plaintext = key.cipher().newDecryptingStream(new FailureTrackingStream(stored),
                     name.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot decrypt " + name, e);
@@ -35,7 +35,7 @@ final class DecryptedStream extends InputStream {
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
         try {
-            return clear.read(into, offset, length);
+            return plaintext.read(into, offset, length);
         } catch (IOException e) {
             throw targetFailed ? e
                     : new UnreadableObject(name + " is damaged, or was written with another name");
@@ -44,12 +44,12 @@ final class DecryptedStream extends InputStream {
 
     @Override
     public void close() throws IOException {
-        clear.close();
+        plaintext.close();
     }
 
-    private final class Watched extends FilterInputStream {
+    private final class FailureTrackingStream extends FilterInputStream {
 
-        Watched(InputStream stored) {
+        FailureTrackingStream(InputStream stored) {
             super(stored);
         }
 

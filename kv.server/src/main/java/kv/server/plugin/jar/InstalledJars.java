@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 ///
 /// @param path the jar or folder in the plugin directory
 /// @param services for each service, the names of the provider classes
-/// @param jars every jar by its path in the plugin directory, with what it is used as
+/// @param jarUses every jar by its path in the plugin directory, with what it is used as
 public record InstalledJars(Path path, ClassLoader loader, Map<String, List<String>> services,
-        Map<String, String> jars) {
+        Map<String, String> jarUses) {
 
     private static final List<String> API = List.of("kv/api/", "kv/transport/", "kv/net/");
 
@@ -42,15 +42,15 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
     ///
     /// @throws IOException if a jar is damaged, or requires a module that is missing
     public static InstalledJars open(Path entry) throws IOException {
-        List<Archive> archives = new ArrayList<>();
+        List<PluginArchive> archives = new ArrayList<>();
         for (Path path : archivesIn(entry)) {
-            archives.add(Archive.open(path));
+            archives.add(PluginArchive.open(path));
         }
-        List<String> shared = shared(archives);
+        List<String> shared = sharedPrefixes(archives);
         Map<String, String> jars = new LinkedHashMap<>();
         Map<String, List<String>> services = new HashMap<>();
         List<URL> urls = new ArrayList<>();
-        for (Archive archive : archives) {
+        for (PluginArchive archive : archives) {
             String name = entry.getParent().relativize(archive.path()).toString();
             urls.add(archive.path().toUri().toURL());
             if (isWithin(archive, shared)) {
@@ -62,7 +62,7 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
             archive.services().forEach((service, providers) -> services
                     .computeIfAbsent(service, _ -> new ArrayList<>()).addAll(providers));
         }
-        return new InstalledJars(entry, new OwnFirstLoader("plugin " + entry.getFileName(),
+        return new InstalledJars(entry, new ChildFirstLoader("plugin " + entry.getFileName(),
                 urls.toArray(URL[]::new), shared, services), services, jars);
     }
 
@@ -70,8 +70,8 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
         if (!Files.isDirectory(path)) {
             return path.toString().endsWith(".jar") ? List.of(path) : List.of();
         }
-        if (Files.exists(path.resolve(Archive.MODULE_INFO))
-                || Files.exists(path.resolve(Archive.SERVICES))) {
+        if (Files.exists(path.resolve(PluginArchive.MODULE_INFO))
+                || Files.exists(path.resolve(PluginArchive.SERVICES))) {
             return List.of(path);
         }
         List<Path> found = new ArrayList<>();
@@ -90,13 +90,13 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
         }
     }
 
-    private static List<String> shared(List<Archive> archives) throws IOException {
+    private static List<String> sharedPrefixes(List<PluginArchive> archives) throws IOException {
         List<String> shared = new ArrayList<>(API);
         for (var library : EXPOSED_BY.entrySet()) {
             if (archives.stream().noneMatch(archive -> archive.hasClassIn(library.getKey()))) {
                 continue;
             }
-            for (Archive archive : archives) {
+            for (PluginArchive archive : archives) {
                 if (!isWithin(archive, API) && archive.mentions(library.getValue())) {
                     shared.add(library.getKey());
                     break;
@@ -106,12 +106,12 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
         return shared;
     }
 
-    private static boolean isWithin(Archive archive, List<String> prefixes) {
+    private static boolean isWithin(PluginArchive archive, List<String> prefixes) {
         return archive.classes().findAny().isPresent() && archive.classes()
                 .allMatch(name -> prefixes.stream().anyMatch(name::startsWith));
     }
 
-    private static boolean providesPlugins(Archive archive) {
+    private static boolean providesPlugins(PluginArchive archive) {
         return archive.services().keySet().stream().anyMatch(InstalledJars::isPlugin);
     }
 
@@ -121,7 +121,8 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
     }
 
     /// Reports a missing module at the start, and not when one of its classes is first needed.
-    private static void requireModules(Archive archive, List<Archive> all) throws IOException {
+    private static void requireModules(PluginArchive archive, List<PluginArchive> all)
+            throws IOException {
         if (!providesPlugins(archive)) {
             return;
         }
@@ -136,7 +137,7 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
 
     /// Whether a required module is certainly missing. A jar without a descriptor, or on the class
     /// path, could be any module except one of the JDK.
-    private static boolean isMissing(String module, List<Archive> all) {
+    private static boolean isMissing(String module, List<PluginArchive> all) {
         if (ModuleLayer.boot().findModule(module).isPresent() || all.stream().anyMatch(archive ->
                 archive.descriptor().filter(found -> found.name().equals(module)).isPresent())) {
             return false;
@@ -151,7 +152,7 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
     ///
     /// @throws ReflectiveOperationException if the class is missing or unsuitable, or has failed
     public <P> P create(Class<P> type, String className) throws ReflectiveOperationException {
-        ClassLoader before = PluginCalls.enter(loader);
+        ClassLoader before = PluginProxy.swapContextLoader(loader);
         try {
             Class<?> found = loader.loadClass(className);
             Optional<Method> factory = Stream.of(found.getMethods()).filter(method ->
@@ -160,7 +161,7 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
             return type.cast(factory.isPresent()
                     ? factory.get().invoke(null) : found.getConstructor().newInstance());
         } finally {
-            PluginCalls.enter(before);
+            PluginProxy.swapContextLoader(before);
         }
     }
 }

@@ -17,7 +17,7 @@ public final class PluginFailure extends Exception {
     }
 
     /// Finds the plugin that has thrown an exception or its cause. Its message names the plugin.
-    public static Optional<PluginFailure> in(Throwable failure) {
+    public static Optional<PluginFailure> findIn(Throwable failure) {
         return Stream.of(failure, failure.getCause()).filter(thrown -> thrown != null)
                 .flatMap(thrown -> Stream.of(thrown.getSuppressed()))
                 .filter(PluginFailure.class::isInstance).map(PluginFailure.class::cast).findFirst();

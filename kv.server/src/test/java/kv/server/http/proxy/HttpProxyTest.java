@@ -11,7 +11,7 @@ import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.loop.Clock;
 import kv.server.flags.Flags;
-import kv.transport.forward.Forwarder;
+import kv.transport.forward.HttpForwarder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ class HttpProxyTest {
         var run = (Flags.Request.Run) Flags.read(List.of("--proxy=on", "--proxy-dial-timeout=0",
                 "--proxy-read-timeout=0"), Map.of(), (_, _) -> false);
         try (HttpProxy proxy = HttpProxy.open(run.config(), directory, List::of,
-                new RemoteCluster(Network.NONE, 1_000), new Forwarder(null),
+                new RemoteCluster(Network.NONE, 1_000), new HttpForwarder(null),
                 MetricRegistry.none())) {
             assertEquals(2, proxy.handlers().size());
         }

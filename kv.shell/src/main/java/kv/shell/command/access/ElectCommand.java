@@ -18,7 +18,7 @@ import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
-import kv.shell.session.Outage;
+import kv.shell.session.OutageRetry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -70,8 +70,8 @@ public final class ElectCommand implements Callable<Integer> {
     }
 
     private void lead(Connection connection, ByteString name, LeaseSession lease) {
-        var queue = new KeyQueue(connection, name, lease.id());
-        queue.awaitTurn(TypedBytes.of(arguments.getLast()), EXPIRED);
+        var queue = new LockQueue(connection, name, lease.id());
+        queue.awaitOwnership(TypedBytes.of(arguments.getLast()), EXPIRED);
         kvsh.format().range(queue.read());
         kvsh.out().flush();
         lease.awaitInterrupt(EXPIRED);
@@ -89,7 +89,7 @@ public final class ElectCommand implements Callable<Integer> {
             }
         };
         try {
-            Outage.outlast(connection, () -> {
+            OutageRetry.retry(connection, () -> {
                 AwaitedStream<LeaderResponse> leaders = new AwaitedStream<>(printer);
                 connection.service(ElectionService.class).observe(connection.open(),
                         LeaderRequest.newBuilder().setName(name).build(), leaders);

@@ -16,7 +16,7 @@ import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Interrupt;
 import kv.shell.session.KeepAlive;
-import kv.shell.session.Outage;
+import kv.shell.session.OutageRetry;
 
 /// The lease of a running `lock` or `elect` command: renewed until the command ends, then revoked.
 /// Also handles Ctrl-C, so that the command can release its key before it ends.
@@ -77,7 +77,7 @@ final class LeaseSession implements AutoCloseable {
             if (holding && System.nanoTime() - renewedNs >= ttl.toNanos()) {
                 interrupted.complete(false);
             }
-            renewAfter(Outage.RETRY_MS);
+            renewAfter(OutageRetry.RETRY_MS);
         }
     }
 

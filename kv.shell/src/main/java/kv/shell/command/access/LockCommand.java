@@ -9,8 +9,8 @@ import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
-import kv.shell.session.Outage;
-import kv.shell.session.Termination;
+import kv.shell.session.OutageRetry;
+import kv.shell.session.SignalShutdown;
 import kv.shell.session.UserProgram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,10 +46,10 @@ public final class LockCommand implements Callable<Integer> {
         }
         Connection connection = kvsh.connection();
         try (LeaseSession lease = new LeaseSession(connection, ttl > 0 ? ttl : DEFAULT_TTL)) {
-            var queue = new KeyQueue(connection, TypedBytes.of(arguments.getFirst()), lease.id());
-            long revision = queue.awaitTurn(ByteString.EMPTY, "mutex: session is expired");
+            var queue = new LockQueue(connection, TypedBytes.of(arguments.getFirst()), lease.id());
+            long revision = queue.awaitOwnership(ByteString.EMPTY, "mutex: session is expired");
             if (arguments.size() > 1) {
-                return Termination.notBefore(() -> run(lease, queue.key(), revision));
+                return SignalShutdown.runDelayingExit(() -> run(lease, queue.key(), revision));
             }
             RangeResponse held = queue.read();
             if (held.getKvsCount() == 0) {
@@ -65,7 +65,7 @@ public final class LockCommand implements Callable<Integer> {
     /// As in etcdctl, a signal to kvsh does not reach the program.
     private int run(LeaseSession lease, ByteString key, long revision) {
         if (lease.interrupted()) {
-            throw Outage.canceled();
+            throw OutageRetry.canceled();
         }
         ProcessBuilder program = UserProgram.of(arguments.subList(1, arguments.size()))
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)

@@ -35,7 +35,7 @@ public final class AuditCommand implements Callable<Integer> {
                     + "; older records are in the members' audit files");
         }
         AuditTrail trail = kvsh.connection().atMembers(calls -> AuditTrail.latest(calls, limit));
-        MemberReports.tellUnknown(kvsh, "records", trail.unknown(), trail.answered());
+        MemberReports.reportMissing(kvsh, "records", trail.missingAnswers(), trail.answeredCount());
         try (var listing = new ListingStream(kvsh.format(), kvsh.out(), "time", "member", "user",
                 "address", "forwarded_for", "call", "keys", "changed", "detail", "revision",
                 "result")) {
@@ -47,8 +47,9 @@ public final class AuditCommand implements Callable<Integer> {
                 kvsh.out().println("No audit records.");
             }
         }
-        if (trail.lost() > 0) {
-            kvsh.err().println(trail.lost() + " records were lost since the members' start, to a"
+        if (trail.lostCount() > 0) {
+            kvsh.err()
+                    .println(trail.lostCount() + " records were lost since the members' start, to a"
                     + " full or slow disk.");
         }
         return 0;
@@ -57,7 +58,7 @@ public final class AuditCommand implements Callable<Integer> {
     private static String text(AuditEntry entry) {
         String outcome = entry.keyCount() == 0 ? entry.result()
                 : Counted.keys(entry.keyCount()) + " at revision " + entry.revision();
-        return MemberReports.shown(entry.time().truncatedTo(ChronoUnit.SECONDS) + "  "
+        return MemberReports.printable(entry.time().truncatedTo(ChronoUnit.SECONDS) + "  "
                 + entry.who() + "  "
                 + Stream.of(entry.call(), entry.detail(), String.join(" ", entry.keys()))
                         .filter(part -> !part.isEmpty()).collect(Collectors.joining(" "))

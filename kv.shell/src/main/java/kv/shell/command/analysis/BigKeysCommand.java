@@ -7,7 +7,7 @@ import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
 import kv.client.usage.LargestKeys;
 import kv.shell.command.access.Invocation;
-import kv.shell.command.history.Moments;
+import kv.shell.command.history.MomentArguments;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.ConnectedKeys;
@@ -40,7 +40,7 @@ public final class BigKeysCommand implements Callable<Integer> {
         if (limit < 1) {
             throw Invocation.badArguments("--limit must be at least 1");
         }
-        Moments typed = Moments.of(arguments, 0);
+        MomentArguments typed = MomentArguments.of(arguments, 0);
         ByteString prefix = Prefixes.of(kvsh, "bigkeys", typed.names());
         long revision = typed.revision(kvsh, 0);
         LargestKeys largest = new LargestKeys(limit);

@@ -6,19 +6,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import kv.api.text.SizeText;
-import kv.client.traffic.Clients;
+import kv.client.traffic.ClientTraffic;
 import kv.shell.command.access.Invocation;
 import kv.shell.render.Listing;
 
 /// Prints the result of `top --clients`: three tables for people, and one for programs.
 ///
-/// @param limit the maximum number of rows in each of the tables by user, by address and by prefix
-record ClientTables(Invocation kvsh, int limit) {
+/// @param maxRows the maximum number of rows in each of the tables by user, by address and by
+///     prefix
+record ClientTables(Invocation kvsh, int maxRows) {
     private static final int MS_PER_SECOND = 1_000;
 
-    void print(Clients clients) {
-        MemberReports.tellUnknown(kvsh, "requests", clients.unknown(), clients.answered());
-        Map<String, Clients.Table> tables = new LinkedHashMap<>();
+    void print(ClientTraffic clients) {
+        MemberReports.reportMissing(kvsh, "requests", clients.missingAnswers(),
+                clients.answeredCount());
+        Map<String, ClientTraffic.Table> tables = new LinkedHashMap<>();
         tables.put("user", clients.users());
         tables.put("address", clients.addresses());
         tables.put("prefix", clients.prefixes());
@@ -32,28 +34,28 @@ record ClientTables(Invocation kvsh, int limit) {
         tables.forEach(this::print);
     }
 
-    private void print(String by, Clients.Table table) {
+    private void print(String by, ClientTraffic.Table table) {
         if (table.rows().isEmpty()) {
             return;
         }
         kvsh.out().println();
         kvsh.format().list(new Listing(List.of(by, "requests", "received", "sent", "busy_ms",
-                "errors", "watchers", "latest", "members"), table.rows().stream().limit(limit)
-                .map(row -> List.<Object>of(MemberReports.shown(row.name()),
+                "errors", "watchers", "latest", "members"), table.rows().stream().limit(maxRows)
+                .map(row -> List.<Object>of(MemberReports.printable(row.name()),
                         rounded(row.requests()), SizeText.of(Math.round(row.receivedBytes())),
                         SizeText.of(Math.round(row.sentBytes())),
                         Math.round(row.busySeconds() * MS_PER_SECOND), rounded(row.errors()),
                         row.watchers(), latest(by, row), String.join(",", row.members())))
                 .toList()));
-        if (table.errorPerSecond() > 0) {
+        if (table.maxLoadUndercount() > 0) {
             kvsh.out().println(String.format(Locale.ROOT, "Too many to count exactly: each may lack"
-                    + " up to %.1f requests or KiB per second.", table.errorPerSecond()));
+                    + " up to %.1f requests or KiB per second.", table.maxLoadUndercount()));
         }
     }
 
-    private static String latest(String by, Clients.Row row) {
-        String user = MemberReports.shown(row.user());
-        String address = MemberReports.shown(row.address());
+    private static String latest(String by, ClientTraffic.Row row) {
+        String user = MemberReports.printable(row.user());
+        String address = MemberReports.printable(row.address());
         return switch (by) {
             case "user" -> address;
             case "address" -> user;
@@ -61,13 +63,13 @@ record ClientTables(Invocation kvsh, int limit) {
         };
     }
 
-    private Listing listing(Map<String, Clients.Table> tables) {
+    private Listing listing(Map<String, ClientTraffic.Table> tables) {
         List<List<Object>> rows = new ArrayList<>();
-        tables.forEach((by, table) -> table.rows().stream().limit(limit).forEach(row -> rows.add(
+        tables.forEach((by, table) -> table.rows().stream().limit(maxRows).forEach(row -> rows.add(
                 List.of(by, row.name(), rounded(row.requests()), Math.round(row.receivedBytes()),
                         Math.round(row.sentBytes()), Math.round(row.busySeconds() * MS_PER_SECOND),
                         rounded(row.errors()), row.watchers(), row.user(), row.address(),
-                        String.join(",", row.members()), rounded(table.errorPerSecond())))));
+                        String.join(",", row.members()), rounded(table.maxLoadUndercount())))));
         return new Listing(List.of("by", "name", "requests", "received_bytes", "sent_bytes",
                 "busy_ms", "errors", "watchers", "latest_user", "latest_address", "members",
                 "max_missing"), rows);

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.KvException;
-import kv.client.events.NewEvents;
-import kv.client.events.Timeline;
-import kv.client.events.Timeline.Event;
+import kv.client.events.EventTimeline;
+import kv.client.events.EventTimeline.Event;
+import kv.client.events.NewEventFilter;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.ListingStream;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Outage;
+import kv.shell.session.OutageRetry;
 import kv.shell.session.Pauses;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
     "The newest event is the last. Needs the role root, and no quorum."})
 public final class EventsCommand implements Callable<Integer> {
 
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /// How old a newly recorded event may be. A member records a fault only when it has lasted a
     /// while, with the time of its beginning.
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_RECORDING_DELAY = Duration.ofMinutes(1);
 
     private final Invocation kvsh;
 
@@ -52,9 +52,10 @@ public final class EventsCommand implements Callable<Integer> {
         if (follow && kvsh.format().name().equals("table")) {
             throw Invocation.badArguments("a table needs all its rows; follow with -w jsonl");
         }
-        Timeline timeline = read();
-        MemberReports.tellUnknown(kvsh, "events", timeline.unknown(), timeline.answered());
-        timeline.clocks().forEach(clock -> kvsh.err().println(MemberReports.shown(clock)));
+        EventTimeline timeline = read();
+        MemberReports.reportMissing(kvsh, "events", timeline.missingAnswers(),
+                timeline.answeredCount());
+        timeline.clockNotes().forEach(clock -> kvsh.err().println(MemberReports.printable(clock)));
         List<Event> all = timeline.events();
         int older = limit == 0 ? 0 : Math.max(0, all.size() - limit);
         if (older > 0) {
@@ -64,26 +65,27 @@ public final class EventsCommand implements Callable<Integer> {
                 kvsh.format(), kvsh.out(), "time", "kind", "event", "seen_by")) {
             print(all.subList(older, all.size()), listing);
             if (follow) {
-                follow(new NewEvents(all, Instant.now().minus(MAX_DELAY)), listing);
+                follow(new NewEventFilter(all, Instant.now().minus(MAX_RECORDING_DELAY)), listing);
             }
         }
         return 0;
     }
 
-    private Timeline read() {
-        return kvsh.connection().atMembers(calls -> Timeline.read(calls, InstantSource.system()));
+    private EventTimeline read() {
+        return kvsh.connection()
+                .atMembers(calls -> EventTimeline.read(calls, InstantSource.system()));
     }
 
-    private void follow(NewEvents events, ListingStream listing) {
+    private void follow(NewEventFilter events, ListingStream listing) {
         try (Pauses pauses = new Pauses(kvsh.connection())) {
             pauses.untilEnd(() -> poll(events, listing, pauses));
         }
     }
 
-    private void poll(NewEvents events, ListingStream listing, Pauses pauses) {
+    private void poll(NewEventFilter events, ListingStream listing, Pauses pauses) {
         boolean answered = true;
-        while (pauses.await(POLL)) {
-            Optional<Timeline> timeline = readUnlessDown();
+        while (pauses.await(POLL_INTERVAL)) {
+            Optional<EventTimeline> timeline = readUnlessDown();
             timeline.ifPresent(one -> print(events.take(one.events()), listing));
             if (answered && timeline.isEmpty()) {
                 kvsh.err().println("No member answers. Waiting for one.");
@@ -93,11 +95,11 @@ public final class EventsCommand implements Callable<Integer> {
     }
 
     /// An outage is the time at which events matter most, so it does not end the command.
-    private Optional<Timeline> readUnlessDown() {
+    private Optional<EventTimeline> readUnlessDown() {
         try {
-            return Optional.of(read()).filter(timeline -> timeline.answered() > 0);
+            return Optional.of(read()).filter(timeline -> timeline.answeredCount() > 0);
         } catch (KvException | CommandFailure failure) {
-            if (!Outage.passes(kvsh.connection(), failure)) {
+            if (!OutageRetry.isTransient(kvsh.connection(), failure)) {
                 throw failure;
             }
             return Optional.empty();
@@ -106,7 +108,7 @@ public final class EventsCommand implements Callable<Integer> {
 
     private void print(List<Event> events, ListingStream listing) {
         events.forEach(event -> listing.add(event.time().truncatedTo(ChronoUnit.SECONDS) + "  "
-                        + MemberReports.shown(event.sentence()), event.time().toString(),
+                        + MemberReports.printable(event.sentence()), event.time().toString(),
                 event.kind(), event.sentence(), String.join(" ", event.witnesses())));
         kvsh.out().flush();
     }

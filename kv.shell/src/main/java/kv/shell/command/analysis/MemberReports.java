@@ -1,7 +1,7 @@
 package kv.shell.command.analysis;
 
 import java.util.List;
-import kv.client.local.Unknown;
+import kv.client.local.MissingAnswer;
 import kv.shell.command.access.Invocation;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -15,7 +15,8 @@ final class MemberReports {
     ///
     /// @param what the subject of the reports, such as `requests`
     /// @throws CommandFailure if no member has answered, because an empty result would then mislead
-    static void tellUnknown(Invocation kvsh, String what, List<Unknown> unknown, int answered) {
+    static void reportMissing(Invocation kvsh, String what, List<MissingAnswer> unknown,
+            int answered) {
         unknown.forEach(one -> kvsh.err().println(
                 "The " + what + " of " + one.member() + " are unknown: " + one.reason()));
         if (answered == 0) {
@@ -25,7 +26,7 @@ final class MemberReports {
 
     /// Makes a user, an address or a prefix printable: replaces control characters, and an empty
     /// name by `(none)`.
-    static String shown(String name) {
+    static String printable(String name) {
         return name.isEmpty() ? "(none)" : name.replaceAll("\\p{Cc}", "?");
     }
 }

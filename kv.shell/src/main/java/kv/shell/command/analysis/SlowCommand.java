@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import kv.client.traffic.SlowGroups;
+import kv.client.traffic.SlowRequestSummary;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.ListingStream;
 import picocli.CommandLine.Command;
@@ -32,43 +32,46 @@ public final class SlowCommand implements Callable<Integer> {
         if (limit < 1) {
             throw Invocation.badArguments("slow needs a limit above 0");
         }
-        SlowGroups slow = kvsh.connection().atMembers(SlowGroups::read);
-        MemberReports.tellUnknown(kvsh, "slow requests", slow.unknown(), slow.answered());
+        SlowRequestSummary slow = kvsh.connection().atMembers(SlowRequestSummary::read);
+        MemberReports.reportMissing(kvsh, "slow requests", slow.missingAnswers(),
+                slow.answeredCount());
         try (var listing = new ListingStream(kvsh.format(), kvsh.out(), "call", "prefix", "user",
                 "address", "count", "longest_ms", "waiting_ms", "consensus_ms", "apply_ms",
                 "read_ms", "sending_ms", "latest", "members")) {
             slow.groups().stream().limit(limit).forEach(group -> listing.add(text(group),
                     group.call(), group.prefix(), group.user(), group.address(), group.count(),
-                    group.longest().toMillis(), ms(group, "waiting"), ms(group, "consensus"),
-                    ms(group, "apply"), ms(group, "read"), ms(group, "sending"),
-                    group.latest().toString(), String.join(",", group.members())));
+                    group.longest().toMillis(), stageMs(group, "waiting"),
+                    stageMs(group, "consensus"), stageMs(group, "apply"), stageMs(group, "read"),
+                    stageMs(group, "sending"), group.latest().toString(),
+                    String.join(",", group.members())));
             if (listing.simple() && slow.groups().isEmpty()) {
                 kvsh.out().println("No slow requests in the last hour.");
             }
         }
-        if (slow.dropped() > 0) {
-            kvsh.err().println(slow.dropped() + " older slow requests have made room for these.");
+        if (slow.droppedCount() > 0) {
+            kvsh.err().println(
+                    slow.droppedCount() + " older slow requests have made room for these.");
         }
         return 0;
     }
 
-    private static long ms(SlowGroups.Group group, String stage) {
+    private static long stageMs(SlowRequestSummary.Group group, String stage) {
         return group.stages().getOrDefault(stage, Duration.ZERO).toMillis();
     }
 
-    private static String text(SlowGroups.Group group) {
-        String user = group.user().isEmpty() ? "" : " by " + MemberReports.shown(group.user());
+    private static String text(SlowRequestSummary.Group group) {
+        String user = group.user().isEmpty() ? "" : " by " + MemberReports.printable(group.user());
         return String.join("\n", List.of(
                 (group.count() + " x " + group.call() + " " + group.prefix()).strip() + user
-                        + " from " + MemberReports.shown(group.address()) + " at "
+                        + " from " + MemberReports.printable(group.address()) + " at "
                         + String.join(", ", group.members()),
                 "    average " + group.total().dividedBy(group.count()).toMillis() + " ms, longest "
                         + group.longest().toMillis() + " ms, latest " + group.latest(),
-                "    " + shares(group)));
+                "    " + stagePercentages(group)));
     }
 
     /// The stages with at least one percent of the time, the longest first.
-    private static String shares(SlowGroups.Group group) {
+    private static String stagePercentages(SlowRequestSummary.Group group) {
         double percentNs = Math.max(1, group.total().toNanos()) / 100.0;
         return group.stages().entrySet().stream()
                 .filter(stage -> stage.getValue().toNanos() >= percentNs)

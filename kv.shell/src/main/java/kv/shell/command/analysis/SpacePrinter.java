@@ -1,8 +1,8 @@
 package kv.shell.command.analysis;
 
 import kv.api.text.SizeText;
-import kv.client.usage.Space;
-import kv.client.usage.Space.Folder;
+import kv.client.usage.FolderSpaceUsage;
+import kv.client.usage.FolderSpaceUsage.Folder;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -10,13 +10,14 @@ import kv.shell.report.ListingStream;
 /// Prints the bytes of current values and of history for each folder, and how to free that space.
 record SpacePrinter(Invocation kvsh) {
 
-    private static final String LINE = "%8s %8s %10s  %s";
+    private static final String LINE_FORMAT = "%8s %8s %10s  %s";
 
-    void print(Space space) {
+    void print(FolderSpaceUsage space) {
         try (ListingStream listing = new ListingStream(
                 kvsh.format(), kvsh.out(), "prefix", "keys", "bytes", "history_bytes")) {
             if (listing.simple()) {
-                kvsh.out().println(String.format(LINE, "values", "history", "keys", "folder"));
+                kvsh.out()
+                        .println(String.format(LINE_FORMAT, "values", "history", "keys", "folder"));
             }
             space.folders().forEach(folder -> print(folder, listing));
             print(space.total(), listing);
@@ -24,26 +25,27 @@ record SpacePrinter(Invocation kvsh) {
                 explain(space);
             }
         }
-        if (space.omitted()) {
+        if (space.hasMoreFolders()) {
             kvsh.err().println("There are too many folders: some are only part of the sums. Name a"
                     + " longer prefix.");
         }
     }
 
     private static void print(Folder folder, ListingStream listing) {
-        listing.add(String.format(LINE, SizeText.of(folder.valueBytes()),
-                SizeText.of(folder.historyBytes()), folder.keys(),
+        listing.add(String.format(LINE_FORMAT, SizeText.of(folder.valueBytes()),
+                SizeText.of(folder.historyBytes()), folder.keyCount(),
                 folder.name().isEmpty() ? "(all)" : KeyText.of(folder.name())),
-                folder.name(), folder.keys(), folder.valueBytes(), folder.historyBytes());
+                folder.name(), folder.keyCount(), folder.valueBytes(), folder.historyBytes());
     }
 
-    private void explain(Space space) {
-        if (!space.longest().isEmpty()) {
+    private void explain(FolderSpaceUsage space) {
+        if (!space.longestHistories().isEmpty()) {
             kvsh.out().println("\nKeys with the most history:");
         }
-        space.longest().forEach(key -> kvsh.out().println(
-                String.format(LINE, "", SizeText.of(key.changes()), "", KeyText.of(key.name()))));
-        kvsh.out().println(space.mostlyHistory()
+        space.longestHistories().forEach(key -> kvsh.out().println(
+                String.format(LINE_FORMAT, "", SizeText.of(key.changes()), "",
+                        KeyText.of(key.name()))));
+        kvsh.out().println(space.isMostlyHistory()
                 ? "\nMost of it is history. reclaim removes it, and with it every undo;"
                         + " compact @1h keeps the last hour."
                 : "\nMost of it is current values. bigkeys finds the largest; their space is free"

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import kv.client.keys.Separator;
-import kv.client.traffic.Clients;
+import kv.client.traffic.ClientTraffic;
 import kv.client.usage.ChangeCounts;
 import kv.client.usage.ChangeCounts.Count;
 import kv.shell.command.access.Invocation;
@@ -70,7 +70,7 @@ public final class TopCommand implements Callable<Integer> {
             if (!arguments.isEmpty()) {
                 throw Invocation.badArguments("top --clients takes no prefix");
             }
-            new ClientTables(kvsh, limit).print(kvsh.connection().atMembers(Clients::read));
+            new ClientTables(kvsh, limit).print(kvsh.connection().atMembers(ClientTraffic::read));
             return 0;
         }
         ByteString prefix = Prefixes.of(kvsh, "top", arguments);

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.text.SizeText;
 import kv.client.keys.PagedRange;
+import kv.client.usage.FolderSpaceUsage;
 import kv.client.usage.LevelUsage;
 import kv.client.usage.LevelUsage.Usage;
-import kv.client.usage.Space;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.tree.LevelOptions;
 import kv.shell.report.Counted;
@@ -64,10 +64,10 @@ public final class UsageCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Space readSpace(ByteString prefix) {
+    private FolderSpaceUsage readSpace(ByteString prefix) {
         try (Progress progress = kvsh.progress()) {
-            return kvsh.connection().read(false, caller -> Space.read(caller,
-                    new Space.Scope(prefix, options.separator(), depth),
+            return kvsh.connection().read(false, caller -> FolderSpaceUsage.read(caller,
+                    new FolderSpaceUsage.Scope(prefix, options.separator(), depth),
                     bytes -> progress.show(() -> "du: " + SizeText.of(bytes))));
         }
     }

@@ -7,7 +7,7 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.client.history.FolderHistory;
 import kv.client.history.KeyHistory;
-import kv.client.history.Period;
+import kv.client.history.RevisionPeriod;
 import kv.client.keys.KeyRange;
 import kv.shell.command.access.Invocation;
 import kv.shell.session.Progress;
@@ -30,7 +30,7 @@ public final class LogCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     @Mixin
-    private Selection selection = new Selection();
+    private KeySelection selection = new KeySelection();
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "20",
             description = "maximum number of changes (default: ${DEFAULT-VALUE})")
@@ -46,11 +46,11 @@ public final class LogCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Moments typed = Moments.of(arguments, 1);
+        MomentArguments typed = MomentArguments.of(arguments, 1);
         if (typed.names().isEmpty() || typed.names().size() > 2 || limit < 1) {
             throw Invocation.badArguments("log needs one key or folder, and a limit above 0");
         }
-        Period period = typed.period(kvsh);
+        RevisionPeriod period = typed.period(kvsh);
         KeyRange range = selection.range(kvsh, typed.names(), period);
         if (!range.end().isEmpty() || deletions) {
             new LogPrinter(kvsh).print(folder(range, period));
@@ -65,7 +65,7 @@ public final class LogCommand implements Callable<Integer> {
     }
 
     /// For people, a name without a history of its own may mean a folder, as it does for `ls`.
-    private boolean printFolder(ByteString name, Period period) {
+    private boolean printFolder(ByteString name, RevisionPeriod period) {
         if (!kvsh.format().name().equals("simple")) {
             return false;
         }
@@ -84,7 +84,7 @@ public final class LogCommand implements Callable<Integer> {
         }
     }
 
-    private FolderHistory folder(KeyRange range, Period period) {
+    private FolderHistory folder(KeyRange range, RevisionPeriod period) {
         try (Progress progress = kvsh.progress()) {
             return kvsh.connection().read(false, caller -> FolderHistory.read(caller, range,
                     new FolderHistory.Selection(period, limit, deletions),

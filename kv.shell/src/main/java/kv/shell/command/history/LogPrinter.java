@@ -66,7 +66,7 @@ final class LogPrinter {
     void print(FolderHistory history) {
         print(List.of("created", "changed", "deleted", "first_key"),
                 history.steps().reversed().stream().map(LogPrinter::row).toList());
-        printEnd(history.omitted(), history.compacted());
+        printEnd(history.hasOlderSteps(), history.compactRevision());
     }
 
     private static Row row(Change change, List<String> fields) {
@@ -88,19 +88,21 @@ final class LogPrinter {
     }
 
     private static Row row(Step step) {
-        String verb = step.keys() == step.created() ? "created"
-                : step.keys() == step.deleted() ? "deleted" : "changed";
-        String keys = step.keys() == 1 ? "" : Counted.keys(step.keys())
-                + (step.deleted() > 0 && step.deleted() < step.keys()
-                        ? " (" + step.deleted() + " deleted)" : "") + ", first ";
-        return new Row(step.revision(), verb + " " + keys + KeyText.of(step.key()),
-                List.of(step.created(), step.changed(), step.deleted(), step.key()), "");
+        String verb = step.keyCount() == step.createdCount() ? "created"
+                : step.keyCount() == step.deletedCount() ? "deleted" : "changed";
+        String keys = step.keyCount() == 1 ? "" : Counted.keys(step.keyCount())
+                + (step.deletedCount() > 0 && step.deletedCount() < step.keyCount()
+                        ? " (" + step.deletedCount() + " deleted)" : "") + ", first ";
+        return new Row(step.revision(), verb + " " + keys + KeyText.of(step.firstKey()),
+                List.of(step.createdCount(), step.changedCount(), step.deletedCount(),
+                        step.firstKey()), "");
     }
 
     private void print(List<String> columns, List<Row> rows) {
         // Reads authors and times in parallel, so that a hung member is waited for only once.
         var asked = CompletableFuture.supplyAsync(() -> authors(rows), Thread::startVirtualThread);
-        RevisionTimes times = rows.isEmpty() ? RevisionTimes.unknown("") : Moments.times(kvsh);
+        RevisionTimes times = rows.isEmpty()
+                ? RevisionTimes.unknown("") : MomentArguments.times(kvsh);
         AuditTrail authors = asked.join();
         if (!isSimple()) {
             kvsh.format().list(new Listing(Stream.of(List.of("revision"), columns,
@@ -119,7 +121,8 @@ final class LogPrinter {
         }
         times.unknown().filter(_ -> !rows.isEmpty()).ifPresentOrElse(
                 reason -> kvsh.err().println("The times are unknown: " + reason + "."),
-                () -> authors.unknown().forEach(member -> kvsh.err().println("The authors at "
+                () -> authors.missingAnswers()
+                        .forEach(member -> kvsh.err().println("The authors at "
                         + member.member() + " are unknown: " + member.reason() + ".")));
     }
 

@@ -9,10 +9,10 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.client.history.Period;
-import kv.client.history.Restoration;
-import kv.client.history.Revert;
-import kv.client.history.Revert.Effect;
+import kv.client.history.LeaseRestorePolicy;
+import kv.client.history.RangeRevert;
+import kv.client.history.RangeRevert.Effect;
+import kv.client.history.RevisionPeriod;
 import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
@@ -20,7 +20,7 @@ import kv.client.leases.LeaseReader;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.RevertReport.Detail;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.Confirmation;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
@@ -44,7 +44,7 @@ public final class RevertCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     @Mixin
-    private Selection selection = new Selection();
+    private KeySelection selection = new KeySelection();
 
     @Option(names = "--dry-run", description = "only print what would happen to each key")
     private boolean dryRun;
@@ -70,13 +70,13 @@ public final class RevertCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Moments typed = typed();
-        Period period = typed.period(kvsh);
+        MomentArguments typed = typed();
+        RevisionPeriod period = typed.period(kvsh);
         if (typed.names().size() > 2 || period.from() == 0 || maxOperations < 1) {
             throw Invocation.badArguments("revert needs a key and a revision: see log KEY");
         }
         KeyRange range = selection.range(kvsh, typed.names(), period);
-        Restoration restoration = new Restoration(lease -> kvsh.connection().read(
+        LeaseRestorePolicy restoration = new LeaseRestorePolicy(lease -> kvsh.connection().read(
                 true, caller -> new LeaseReader(caller).exists(lease)), permanent);
         try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
             if (range.end().isEmpty() && period.to() == 0 && !dryRun) {
@@ -84,8 +84,8 @@ public final class RevertCommand implements Callable<Integer> {
                         restoration);
                 return 0;
             }
-            Revert revert = new Revert(keys, range, period, restoration, maxOperations);
-            String again = RevertLine.of(kvsh.place(), typed.names(),
+            RangeRevert revert = new RangeRevert(keys, range, period, restoration, maxOperations);
+            String again = RevertCommandLine.of(kvsh.place(), typed.names(),
                     selection.flag() + (permanent ? " --permanent" : ""), revert.period());
             if (!dryRun && !yes && (kvsh.interactive() || period.to() == 0)) {
                 confirm(revert, again);
@@ -98,15 +98,16 @@ public final class RevertCommand implements Callable<Integer> {
     }
 
     /// After one key, the `@` of the revision may be missing.
-    private Moments typed() {
+    private MomentArguments typed() {
         List<String> words = new ArrayList<>(arguments);
         if (words.size() == 2 && words.getLast().matches("[0-9]+")) {
             words.add("@" + words.removeLast());
         }
-        return Moments.of(words, 1);
+        return MomentArguments.of(words, 1);
     }
 
-    private void restore(KeySpace keys, Replacement key, long revision, Restoration restoration) {
+    private void restore(KeySpace keys, Replacement key, long revision,
+            LeaseRestorePolicy restoration) {
         RangeResponse now = key.read(0);
         KeyValue earlier = ValueAtRevision.read(keys, key.key(), revision).orElseThrow(
                 () -> failure("the key did not exist at revision " + revision
@@ -123,25 +124,25 @@ public final class RevertCommand implements Callable<Integer> {
 
     /// Shows a preview and asks. Where nobody can be asked, deleted keys return, but current values
     /// are not replaced: they may be newer than the user thinks.
-    private void confirm(Revert revert, String again) {
+    private void confirm(RangeRevert revert, String again) {
         RevertReport preview = new RevertReport(kvsh, Detail.SAMPLE, true);
         try (preview) {
             revert.preview(preview);
         }
-        if (preview.writes() == (kvsh.interactive() ? 0 : preview.count(Effect.RESTORED))) {
+        if (preview.writeCount() == (kvsh.interactive() ? 0 : preview.count(Effect.RESTORED))) {
             return;
         }
         preview.sample().forEach(kvsh.err()::println);
-        kvsh.err().println(preview.sums() + " (preview; --dry-run lists all)");
+        kvsh.err().println(preview.summary() + " (preview; --dry-run lists all)");
         if (!kvsh.interactive()) {
             throw failure("nothing was changed, because current values would be lost. To go on: "
                     + again);
         }
-        Confirmation.require(kvsh.input(), "Revert to revision " + revert.period().from() + "?",
-                "nothing was changed");
+        ConfirmationPrompt.require(kvsh.input(),
+                "Revert to revision " + revert.period().from() + "?", "nothing was changed");
     }
 
-    private int run(Revert revert, String again) {
+    private int run(RangeRevert revert, String again) {
         RevertReport report =
                 new RevertReport(kvsh, dryRun || verbose ? Detail.ALL : Detail.LEFT_OUT, dryRun);
         try (report) {
@@ -151,13 +152,14 @@ public final class RevertCommand implements Callable<Integer> {
                 revert.run(report);
             }
         } catch (RuntimeException interruption) {
-            if (!dryRun && report.writes() > 0) {
-                kvsh.err().println(report.sums() + ". To continue: " + again);
+            if (!dryRun && report.writeCount() > 0) {
+                kvsh.err().println(report.summary() + ". To continue: " + again);
             }
             throw interruption;
         }
         if (kvsh.format().name().equals("simple")) {
-            kvsh.out().println(report.sums() + (dryRun ? " (dry run, nothing was changed)" : ""));
+            kvsh.out()
+                    .println(report.summary() + (dryRun ? " (dry run, nothing was changed)" : ""));
         }
         if (report.count(Effect.EXPIRED) > 0) {
             kvsh.err().println("Keys whose lease has ended stay deleted: --permanent restores them"

@@ -4,26 +4,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import kv.client.history.Revert.Effect;
-import kv.client.history.Revert.Outcome;
-import kv.client.keys.Tally;
+import kv.client.history.RangeRevert.Effect;
+import kv.client.history.RangeRevert.KeyResult;
+import kv.client.keys.KeyOutcomeCounts;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.Progress;
 
 /// Counts what a revert does or would do, and prints it.
-final class RevertReport implements Consumer<Outcome>, AutoCloseable {
+final class RevertReport implements Consumer<KeyResult>, AutoCloseable {
 
-    private static final int SAMPLE = 5;
+    private static final int SAMPLE_KEY_COUNT = 5;
 
-    private final Runnable printed;
+    private final Runnable afterPrint;
     private final Detail detail;
     private final ListingStream listing;
     private final Progress progress;
-    private final Tally<Effect> counts = new Tally<>();
+    private final KeyOutcomeCounts<Effect> counts = new KeyOutcomeCounts<>();
     private final List<String> sample = new ArrayList<>();
-    private long done;
+    private long keyCount;
 
     /// Which keys are printed.
     enum Detail {
@@ -37,19 +37,19 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
     /// @param dryRun whether nothing is changed
     RevertReport(Invocation kvsh, Detail detail, boolean dryRun) {
         // Output that is flushed gets no pager, which would hold a revert halfway.
-        printed = dryRun ? () -> { } : kvsh.out()::flush;
+        afterPrint = dryRun ? () -> { } : kvsh.out()::flush;
         this.detail = detail;
         listing = new ListingStream(kvsh.format(), kvsh.out(), "key", "outcome", "mod_revision");
         progress = kvsh.progress();
     }
 
     @Override
-    public void accept(Outcome outcome) {
+    public void accept(KeyResult outcome) {
         Effect effect = outcome.effect();
         long number = counts.add(effect);
-        done++;
+        keyCount++;
         if (detail == Detail.SAMPLE) {
-            if (number <= SAMPLE && effect != Effect.SAME) {
+            if (number <= SAMPLE_KEY_COUNT && effect != Effect.SAME) {
                 sample.add(line(outcome));
             }
         } else if (detail == Detail.ALL || !listing.simple()
@@ -57,12 +57,12 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
             progress.close();
             listing.add(line(outcome), outcome.key(), effect.name().toLowerCase(Locale.ROOT),
                     outcome.now().getModRevision());
-            printed.run();
+            afterPrint.run();
         }
-        progress.show(() -> "revert: " + done + " keys");
+        progress.show(() -> "revert: " + keyCount + " keys");
     }
 
-    private static String line(Outcome outcome) {
+    private static String line(KeyResult outcome) {
         return String.format("%-14s %s", outcome.effect().words(), KeyText.of(outcome.key()));
     }
 
@@ -71,7 +71,7 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
     }
 
     /// The number of keys that are written.
-    long writes() {
+    long writeCount() {
         return counts.sum(Effect::writes);
     }
 
@@ -80,7 +80,7 @@ final class RevertReport implements Consumer<Outcome>, AutoCloseable {
         return sample;
     }
 
-    String sums() {
+    String summary() {
         return counts.isEmpty() ? "No key differs" : counts.text();
     }
 

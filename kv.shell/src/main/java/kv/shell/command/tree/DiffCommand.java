@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.client.copy.ExportReader;
 import kv.client.diff.Difference;
 import kv.client.diff.TreeDiff;
@@ -21,7 +21,7 @@ import kv.client.keys.PagedRange;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.bulk.MakeMirrorCommand.DestinationOptions;
-import kv.shell.command.history.Moments;
+import kv.shell.command.history.MomentArguments;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
@@ -153,7 +153,7 @@ public final class DiffCommand implements Callable<Integer> {
     ///
     /// @param there the keys of the second cluster; the same as `here` if there is none
     private List<Side> sides(KeySpace here, KeySpace there) {
-        Moments typed = Moments.of(arguments, 1);
+        MomentArguments typed = MomentArguments.of(arguments, 1);
         List<String> names = typed.names();
         List<Long> revisions = typed.revisions(kvsh);
         boolean valid = here == there
@@ -187,7 +187,7 @@ public final class DiffCommand implements Callable<Integer> {
             throw Invocation.badArguments("diff --file needs at most one prefix");
         }
         try (InputStream text = Files.newInputStream(file)) {
-            ExportReader export = new ExportReader(SavedText.of(text));
+            ExportReader export = new ExportReader(TextFileReader.of(text));
             String name = arguments.isEmpty() ? TypedBytes.text(export.prefix())
                     : like(export.prefix(), kvsh.place().key(arguments.getFirst()));
             Side now = new Side(keys, name, 0, name.isEmpty() ? "the cluster" : name);

@@ -13,18 +13,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import kv.api.text.SavedText;
-import kv.client.copy.Encoding;
+import kv.api.text.TextFileReader;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
 import kv.client.copy.Leases;
+import kv.client.copy.RecordEncoding;
 import kv.client.file.PrivateFile;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
 import kv.shell.command.access.Invocation;
-import kv.shell.command.history.Moments;
-import kv.shell.flags.Consistency;
+import kv.shell.command.history.MomentArguments;
+import kv.shell.flags.ConsistencyOption;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.report.Counted;
@@ -61,7 +61,7 @@ public final class FileCommands {
         private long revision;
 
         @Mixin
-        private Consistency consistency = new Consistency();
+        private ConsistencyOption consistency = new ConsistencyOption();
 
         /// @param kvsh the shared flags, connection and streams
         public Save(Invocation kvsh) {
@@ -70,7 +70,7 @@ public final class FileCommands {
 
         @Override
         public Integer call() {
-            Moments typed = Moments.of(arguments, 0);
+            MomentArguments typed = MomentArguments.of(arguments, 0);
             revision = typed.revision(kvsh, revision);
             arguments = typed.names();
             if (arguments.size() > 2) {
@@ -109,7 +109,7 @@ public final class FileCommands {
                 return false;
             }
             try (InputStream text = Files.newInputStream(file)) {
-                ExportReader earlier = new ExportReader(SavedText.of(text));
+                ExportReader earlier = new ExportReader(TextFileReader.of(text));
                 return !earlier.prefix().equals(prefix) && earlier.next().isPresent();
             } catch (IOException noExport) {
                 return true;
@@ -196,8 +196,8 @@ public final class FileCommands {
         }
 
         private ExportReader reader(InputStream file) throws IOException {
-            return new ExportReader(SavedText.of(file),
-                    base64.map(on -> on ? Encoding.BASE64 : Encoding.TEXT));
+            return new ExportReader(TextFileReader.of(file),
+                    base64.map(on -> on ? RecordEncoding.BASE64 : RecordEncoding.TEXT));
         }
 
         /// Reads a file in advance, so that a damaged one changes nothing.

@@ -8,8 +8,8 @@ import kv.client.access.ReadableKeys;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySearch;
 import kv.shell.command.access.Invocation;
-import kv.shell.command.history.Moments;
-import kv.shell.flags.Consistency;
+import kv.shell.command.history.MomentArguments;
+import kv.shell.flags.ConsistencyOption;
 import kv.shell.line.TypedBytes;
 import kv.shell.report.Counted;
 import kv.shell.report.KeyText;
@@ -35,7 +35,7 @@ final class FindCommand implements Callable<Integer> {
     private boolean values;
 
     @Mixin
-    private Consistency consistency = new Consistency();
+    private ConsistencyOption consistency = new ConsistencyOption();
 
     FindCommand(Invocation kvsh) {
         this.kvsh = kvsh;
@@ -43,7 +43,7 @@ final class FindCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Moments typed = Moments.of(arguments, 1);
+        MomentArguments typed = MomentArguments.of(arguments, 1);
         List<String> names = typed.names();
         if (names.isEmpty() || names.size() > 2) {
             throw Invocation.badArguments("find needs a text, and at most one prefix");
@@ -55,7 +55,7 @@ final class FindCommand implements Callable<Integer> {
             var readable = new ReadableKeys(keys, kvsh.connection()::readable);
             var search = new KeySearch(readable, range, TypedBytes.of(names.get(0)), _ -> false);
             if (!print(search) && kvsh.interactive()) {
-                kvsh.err().println("No match in " + Counted.keys(search.searched())
+                kvsh.err().println("No match in " + Counted.keys(search.searchedCount())
                         + (values ? "." : ": --values searches the values too."));
             }
             LevelOptions.noteNarrowing(kvsh, readable);
@@ -69,7 +69,7 @@ final class FindCommand implements Callable<Integer> {
         Progress progress = kvsh.progress();
         try (var listing = new ListingStream(kvsh.format(), kvsh.out(), "key")) {
             while (search.hasMore()) {
-                progress.show(() -> "find: " + Counted.keys(search.searched()));
+                progress.show(() -> "find: " + Counted.keys(search.searchedCount()));
                 for (ByteString key : search.next(Integer.MAX_VALUE)) {
                     progress.close();
                     listing.add(KeyText.of(key), key);

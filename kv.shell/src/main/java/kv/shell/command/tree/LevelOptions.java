@@ -7,8 +7,8 @@ import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
 import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
-import kv.shell.command.history.Moments;
-import kv.shell.flags.Consistency;
+import kv.shell.command.history.MomentArguments;
+import kv.shell.flags.ConsistencyOption;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.ConnectedKeys;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,7 @@ public final class LevelOptions {
     private long revision;
 
     @Mixin
-    private Consistency consistency = new Consistency();
+    private ConsistencyOption consistency = new ConsistencyOption();
 
     /// Opens the keys with the consistency that the user has chosen.
     public ConnectedKeys keys(Invocation kvsh) {
@@ -42,7 +42,7 @@ public final class LevelOptions {
 
     /// Takes a revision or time from the end of the arguments, and returns the others.
     public List<String> names(Invocation kvsh, List<String> arguments) {
-        Moments typed = Moments.of(arguments, 0);
+        MomentArguments typed = MomentArguments.of(arguments, 0);
         revision = typed.revision(kvsh, revision);
         return typed.names();
     }
@@ -62,7 +62,7 @@ public final class LevelOptions {
 
     /// Tells the user if a list lacks keys.
     static void noteNarrowing(Invocation kvsh, ReadableKeys keys) {
-        if (keys.narrowed()) {
+        if (keys.isNarrowed()) {
             kvsh.err().println("Only the keys that your roles may read are listed.");
         }
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
-import kv.client.keys.Tally;
+import kv.client.keys.KeyOutcomeCounts;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -22,7 +22,7 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private final long total;
     private final ListingStream listing;
     private final Progress progress;
-    private final Tally<Outcome> counts = new Tally<>();
+    private final KeyOutcomeCounts<Outcome> counts = new KeyOutcomeCounts<>();
     private long done;
     private boolean complete;
 

@@ -35,10 +35,11 @@ public record DryRun(TxnRequest request, List<String> comparisons) {
         TxnPreview preview = TxnPreview.of(request, DETAIL, cluster);
         for (int i = 0; i < comparisons.size(); i++) {
             out.println(comparisons.get(i) + ": "
-                    + result(request.getCompare(i), preview.compared().get(i)));
+                    + result(request.getCompare(i), preview.comparedValues().get(i)));
         }
-        out.println((preview.holds() ? "SUCCESS" : "FAILURE") + " (dry run, nothing was changed)");
-        preview.steps().forEach(step -> out.println(effect(step.operation(), step.found())));
+        out.println((preview.comparisonsHold() ? "SUCCESS" : "FAILURE")
+                + " (dry run, nothing was changed)");
+        preview.steps().forEach(step -> out.println(effect(step.operation(), step.currentKeys())));
     }
 
     private static String result(Compare compare, RangeResponse found) {

@@ -17,7 +17,7 @@ import kv.transport.netty.EventLoops;
 /// one has failed or been silent for 300 ms. Confined to one event loop.
 final class ConnectRace {
 
-    private static final long HEAD_START_MS = 300;
+    private static final long ATTEMPT_DELAY_MS = 300;
 
     private final EventLoops loops;
     private final EventLoop loop;
@@ -48,8 +48,9 @@ final class ConnectRace {
         if (winner.isDone() || index != attempts.size() || index == addresses.size()) {
             return;
         }
-        ChannelFuture connecting = bootstrap.clone(loop).disableResolver().handler(new Finish())
-                .connect(addresses.get(index));
+        ChannelFuture connecting =
+                bootstrap.clone(loop).disableResolver().handler(new WinnerHandler())
+                        .connect(addresses.get(index));
         if (connecting.cause() != null && !connecting.channel().isRegistered()) {
             // The transport could not create a channel, so no other address would help.
             winner.completeExceptionally(connecting.cause());
@@ -58,15 +59,15 @@ final class ConnectRace {
         attempts.add(connecting.channel());
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                failed(done.cause());
+                onAttemptFailure(done.cause());
             }
         });
         if (index + 1 < addresses.size()) {
-            loop.schedule(() -> attempt(index + 1), HEAD_START_MS, TimeUnit.MILLISECONDS);
+            loop.schedule(() -> attempt(index + 1), ATTEMPT_DELAY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void failed(Throwable cause) {
+    private void onAttemptFailure(Throwable cause) {
         failures.add(cause);
         if (failures.size() == addresses.size()) {
             winner.completeExceptionally(failures.getFirst());
@@ -76,7 +77,7 @@ final class ConnectRace {
     }
 
     /// Ends the race when its channel is connected.
-    private final class Finish extends ChannelInboundHandlerAdapter {
+    private final class WinnerHandler extends ChannelInboundHandlerAdapter {
 
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {

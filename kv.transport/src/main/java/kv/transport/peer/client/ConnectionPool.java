@@ -22,14 +22,14 @@ final class ConnectionPool {
     private static final int MAX_DIALING = 16;
     /// The extra time after a request's timeout before its connection is closed, if new connections
     /// fail so that it cannot be replaced.
-    private static final long LATE_MS = 30_000;
+    private static final long LATE_RESPONSE_GRACE_MS = 30_000;
 
     /// The settings and collaborators that all pools of one client share.
     ///
-    /// @param home the event loop that owns the pools
+    /// @param homeLoop the event loop that owns the pools
     /// @param maxConnections the most connections to each URL
-    /// @param later runs a task after the interval between two reviews of a connection
-    record Setup(Dialer dialer, EventLoop home, int maxConnections, Executor later) {
+    /// @param reviewScheduler runs a task after the interval between two reviews of a connection
+    record Setup(Dialer dialer, EventLoop homeLoop, int maxConnections, Executor reviewScheduler) {
     }
 
     /// The result of the last [PeerClient#renew].
@@ -41,37 +41,37 @@ final class ConnectionPool {
 
     private final Setup setup;
     private final URI url;
-    private final Consumer<ConnectionPool> unused;
-    private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+    private final Consumer<ConnectionPool> onUnused;
+    private final ArrayDeque<Call> waitingCalls = new ArrayDeque<>();
     private final ArrayDeque<PeerConnection> idle = new ArrayDeque<>();
     /// The connections, idle or busy, that may take another request.
     private final Set<PeerConnection> reusable = new HashSet<>();
     /// The connections that have taken a request since their last review.
-    private final Set<PeerConnection> used = new HashSet<>();
-    private int busy;
-    private int dialing;
+    private final Set<PeerConnection> usedSinceReview = new HashSet<>();
+    private int busyCount;
+    private int dialingCount;
     private Renewal renewal = Renewal.NOT_TRIED;
     private boolean closed;
 
-    /// @param unused receives this pool when it has neither connections nor requests left
-    ConnectionPool(Setup setup, URI url, Consumer<ConnectionPool> unused) {
+    /// @param onUnused receives this pool when it has neither connections nor requests left
+    ConnectionPool(Setup setup, URI url, Consumer<ConnectionPool> onUnused) {
         this.setup = setup;
         this.url = url;
-        this.unused = unused;
+        this.onUnused = onUnused;
     }
 
     /// Sends a request, unless `answer` times out before a connection is free.
     void ask(PeerRequest request, CompletableFuture<PeerAnswer> answer) {
-        waiting.add(new Call(request, answer, request.repeatable()));
-        advance();
+        waitingCalls.add(new Call(request, answer, request.repeatable()));
+        dispatchWaiting();
     }
 
     /// Fails the waiting requests. Closes idle connections now, and busy ones after their response.
     void close() {
         closed = true;
         List.copyOf(reusable).forEach(this::retire);
-        waiting.forEach(call -> call.answer().completeExceptionally(closedFailure()));
-        waiting.clear();
+        waitingCalls.forEach(call -> call.answer().completeExceptionally(closedFailure()));
+        waitingCalls.clear();
     }
 
     /// Keeps connections with outdated certificates open. Called when a new connection has failed,
@@ -90,57 +90,58 @@ final class ConnectionPool {
         } else {
             successor.close();
         }
-        advance();
+        dispatchWaiting();
     }
 
     static IOException closedFailure() {
         return new IOException("the connections to peers are closed");
     }
 
-    private void advance() {
+    private void dispatchWaiting() {
         while (hasWaiting() && !idle.isEmpty()) {
             PeerConnection connection = idle.removeLast();
             if (connection.isOpen()) {
-                send(waiting.remove(), connection);
+                send(waitingCalls.remove(), connection);
             } else {
                 reusable.remove(connection);
             }
         }
         // Dial only one at first, to spare a peer that is down or starting several handshakes.
-        while (dialing < Math.min(waiting.size(), busy == 0 ? 1 : MAX_DIALING)
-                && dialing + busy < setup.maxConnections()) {
-            dialing++;
-            PeerConnection.open(setup.dialer(), url).whenCompleteAsync(this::dialed, setup.home());
+        while (dialingCount < Math.min(waitingCalls.size(), busyCount == 0 ? 1 : MAX_DIALING)
+                && dialingCount + busyCount < setup.maxConnections()) {
+            dialingCount++;
+            PeerConnection.open(setup.dialer(), url)
+                    .whenCompleteAsync(this::onDialResult, setup.homeLoop());
         }
-        if (dialing + busy + idle.size() == 0) {
-            unused.accept(this);
+        if (dialingCount + busyCount + idle.size() == 0) {
+            onUnused.accept(this);
         }
     }
 
     /// Whether a request is waiting for a connection. Drops timed-out requests from the front of
     /// the queue.
     private boolean hasWaiting() {
-        while (!waiting.isEmpty() && waiting.getFirst().answer().isDone()) {
-            waiting.remove();
+        while (!waitingCalls.isEmpty() && waitingCalls.getFirst().answer().isDone()) {
+            waitingCalls.remove();
         }
-        return !waiting.isEmpty();
+        return !waitingCalls.isEmpty();
     }
 
-    private void dialed(PeerConnection connection, Throwable failure) {
-        dialing--;
+    private void onDialResult(PeerConnection connection, Throwable failure) {
+        dialingCount--;
         if (failure != null) {
-            if (busy > 0 && renewal == Renewal.FAILED) {
+            if (busyCount > 0 && renewal == Renewal.FAILED) {
                 return; // no further one would work, so the requests wait for a busy connection
             }
             if (hasWaiting()) {
-                waiting.remove().answer().completeExceptionally(failure);
+                waitingCalls.remove().answer().completeExceptionally(failure);
             }
         } else if (closed) {
             connection.close();
         } else {
             add(connection);
         }
-        advance();
+        dispatchWaiting();
     }
 
     private void add(PeerConnection connection) {
@@ -152,35 +153,36 @@ final class ConnectionPool {
     /// Schedules a periodic review that closes the connection once it is unused, or its
     /// certificates no longer allow it.
     private void reviewLater(PeerConnection connection) {
-        setup.later().execute(() -> setup.home().execute(() -> {
-            boolean needed = used.remove(connection) || !idle.contains(connection);
+        setup.reviewScheduler().execute(() -> setup.homeLoop().execute(() -> {
+            boolean needed = usedSinceReview.remove(connection) || !idle.contains(connection);
             boolean ends =
                     renewal == Renewal.NOT_TRIED ? connection.outdated() : connection.distrusted();
             if (needed && reusable.contains(connection) && !ends) {
                 reviewLater(connection);
             } else {
                 retire(connection);
-                advance();
+                dispatchWaiting();
             }
         }));
     }
 
     private void send(Call call, PeerConnection connection) {
-        busy++;
-        used.add(connection);
+        busyCount++;
+        usedSinceReview.add(connection);
         // A timeout closes the connection. The caller's own limit applies in any case.
-        long limitMs = call.request().timeoutMs() + (renewal == Renewal.FAILED ? LATE_MS : 0);
+        long limitMs = call.request().timeoutMs()
+                + (renewal == Renewal.FAILED ? LATE_RESPONSE_GRACE_MS : 0);
         connection.ask(call.request(), limitMs).whenCompleteAsync((answer, failure) -> {
-            busy--;
+            busyCount--;
             if (failure == null) {
                 release(connection);
                 call.answer().complete(answer);
             } else {
                 reusable.remove(connection);
-                failed(call, failure, connection.hasWorked());
+                onRequestFailure(call, failure, connection.hasWorked());
             }
-            advance();
-        }, setup.home());
+            dispatchWaiting();
+        }, setup.homeLoop());
     }
 
     private void release(PeerConnection connection) {
@@ -191,7 +193,7 @@ final class ConnectionPool {
         }
     }
 
-    private void failed(Call call, Throwable failure, boolean hadWorked) {
+    private void onRequestFailure(Call call, Throwable failure, boolean hadWorked) {
         // If the peer's machine has restarted, the idle connections are silently broken too, and
         // each would fail another request. The refusal of a new connection, however, says nothing
         // about the idle ones.
@@ -199,7 +201,7 @@ final class ConnectionPool {
             List.copyOf(idle).forEach(this::retire);
         }
         if (call.mayRepeat() && !closed && !(failure instanceof TimeoutException)) {
-            waiting.addFirst(new Call(call.request(), call.answer(), false));
+            waitingCalls.addFirst(new Call(call.request(), call.answer(), false));
         } else {
             call.answer().completeExceptionally(failure);
         }

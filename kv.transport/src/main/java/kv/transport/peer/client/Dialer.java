@@ -166,10 +166,10 @@ public final class Dialer {
             Optional<Url> proxy = route.proxies().apply(url);
             List<ChannelHandler> all = new ArrayList<>(handlers);
             if (proxy.isPresent() && context.isEmpty()) {
-                all.add(new ProxyRequests(proxy.get(), hostHeader(uri)));
+                all.add(new ProxyRequestRewriter(proxy.get(), hostHeader(uri)));
             }
             connected.thenCompose(channel -> context.isEmpty() ? connected
-                            : Handshake.run(channel, handler(url, context.get(), first)))
+                            : ClientTlsHandshake.run(channel, handler(url, context.get(), first)))
                     .thenApply(channel -> attach(channel, all))
                     .whenComplete((channel, failure) -> {
                         if (failure == null) {
@@ -177,7 +177,7 @@ public final class Dialer {
                             return;
                         }
                         connected.thenAccept(Channel::close);
-                        if (failure.getCause() instanceof Handshake.NativeFailure) {
+                        if (failure.getCause() instanceof ClientTlsHandshake.NativeFailure) {
                             attempt(uri, handlers, false, dialed);
                         } else {
                             dialed.completeExceptionally(failure.getCause());
@@ -225,7 +225,7 @@ public final class Dialer {
         if (proxy.isPresent() && url.secure()) {
             CompletableFuture<Channel> toProxy = new CompletableFuture<>();
             toProxy.thenAccept(channel ->
-                            new Tunnel(connected).open(channel, proxy.get(), url.address()))
+                            new ProxyTunnel(connected).open(channel, proxy.get(), url.address()))
                     .exceptionally(failure -> {
                         connected.completeExceptionally(failure.getCause());
                         return null;

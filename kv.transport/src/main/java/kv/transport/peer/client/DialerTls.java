@@ -11,7 +11,7 @@ import kv.transport.tls.TlsContext;
 final class DialerTls {
 
     private final Supplier<TlsContext> supplier;
-    private final Executor reader = FileThreads.serial("kvd-files");
+    private final Executor fileExecutor = FileThreads.serial("kvd-files");
     private CompletableFuture<?> loaded;
 
     DialerTls(Supplier<TlsContext> supplier) {
@@ -21,7 +21,7 @@ final class DialerTls {
     /// Completes when [#get] may be called. After a failure, the next call tries again.
     synchronized CompletableFuture<?> loaded() {
         if (loaded == null || loaded.isCompletedExceptionally()) {
-            loaded = CompletableFuture.supplyAsync(supplier, reader);
+            loaded = CompletableFuture.supplyAsync(supplier, fileExecutor);
         }
         return loaded;
     }

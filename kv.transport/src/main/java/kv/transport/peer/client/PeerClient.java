@@ -48,11 +48,11 @@ public final class PeerClient {
     public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
         try {
-            setup.home().execute(() -> {
+            setup.homeLoop().execute(() -> {
                 if (closed) {
                     answer.completeExceptionally(ConnectionPool.closedFailure());
                 } else {
-                    PeerConnection.limit(answer, request.timeoutMs(), setup.home());
+                    PeerConnection.limit(answer, request.timeoutMs(), setup.homeLoop());
                     pools.computeIfAbsent(request.url(), this::pool).ask(request, answer);
                 }
             });
@@ -81,7 +81,7 @@ public final class PeerClient {
                     } else {
                         pools.computeIfAbsent(request.url(), this::pool).replaceOutdated(successor);
                     }
-                }, setup.home()).thenRun(() -> { });
+                }, setup.homeLoop()).thenRun(() -> { });
     }
 
     /// The dialer that opens the connections.
@@ -104,7 +104,7 @@ public final class PeerClient {
     /// sent fail, and so do later ones.
     public void close() {
         try {
-            setup.home().execute(() -> {
+            setup.homeLoop().execute(() -> {
                 closed = true;
                 pools.values().forEach(ConnectionPool::close);
                 pools.clear();

@@ -117,7 +117,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
         } else if (status == OK) {
             peer.status().activate();
             peer.urls().reached(url);
-            log().established();
+            log().logEstablished();
         } else if (status == GONE) {
             peer.links().events().expelled();
         }
@@ -177,7 +177,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
             String refusal = pending == null ? "" : pending.toString(StandardCharsets.UTF_8);
             end = "answered " + status + " " + refusal.strip();
             if (refusal.strip().equals(RequestCheck.OTHER_CLUSTER)) {
-                log().otherCluster();
+                log().logClusterIdMismatch();
             }
         }
         ctx.close();
@@ -195,7 +195,7 @@ final class IncomingStream extends ChannelInboundHandlerAdapter {
         if (status != OK) {
             peer.urls().unreachable(url);
         } else {
-            log().lost(end);
+            log().logLost(end);
         }
         // A peer checks the address after the handshake, and then sends no alert.
         boolean refused = status == 0 && end.equals(CLOSED) && TlsConnections.secure(ctx.channel());

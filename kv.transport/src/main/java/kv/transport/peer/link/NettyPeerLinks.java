@@ -81,7 +81,7 @@ public final class NettyPeerLinks implements PeerLinks {
         return List.of(new StreamHandler(this, self, check, shared.events()),
                 new PostHandler(self, check, shared.events(), metrics),
                 new SnapshotHandler(this, self, check, shared.events(), snapshotCounts),
-                new FaultHandler(this, check));
+                new ConnectionFaultHandler(this, check));
     }
 
     RefusalLog refusals() {

@@ -17,17 +17,17 @@ final class Prober {
     private static final int OK = 200;
 
     private final PeerContext peer;
-    private final ConnectionTrial trial;
+    private final NewConnectionCheck trial;
     private ScheduledFuture<?> schedule;
     private volatile double seconds = Double.NaN;
 
     /// @param linked whether messages reach the peer
     Prober(PeerContext peer, BooleanSupplier linked) {
         this.peer = peer;
-        this.trial = new ConnectionTrial(peer, linked);
+        this.trial = new NewConnectionCheck(peer, linked);
     }
 
-    ConnectionTrial trial() {
+    NewConnectionCheck trial() {
         return trial;
     }
 

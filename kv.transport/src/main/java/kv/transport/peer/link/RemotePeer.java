@@ -76,7 +76,7 @@ final class RemotePeer {
         return prober.seconds();
     }
 
-    ConnectionTrial trial() {
+    NewConnectionCheck trial() {
         return prober.trial();
     }
 

@@ -69,12 +69,12 @@ final class StreamHandler implements HttpHandler {
             links.introduce(dialer, RequestCheck.urls(exchange));
             refuseAndCount(exchange, 404, "error sender not found");
         } else if (!expected.equals(Long.toHexString(self.memberId()))) {
-            log.otherMember(expected);
+            log.logMemberIdMismatch(expected);
             refuseAndCount(exchange, 412, "to field mismatch");
         } else {
             peer.attach(kind, ((ChannelExchange) exchange).takeOver(200, headers()),
                     exchange.header(StreamReader.TERM_PROPOSALS).isPresent());
-            log.established();
+            log.logEstablished();
         }
     }
 

@@ -15,26 +15,26 @@ record StreamLog(PeerIdentity self, long peer, StreamKind kind, String side, Ref
 
     private static final System.Logger LOG = System.getLogger(StreamLog.class.getName());
 
-    void established() {
+    void logEstablished() {
         LOG.log(Level.INFO, "established TCP streaming connection with remote peer {0}", fields());
     }
 
-    void lost(String reason) {
+    void logLost(String reason) {
         warn("lost TCP streaming connection with remote peer", "error", reason);
     }
 
     /// Logs that the peer belongs to another cluster.
-    void otherCluster() {
-        refused("request sent was ignored by remote peer due to cluster ID mismatch",
+    void logClusterIdMismatch() {
+        logRefusal("request sent was ignored by remote peer due to cluster ID mismatch",
                 "error", RequestCheck.OTHER_CLUSTER);
     }
 
     /// Logs that the peer expects a member with another id at this member's address.
-    void otherMember(String expected) {
-        refused("ignored streaming request; ID mismatch", "remote-peer-id-header", expected);
+    void logMemberIdMismatch(String expected) {
+        logRefusal("ignored streaming request; ID mismatch", "remote-peer-id-header", expected);
     }
 
-    private void refused(String message, String name, String value) {
+    private void logRefusal(String message, String name, String value) {
         if (refusals.isNew(message + ": peer " + Long.toHexString(peer))) {
             warn(message, name, value);
         }

@@ -33,14 +33,15 @@ public record AlternativeNames(
     /// Groups ASN.1 general names by their kind, without checking their syntax.
     static AlternativeNames of(List<ASN1Encodable> names) {
         return new AlternativeNames(
-                kind(names, GeneralName.dNSName).map(NameSyntax::ascii).toList(),
-                kind(names, GeneralName.iPAddress).map(Asn1::taggedBytes).toList(),
-                kind(names, GeneralName.rfc822Name).map(NameSyntax::ascii).toList(),
-                kind(names, GeneralName.uniformResourceIdentifier).map(NameSyntax::ascii).toList());
+                namesWithTag(names, GeneralName.dNSName).map(NameSyntax::ascii).toList(),
+                namesWithTag(names, GeneralName.iPAddress).map(Asn1::taggedBytes).toList(),
+                namesWithTag(names, GeneralName.rfc822Name).map(NameSyntax::ascii).toList(),
+                namesWithTag(names, GeneralName.uniformResourceIdentifier).map(NameSyntax::ascii)
+                        .toList());
     }
 
-    private static Stream<ASN1Encodable> kind(List<ASN1Encodable> names, int tag) {
-        return names.stream().filter(name -> Asn1.primitive(name, tag));
+    private static Stream<ASN1Encodable> namesWithTag(List<ASN1Encodable> names, int tag) {
+        return names.stream().filter(name -> Asn1.hasPrimitiveTag(name, tag));
     }
 
     int size() {
@@ -54,19 +55,19 @@ public record AlternativeNames(
 
     /// Whether the names cover a host name or an IP address. An address is compared only with
     /// addresses, and `*` stands for the whole first label.
-    public boolean cover(String host) {
+    public boolean matchesHost(String host) {
         Optional<InetAddress> literal = IpAddresses.parse(host.replaceFirst("^\\[(.*)]$", "$1"));
         if (literal.isPresent()) {
             return addresses.stream().map(AlternativeNames::address)
                     .anyMatch(literal.get()::equals);
         }
         return host.chars().allMatch(c -> c <= Byte.MAX_VALUE) && hosts.stream().anyMatch(
-                own -> covers(own.toLowerCase(Locale.ROOT), host.toLowerCase(Locale.ROOT)));
+                own -> matchesPattern(own.toLowerCase(Locale.ROOT), host.toLowerCase(Locale.ROOT)));
     }
 
-    private static boolean covers(String pattern, String host) {
+    private static boolean matchesPattern(String pattern, String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-        if (!NameSyntax.host(name)) {
+        if (!NameSyntax.isHostName(name)) {
             return !name.isEmpty() && pattern.equals(host);
         }
         int dot = name.indexOf('.');

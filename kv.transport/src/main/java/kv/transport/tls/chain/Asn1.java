@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.ASN1TaggedObject;
 import org.bouncycastle.asn1.BERTags;
 
 /// Access to Bouncy Castle's ASN.1 values, as strict as Go's parser. Like the library, the methods
-/// throw unchecked exceptions for a malformed value; [#field] turns those into a reason.
+/// throw unchecked exceptions for a malformed value; [#readField] turns those into a reason.
 final class Asn1 {
 
     private Asn1() {
@@ -27,7 +27,7 @@ final class Asn1 {
     ///
     /// @param name the field as OpenSSL prints it
     /// @throws CertificateException if the field is malformed
-    static <T> T field(String name, Supplier<T> reader) throws CertificateException {
+    static <T> T readField(String name, Supplier<T> reader) throws CertificateException {
         try {
             return reader.get();
         } catch (RuntimeException e) {
@@ -46,7 +46,7 @@ final class Asn1 {
         try (var in = new ASN1InputStream(der)) {
             ASN1Primitive value = in.readObject();
             require(value != null, "empty");
-            byte[] minimal = bytes(value);
+            byte[] minimal = encode(value);
             require(Arrays.equals(minimal, Arrays.copyOf(der, minimal.length)), "not DER");
             return value;
         } catch (IOException e) {
@@ -55,7 +55,7 @@ final class Asn1 {
     }
 
     /// The encoding of a value. Unlike DER, it keeps the order within sets.
-    static byte[] bytes(ASN1Encodable value) {
+    static byte[] encode(ASN1Encodable value) {
         try {
             return value.toASN1Primitive().getEncoded(ASN1Encoding.DL);
         } catch (IOException e) {
@@ -78,17 +78,18 @@ final class Asn1 {
     }
 
     /// Whether a value is primitive and has this context-specific tag.
-    static boolean primitive(ASN1Encodable value, int number) {
-        return (bytes(value)[0] & 0xff) == (BERTags.CONTEXT_SPECIFIC | number);
+    static boolean hasPrimitiveTag(ASN1Encodable value, int number) {
+        return (encode(value)[0] & 0xff) == (BERTags.CONTEXT_SPECIFIC | number);
     }
 
     /// Whether a value is constructed and has this context-specific tag.
-    static boolean constructed(ASN1Encodable value, int number) {
-        return primitive(value, BERTags.CONSTRUCTED | number);
+    static boolean hasConstructedTag(ASN1Encodable value, int number) {
+        return hasPrimitiveTag(value, BERTags.CONSTRUCTED | number);
     }
 
-    static boolean truth(ASN1Boolean value) {
-        require(!value.isTrue() || Arrays.equals(bytes(value), bytes(ASN1Boolean.TRUE)), "not DER");
+    static boolean strictBoolean(ASN1Boolean value) {
+        require(!value.isTrue() || Arrays.equals(encode(value), encode(ASN1Boolean.TRUE)),
+                "not DER");
         return value.isTrue();
     }
 }

@@ -15,38 +15,39 @@ import java.util.Optional;
 ///
 /// @param purpose what the peer uses its certificate for
 /// @param now the time at which all certificates must be valid
-public record ChainRules(Purpose purpose, Instant now) {
+public record ChainRules(CertificatePurpose purpose, Instant now) {
 
     /// The last common name in the subject of a certificate; empty if it has none or is malformed.
     public static Optional<String> commonName(X509Certificate certificate) {
-        return wellFormed(certificate).flatMap(fields -> fields.subject().commonName());
+        return fieldsIfWellFormed(certificate).flatMap(fields -> fields.subject().commonName());
     }
 
     /// The alternative names of a certificate; none if it is malformed.
-    public static AlternativeNames names(X509Certificate certificate) {
-        return wellFormed(certificate).map(Fields::names).orElse(AlternativeNames.NONE);
+    public static AlternativeNames alternativeNames(X509Certificate certificate) {
+        return fieldsIfWellFormed(certificate).map(CertificateFields::names)
+                .orElse(AlternativeNames.NONE);
     }
 
     /// The reason if a certificate is malformed, so that no path may contain it.
-    public static Optional<String> malformation(X509Certificate certificate) {
+    public static Optional<String> parseFault(X509Certificate certificate) {
         try {
-            Fields.of(certificate);
+            CertificateFields.of(certificate);
             return Optional.empty();
         } catch (CertificateException e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    static Optional<Fields> wellFormed(X509Certificate certificate) {
+    static Optional<CertificateFields> fieldsIfWellFormed(X509Certificate certificate) {
         try {
-            return Optional.of(Fields.of(certificate));
+            return Optional.of(CertificateFields.of(certificate));
         } catch (CertificateException e) {
             return Optional.empty();
         }
     }
 
     /// The reason if a certificate is expired or not yet valid.
-    public static Optional<String> validity(X509Certificate certificate, Instant now) {
+    public static Optional<String> validityFault(X509Certificate certificate, Instant now) {
         Instant from = certificate.getNotBefore().toInstant();
         Instant until = certificate.getNotAfter().toInstant();
         if (now.isBefore(from)) {
@@ -56,20 +57,21 @@ public record ChainRules(Purpose purpose, Instant now) {
                 ? Optional.of("expired since " + until + " (Not After)") : Optional.empty();
     }
 
-    static Fields fields(List<X509Certificate> path, X509Certificate certificate) throws Refusal {
+    static CertificateFields fields(List<X509Certificate> path, X509Certificate certificate)
+            throws CertificateRefusal {
         try {
-            return Fields.of(certificate);
+            return CertificateFields.of(certificate);
         } catch (CertificateException e) {
-            throw Refusal.of(path, certificate, e.getMessage());
+            throw CertificateRefusal.of(path, certificate, e.getMessage());
         }
     }
 
     /// Checks the last certificate of a path by the rules that apply at every position: validity,
     /// critical extensions, key and extended key usage.
-    void checkLast(List<X509Certificate> path) throws Refusal {
-        Fields fields = fields(path, path.getLast());
-        Optional<String> fault = validity(path.getLast(), now)
-                .or(() -> fields.unsupported().map(
+    void checkLastCertificate(List<X509Certificate> path) throws CertificateRefusal {
+        CertificateFields fields = fields(path, path.getLast());
+        Optional<String> fault = validityFault(path.getLast(), now)
+                .or(() -> fields.unsupportedExtension().map(
                         name -> "has a critical extension that is not supported (" + name + ")"))
                 .or(() -> fields.keyFault().map(key -> key + " (Subject Public Key Info)"));
         require(fault.isEmpty(), path, path.getLast(), fault.orElse(""));
@@ -78,14 +80,15 @@ public record ChainRules(Purpose purpose, Instant now) {
     }
 
     /// Checks that the last certificate of a path has signed the one before it.
-    void checkSignature(List<X509Certificate> path) throws Refusal {
+    void checkSignature(List<X509Certificate> path) throws CertificateRefusal {
         X509Certificate issuer = path.getLast();
         X509Certificate issued = path.get(path.size() - 2);
-        Fields fields = fields(path, issued);
-        Fields signer = fields(path, issuer);
+        CertificateFields fields = fields(path, issued);
+        CertificateFields signer = fields(path, issuer);
         require(fields.issuer().equals(signer.subject()), path, issued,
                 "spells or encodes the name of its authority differently (Issuer)");
-        require(fields.soundSignature(), path, issued, "is signed with " + issued.getSigAlgName()
+        require(fields.signatureAlgorithmAccepted(), path, issued,
+                "is signed with " + issued.getSigAlgName()
                 + ", which is insecure or not supported (Signature Algorithm)");
         // Check the key first, because verifying a signature takes longer with a larger key.
         require(signer.keyFault().isEmpty(), path, issuer,
@@ -93,7 +96,7 @@ public record ChainRules(Purpose purpose, Instant now) {
         try {
             issued.verify(issuer.getPublicKey());
         } catch (GeneralSecurityException | ProviderException e) {
-            throw Refusal.of(path, issued, "cannot be verified with the key of "
+            throw CertificateRefusal.of(path, issued, "cannot be verified with the key of "
                     + issuer.getSubjectX500Principal() + ": " + e.getMessage() + " (Signature)");
         }
     }
@@ -102,38 +105,40 @@ public record ChainRules(Purpose purpose, Instant now) {
     ///
     /// @param trusted whether that certificate is a trusted authority; then it may have X.509
     ///     version 1, which has no extensions
-    void checkIssuer(List<X509Certificate> path, boolean trusted) throws Refusal {
+    void checkIssuer(List<X509Certificate> path, boolean trusted) throws CertificateRefusal {
         X509Certificate issuer = path.getLast();
-        Usage usage = fields(path, issuer).usage();
-        checkLast(path);
-        require(usage.authority() || trusted && issuer.getVersion() < 3, path, issuer,
+        CertificateUsage usage = fields(path, issuer).usage();
+        checkLastCertificate(path);
+        require(usage.isCa() || trusted && issuer.getVersion() < 3, path, issuer,
                 "is not a CA (Basic Constraints)");
         require(usage.signsCertificates(), path, issuer, "lacks keyCertSign (Key Usage)");
-        require(path.size() - 2 <= usage.pathLength(), path, issuer, "allows only "
-                + usage.pathLength() + " intermediate authorities (Basic Constraints)");
+        require(path.size() - 2 <= usage.maxPathLength(), path, issuer, "allows only "
+                + usage.maxPathLength() + " intermediate authorities (Basic Constraints)");
     }
 
     /// Checks the name constraints and policies of a path that ends with a trusted certificate.
     /// They come last, because a peer could make them slow with authorities of its own.
-    void checkWhole(List<X509Certificate> path) throws Refusal {
-        List<Fields> below = new ArrayList<>();
+    void checkWholePath(List<X509Certificate> path) throws CertificateRefusal {
+        List<CertificateFields> below = new ArrayList<>();
         for (X509Certificate certificate : path) {
-            Fields fields = fields(path, certificate);
+            CertificateFields fields = fields(path, certificate);
             Optional<String> name = fields.constraints().flatMap(constraints -> below.stream()
-                    .flatMap(issued -> constraints.violation(issued.names()).stream()).findFirst());
+                    .flatMap(issued -> constraints.firstViolatingName(issued.names()).stream())
+                    .findFirst());
             require(name.isEmpty(), path, certificate,
                     "may not certify the name \"" + name.orElse("") + "\" (Name Constraints)");
             below.add(fields);
         }
         below.removeLast();
-        require(below.isEmpty() || Policies.satisfied(below.reversed()), path, path.getFirst(),
+        require(below.isEmpty() || CertificatePolicies.areSatisfiedBy(below.reversed()), path,
+                path.getFirst(),
                 "has no policy that is valid for its whole chain (Certificate Policies)");
     }
 
     private static void require(boolean condition, List<X509Certificate> path,
-            X509Certificate certificate, String fault) throws Refusal {
+            X509Certificate certificate, String fault) throws CertificateRefusal {
         if (!condition) {
-            throw Refusal.of(path, certificate, fault);
+            throw CertificateRefusal.of(path, certificate, fault);
         }
     }
 }

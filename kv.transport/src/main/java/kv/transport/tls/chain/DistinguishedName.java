@@ -41,22 +41,23 @@ record DistinguishedName(ByteBuffer encoded, Optional<String> commonName) {
                 }
             }
         }
-        return new DistinguishedName(ByteBuffer.wrap(Asn1.bytes(name)), commonName);
+        return new DistinguishedName(ByteBuffer.wrap(Asn1.encode(name)), commonName);
     }
 
     private static String text(ASN1Encodable value) {
         return switch (value) {
             case ASN1UTF8String text -> text.getString();
             case ASN1T61String text -> text.getString();
-            case ASN1PrintableString text -> only(PRINTABLE, text.getString());
-            case ASN1NumericString text -> only(NUMERIC, text.getString());
-            case ASN1IA5String text -> only(ASCII, text.getString());
-            case ASN1BMPString text -> only(UCS_2, text.getString()).replaceFirst("\0\\z", "");
+            case ASN1PrintableString text -> requireCharacters(PRINTABLE, text.getString());
+            case ASN1NumericString text -> requireCharacters(NUMERIC, text.getString());
+            case ASN1IA5String text -> requireCharacters(ASCII, text.getString());
+            case ASN1BMPString text ->
+                    requireCharacters(UCS_2, text.getString()).replaceFirst("\0\\z", "");
             default -> throw new IllegalArgumentException("an attribute has an unsupported type");
         };
     }
 
-    private static String only(Pattern characters, String text) {
+    private static String requireCharacters(Pattern characters, String text) {
         Asn1.require(characters.matcher(text).matches(),
                 "an attribute has a character that its string type does not allow");
         return text;

@@ -18,14 +18,14 @@ import org.bouncycastle.asn1.ASN1OctetString;
 final class ExtensionReader {
 
     private final Map<ASN1ObjectIdentifier, byte[]> values = new LinkedHashMap<>();
-    private final Set<ASN1ObjectIdentifier> critical = new HashSet<>();
+    private final Set<ASN1ObjectIdentifier> unreadCritical = new HashSet<>();
 
     ExtensionReader(List<ASN1Encodable> extensions) {
         for (ASN1Encodable extension : extensions) {
             List<ASN1Encodable> parts = Asn1.elements(extension);
             ASN1ObjectIdentifier id = ASN1ObjectIdentifier.getInstance(parts.getFirst());
-            if (parts.get(1) instanceof ASN1Boolean flag && Asn1.truth(flag)) {
-                critical.add(id);
+            if (parts.get(1) instanceof ASN1Boolean flag && Asn1.strictBoolean(flag)) {
+                unreadCritical.add(id);
             }
             byte[] value = ASN1OctetString.getInstance(parts.getLast()).getOctets();
             Asn1.require(values.put(id, value) == null, id + " occurs twice");
@@ -35,27 +35,27 @@ final class ExtensionReader {
     /// Reads an extension; empty if the certificate does not have it.
     <T> Optional<T> read(ASN1ObjectIdentifier id, String name, Function<ASN1Encodable, T> reader)
             throws CertificateException {
-        critical.remove(id);
-        return Asn1.field(name,
+        unreadCritical.remove(id);
+        return Asn1.readField(name,
                 () -> Optional.ofNullable(values.get(id)).map(Asn1::parse).map(reader));
     }
 
     /// Reads an extension that must not be critical.
-    <T> Optional<T> readHint(ASN1ObjectIdentifier id, String name,
+    <T> Optional<T> readNonCritical(ASN1ObjectIdentifier id, String name,
             Function<ASN1Encodable, T> reader) throws CertificateException {
-        if (critical(id)) {
+        if (isUnreadCritical(id)) {
             throw new CertificateException("malformed: marked as critical (" + name + ")");
         }
         return read(id, name, reader);
     }
 
     /// Whether an extension is critical and has not been read.
-    boolean critical(ASN1ObjectIdentifier id) {
-        return critical.contains(id);
+    boolean isUnreadCritical(ASN1ObjectIdentifier id) {
+        return unreadCritical.contains(id);
     }
 
     /// The first critical extension that has not been read.
-    Optional<ASN1ObjectIdentifier> unread() {
-        return values.keySet().stream().filter(critical::contains).findFirst();
+    Optional<ASN1ObjectIdentifier> firstUnreadCritical() {
+        return values.keySet().stream().filter(unreadCritical::contains).findFirst();
     }
 }

@@ -9,17 +9,18 @@ import org.bouncycastle.asn1.x509.Extension;
 /// The key identifiers of a certificate. They only decide which issuer is tried first, so a CA
 /// certificate can be reissued with other identifiers.
 ///
-/// @param own the subject key identifier
-/// @param issuer the authority key identifier
-record KeyIds(Optional<ByteBuffer> own, Optional<ByteBuffer> issuer) {
+/// @param subjectKeyId the subject key identifier
+/// @param authorityKeyId the authority key identifier
+record KeyIds(Optional<ByteBuffer> subjectKeyId, Optional<ByteBuffer> authorityKeyId) {
 
     static KeyIds read(ExtensionReader extensions) throws CertificateException {
         return new KeyIds(
-                extensions.readHint(Extension.subjectKeyIdentifier, "Subject Key Identifier",
+                extensions.readNonCritical(Extension.subjectKeyIdentifier, "Subject Key Identifier",
                         value -> ByteBuffer.wrap(ASN1OctetString.getInstance(value).getOctets())),
-                extensions.readHint(Extension.authorityKeyIdentifier, "Authority Key Identifier",
+                extensions.readNonCritical(Extension.authorityKeyIdentifier,
+                        "Authority Key Identifier",
                         Asn1::elements).flatMap(parts -> parts.stream().findFirst())
-                        .filter(first -> Asn1.primitive(first, 0))
+                        .filter(first -> Asn1.hasPrimitiveTag(first, 0))
                         .map(first -> ByteBuffer.wrap(Asn1.taggedBytes(first))));
     }
 }

@@ -17,16 +17,18 @@ import org.bouncycastle.asn1.ASN1Encodable;
 ///
 /// @param permitted the permitted names by kind; a kind without any entry is unrestricted
 /// @param excluded names that are refused even if they are permitted
-/// @param understood false if there are constraints on other kinds of names, which are ignored
-record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, boolean understood) {
+/// @param allKindsSupported false if there are constraints on other kinds of names, which are
+///     ignored
+record NameConstraints(AlternativeNames permitted, AlternativeNames excluded,
+        boolean allKindsSupported) {
 
     static NameConstraints read(ASN1Encodable extension) {
         List<ASN1Encodable> parts = Asn1.elements(extension);
         Asn1.require(parts.size() == 1 || parts.size() == 2
-                && Asn1.constructed(parts.getFirst(), 0) && Asn1.constructed(parts.getLast(), 1),
-                "unexpected structure");
-        List<ASN1Encodable> permitted = bases(parts, 0);
-        List<ASN1Encodable> excluded = bases(parts, 1);
+                && Asn1.hasConstructedTag(parts.getFirst(), 0)
+                && Asn1.hasConstructedTag(parts.getLast(), 1), "unexpected structure");
+        List<ASN1Encodable> permitted = subtreeBases(parts, 0);
+        List<ASN1Encodable> excluded = subtreeBases(parts, 1);
         int count = permitted.size() + excluded.size();
         Asn1.require(count > 0, "empty");
         AlternativeNames allowed = checked(AlternativeNames.of(permitted));
@@ -34,8 +36,8 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
         return new NameConstraints(allowed, refused, allowed.size() + refused.size() == count);
     }
 
-    private static List<ASN1Encodable> bases(List<ASN1Encodable> parts, int tag) {
-        return parts.stream().filter(part -> Asn1.constructed(part, tag))
+    private static List<ASN1Encodable> subtreeBases(List<ASN1Encodable> parts, int tag) {
+        return parts.stream().filter(part -> Asn1.hasConstructedTag(part, tag))
                 .flatMap(part -> Asn1.taggedElements(part).stream())
                 .map(subtree -> Asn1.elements(subtree).getFirst()).toList();
     }
@@ -44,7 +46,7 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
         Asn1.require(bases.hosts().stream().allMatch(NameConstraints::isDomain)
                 && bases.uris().stream().allMatch(base -> isDomain(base) && !isAddress(base))
                 && bases.emails().stream().allMatch(base -> base.contains("@")
-                        ? NameSyntax.mailbox(base).isPresent() : isDomain(base)),
+                        ? NameSyntax.parseMailbox(base).isPresent() : isDomain(base)),
                 "a constraint is not a domain");
         Asn1.require(bases.addresses().stream().allMatch(NameConstraints::isNetwork),
                 "a constraint is not a network");
@@ -52,7 +54,7 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
     }
 
     private static boolean isDomain(String base) {
-        return NameSyntax.domain(base.length() > 1 ? base.replaceFirst("^\\.", "") : base);
+        return NameSyntax.isDomain(base.length() > 1 ? base.replaceFirst("^\\.", "") : base);
     }
 
     private static boolean isAddress(String host) {
@@ -68,17 +70,17 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
 
     /// The first of the names that the authority may not certify. A malformed name always counts,
     /// even if there is no constraint on its kind.
-    Optional<String> violation(AlternativeNames names) {
+    Optional<String> firstViolatingName(AlternativeNames names) {
         return Stream.of(
                 names.addresses().stream()
                         .filter(name -> refuses(AlternativeNames::addresses, name,
                                 NameConstraints::inNetwork, NameConstraints::inNetwork))
                         .map(name -> AlternativeNames.address(name).getHostAddress()),
-                names.hosts().stream().filter(name -> !NameSyntax.domain(name)
+                names.hosts().stream().filter(name -> !NameSyntax.isDomain(name)
                         || refusesDomain(AlternativeNames::hosts, name)),
                 names.uris().stream().filter(name -> refusesUri(NameSyntax.uriHost(name))),
                 names.emails().stream().filter(
-                        name -> NameSyntax.mailbox(name).map(this::refusesEmail).orElse(true)))
+                        name -> NameSyntax.parseMailbox(name).map(this::refusesEmail).orElse(true)))
                 .flatMap(Function.identity()).findFirst();
     }
 
@@ -99,7 +101,7 @@ record NameConstraints(AlternativeNames permitted, AlternativeNames excluded, bo
     private static BiPredicate<String, String> orMailbox(
             NameSyntax.Mailbox mailbox, BiPredicate<String, String> domains) {
         return (domain, base) -> base.contains("@")
-                ? NameSyntax.mailbox(base).equals(Optional.of(mailbox))
+                ? NameSyntax.parseMailbox(base).equals(Optional.of(mailbox))
                 : domains.test(domain, base);
     }
 

@@ -41,23 +41,23 @@ final class NameSyntax {
     }
 
     /// Whether a name is empty, or consists of labels of visible characters.
-    static boolean domain(String name) {
-        return name.isEmpty() || labels(name, LABEL);
+    static boolean isDomain(String name) {
+        return name.isEmpty() || allLabelsMatch(name, LABEL);
     }
 
     /// Whether a name consists of labels of letters, digits, underscores and inner hyphens.
-    static boolean host(String name) {
-        return labels(name, HOST_LABEL);
+    static boolean isHostName(String name) {
+        return allLabelsMatch(name, HOST_LABEL);
     }
 
-    private static boolean labels(String name, Pattern label) {
+    private static boolean allLabelsMatch(String name, Pattern label) {
         return Arrays.stream(name.split("\\.", -1)).allMatch(label.asMatchPredicate());
     }
 
     /// Parses an email address (RFC 2821); empty if it is malformed.
-    static Optional<Mailbox> mailbox(String address) {
+    static Optional<Mailbox> parseMailbox(String address) {
         Matcher parts = MAILBOX.matcher(address);
-        if (!parts.matches() || !domain(parts.group("domain"))) {
+        if (!parts.matches() || !isDomain(parts.group("domain"))) {
             return Optional.empty();
         }
         boolean quoted = parts.group("quoted") != null;
@@ -79,7 +79,7 @@ final class NameSyntax {
         String path = parts.group("path");
         boolean opaque = parts.group("scheme") != null && !path.startsWith("/");
         Matcher host = AUTHORITY.matcher(authority);
-        Asn1.require(host.matches() && domain(host.group("host"))
+        Asn1.require(host.matches() && isDomain(host.group("host"))
                 && (opaque || !path.matches("[^/:]*+:.*"))
                 && !BAD_ESCAPE.matcher(authority + (opaque ? "" : path) + parts.group("fragment"))
                         .find(), fault);

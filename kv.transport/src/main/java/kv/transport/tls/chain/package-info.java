@@ -2,9 +2,9 @@
 /// PKIX differs in both directions: for example, it ignores the dates and limits of a trusted
 /// certificate, and demands key usages that Go does not look at.
 ///
-/// Read [ChainSearch], which looks for a path to one of the [Authorities], then [ChainRules], which
-/// a path must satisfy. [Fields] is what they read of a certificate, with Bouncy Castle's DER
-/// parser. The JDK verifies the signatures.
+/// Read [ChainSearch], which looks for a path to one of the [TrustedAuthorities], then
+/// [ChainRules], which a path must satisfy. [CertificateFields] is what they read of a certificate,
+/// with Bouncy Castle's DER parser. The JDK verifies the signatures.
 ///
 /// The rules, by field:
 ///

@@ -24,15 +24,15 @@ import org.bouncycastle.util.Properties;
 /// critical; cert-manager makes such certificates. Stateless.
 final class CertificateParser extends CertificateFactorySpi {
 
-    private final CertificateFactory java = javaFactory();
+    private final CertificateFactory jdkFactory = javaFactory();
 
     /// The security provider through which Java's TLS finds this parser. Java uses the first
     /// provider that has an X.509 parser.
-    static final class Offer extends Provider {
+    static final class ParserProvider extends Provider {
 
         private static final long serialVersionUID = 1L;
 
-        Offer() {
+        ParserProvider() {
             super("kvd", "1", "X.509 certificates with empty names");
             putService(new Service(this, "CertificateFactory", "X.509",
                     CertificateParser.class.getName(), null, null) {
@@ -54,7 +54,7 @@ final class CertificateParser extends CertificateFactorySpi {
 
     /// Makes this the parser of the whole process, unless it already is.
     static void install() {
-        Security.insertProviderAt(new Offer(), 1);
+        Security.insertProviderAt(new ParserProvider(), 1);
     }
 
     /// Parses exactly one certificate in DER.
@@ -70,18 +70,18 @@ final class CertificateParser extends CertificateFactorySpi {
     @Override
     public Certificate engineGenerateCertificate(InputStream in) throws CertificateException {
         if (!(in instanceof ByteArrayInputStream bytes)) {
-            return java.generateCertificate(in);
+            return jdkFactory.generateCertificate(in);
         }
         bytes.mark(0);
         try {
-            return java.generateCertificate(bytes);
+            return jdkFactory.generateCertificate(bytes);
         } catch (CertificateException e) {
             bytes.reset();
-            return lenient(bytes.readAllBytes(), e);
+            return parseLeniently(bytes.readAllBytes(), e);
         }
     }
 
-    private static Certificate lenient(byte[] encoded, CertificateException refusal)
+    private static Certificate parseLeniently(byte[] encoded, CertificateException refusal)
             throws CertificateException {
         Properties.setThreadOverride(Properties.X509_ALLOW_EMPTY_ISSUER_CERT, true);
         try {
@@ -106,38 +106,38 @@ final class CertificateParser extends CertificateFactorySpi {
     @Override
     public Collection<? extends Certificate> engineGenerateCertificates(InputStream in)
             throws CertificateException {
-        return java.generateCertificates(in);
+        return jdkFactory.generateCertificates(in);
     }
 
     @Override
     public CertPath engineGenerateCertPath(InputStream in) throws CertificateException {
-        return java.generateCertPath(in);
+        return jdkFactory.generateCertPath(in);
     }
 
     @Override
     public CertPath engineGenerateCertPath(InputStream in, String encoding)
             throws CertificateException {
-        return java.generateCertPath(in, encoding);
+        return jdkFactory.generateCertPath(in, encoding);
     }
 
     @Override
     public CertPath engineGenerateCertPath(List<? extends Certificate> certificates)
             throws CertificateException {
-        return java.generateCertPath(certificates);
+        return jdkFactory.generateCertPath(certificates);
     }
 
     @Override
     public Iterator<String> engineGetCertPathEncodings() {
-        return java.getCertPathEncodings();
+        return jdkFactory.getCertPathEncodings();
     }
 
     @Override
     public CRL engineGenerateCRL(InputStream in) throws CRLException {
-        return java.generateCRL(in);
+        return jdkFactory.generateCRL(in);
     }
 
     @Override
     public Collection<? extends CRL> engineGenerateCRLs(InputStream in) throws CRLException {
-        return java.generateCRLs(in);
+        return jdkFactory.generateCRLs(in);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
@@ -95,16 +95,16 @@ record Pem(String label, byte[] bytes) {
         return blocks.isEmpty() ? List.of(new Pem("", content)) : blocks;
     }
 
-    /// Like [#parse], for a key, which may be in any encoding of [SavedText]. Certificates may not:
-    /// a bundle's block after a byte order mark is skipped, as in Go, so an authority would lose
-    /// its trust when a second one is appended.
+    /// Like [#parse], for a key, which may be in any encoding of [TextFileReader]. Certificates may
+    /// not: a bundle's block after a byte order mark is skipped, as in Go, so an authority would
+    /// lose its trust when a second one is appended.
     static List<Pem> parseKey(byte[] content) {
         List<Pem> exact = parse(content);
         return exact.getFirst().label.isEmpty() ? parseSaved(content).orElse(exact) : exact;
     }
 
     private static Optional<List<Pem>> parseSaved(byte[] content) {
-        return Optional.of(parse(SavedText.decode(content).getBytes(StandardCharsets.UTF_8)))
+        return Optional.of(parse(TextFileReader.decode(content).getBytes(StandardCharsets.UTF_8)))
                 .filter(blocks -> !blocks.getFirst().label.isEmpty());
     }
 

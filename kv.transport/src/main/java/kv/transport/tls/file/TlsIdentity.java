@@ -75,8 +75,8 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         X509Certificate own = chain.getFirst();
         List<String> faults = new ArrayList<>();
         validity(own).ifPresent(fault -> faults.add("the certificate is " + fault));
-        Optional<String> malformation = ChainRules.malformation(own);
-        AlternativeNames names = ChainRules.names(own);
+        Optional<String> malformation = ChainRules.parseFault(own);
+        AlternativeNames names = ChainRules.alternativeNames(own);
         if (malformation.isPresent()) {
             faults.add("the certificate is " + malformation.get());
         } else if (server && names.hosts().isEmpty() && names.addresses().isEmpty()) {
@@ -88,6 +88,6 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
 
     /// Returns the reason if the certificate is expired or not yet valid; empty if it is valid now.
     public static Optional<String> validity(X509Certificate certificate) {
-        return ChainRules.validity(certificate, Instant.now());
+        return ChainRules.validityFault(certificate, Instant.now());
     }
 }

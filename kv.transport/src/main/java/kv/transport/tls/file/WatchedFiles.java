@@ -24,26 +24,27 @@ public final class WatchedFiles<T> implements AutoCloseable {
     /// The attributes that show whether a file has changed. They contain the inode's change time:
     /// unlike the modification time, it cannot be preserved by a copy, and it also changes with the
     /// permissions.
-    private static final String FILE_STATE = "unix:ctime,ino,size";
-    private static final long CHECK_MS = 500;
-    private static final long HANG_MS = 5_000;
+    private static final String STATE_ATTRIBUTES = "unix:ctime,ino,size";
+    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long HANG_WARNING_MS = 5_000;
     private static final Executor THREADS = FileThreads.parallel("kvd-files");
     private static final Executor TIMER =
-            CompletableFuture.delayedExecutor(CHECK_MS, TimeUnit.MILLISECONDS, Runnable::run);
+            CompletableFuture.delayedExecutor(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS,
+                    Runnable::run);
 
     private final List<Path> files;
     private final Callable<T> reader;
     private final Executor threads;
     /// Completes when the newest check has read the attributes of the files. Confined to the timer,
     /// like [#missedTicks].
-    private CompletableFuture<Void> looked = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> stateCheck = CompletableFuture.completedFuture(null);
     private long missedTicks;
     private volatile Version<T> latest;
     private volatile boolean closed;
     /// The attributes of the files before the newest read; empty if that read must be repeated.
-    /// This object's lock guards this field and [#reads], and is never held during file I/O.
-    private List<Object> seen;
-    private long reads;
+    /// This object's lock guards this field and [#readCount], and is never held during file I/O.
+    private List<Object> lastSeenState;
+    private long readCount;
 
     /// The outcome of a read.
     ///
@@ -66,7 +67,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         this.threads = threads;
         this.files = List.copyOf(files);
         this.reader = reader;
-        seen = state(files);
+        lastSeenState = state(files);
     }
 
     /// Begins to check the files for changes.
@@ -96,12 +97,12 @@ public final class WatchedFiles<T> implements AutoCloseable {
     }
 
     private void tick() {
-        if (looked.isDone()) {
+        if (stateCheck.isDone()) {
             var next = new CompletableFuture<Void>();
             threads.execute(() -> check(next));
-            looked = next;
+            stateCheck = next;
             missedTicks = 0;
-        } else if (++missedTicks == HANG_MS / CHECK_MS) {
+        } else if (++missedTicks == HANG_WARNING_MS / CHECK_INTERVAL_MS) {
             warnOfHang();
         }
     }
@@ -109,11 +110,12 @@ public final class WatchedFiles<T> implements AutoCloseable {
     /// Reads the files if their attributes have changed. The next check does not wait for this
     /// read, so a file that hangs can be replaced.
     private void check(CompletableFuture<Void> stateKnown) {
-        long number = numberOfRead(state(files));
+        long number = nextReadNumber(state(files));
         stateKnown.complete(null);
         if (number > 0) {
             var ended = new CompletableFuture<Void>();
-            ended.orTimeout(HANG_MS, TimeUnit.MILLISECONDS).exceptionally(_ -> warnOfHang());
+            ended.orTimeout(HANG_WARNING_MS, TimeUnit.MILLISECONDS)
+                    .exceptionally(_ -> warnOfHang());
             read(number);
             ended.complete(null);
         }
@@ -128,7 +130,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private static List<Object> state(List<Path> files) {
         return files.stream().<Object>map(file -> {
             try {
-                return Files.readAttributes(file, FILE_STATE);
+                return Files.readAttributes(file, STATE_ATTRIBUTES);
             } catch (IOException e) {
                 return "unreadable";
             }
@@ -136,29 +138,29 @@ public final class WatchedFiles<T> implements AutoCloseable {
     }
 
     /// @return the sequence number for a new read, or 0 if the files are unchanged and need no read
-    private synchronized long numberOfRead(List<Object> state) {
-        if (state.equals(seen)) {
+    private synchronized long nextReadNumber(List<Object> state) {
+        if (state.equals(lastSeenState)) {
             return 0;
         }
-        seen = state;
-        return ++reads;
+        lastSeenState = state;
+        return ++readCount;
     }
 
     private void read(long number) {
         try {
-            succeeded(number, reader.call());
+            onReadSuccess(number, reader.call());
         } catch (Exception e) {
-            failed(number, e);
+            onReadFailure(number, e);
         }
     }
 
-    private synchronized void succeeded(long number, T content) {
+    private synchronized void onReadSuccess(long number, T content) {
         if (number > latest.number()) {
             latest = new Version<>(number, content, Optional.empty());
         }
     }
 
-    private synchronized void failed(long number, Exception failure) {
+    private synchronized void onReadFailure(long number, Exception failure) {
         Optional<String> text = Optional.of(
                 failure.getMessage() == null ? failure.toString() : failure.getMessage());
         if (number > latest.number() && !text.equals(latest.failure())) {
@@ -166,7 +168,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         }
         // A read error may be temporary, unlike an error in the content.
         if ((failure instanceof BadTlsFile ? failure.getCause() : failure) instanceof IOException) {
-            seen = List.of();
+            lastSeenState = List.of();
         }
     }
 

@@ -38,7 +38,7 @@ import kv.transport.TestPort;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsSettings;
-import kv.transport.tls.file.Reloads;
+import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,12 +50,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerClientTest {
 
-    private static final int PATIENCE_MS = 20_000;
+    private static final int TIMEOUT_MS = 20_000;
 
     /// The tasks that review connections.
     private final List<Runnable> reviews = new CopyOnWriteArrayList<>();
     private final EventLoop home = TestPort.LOOPS.group().next();
-    private PeerClient client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS));
+    private PeerClient client = client(new Dialer(TestPort.LOOPS, TIMEOUT_MS));
     private ServerSocket server;
     private URI url;
 
@@ -77,15 +77,15 @@ class PeerClientTest {
     }
 
     private CompletableFuture<PeerAnswer> get(String path) {
-        return client.ask(PeerRequest.get(url, path, PATIENCE_MS));
+        return client.ask(PeerRequest.get(url, path, TIMEOUT_MS));
     }
 
     private PeerRequest post() {
-        return new PeerRequest("POST", url, "/post", Map.of(), new byte[0], PATIENCE_MS);
+        return new PeerRequest("POST", url, "/post", Map.of(), new byte[0], TIMEOUT_MS);
     }
 
     /// Reads a request without a body, and returns its path.
-    private static String hear(Socket peer) throws IOException {
+    private static String readRequestPath(Socket peer) throws IOException {
         InputStream in = peer.getInputStream();
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -101,11 +101,11 @@ class PeerClientTest {
 
     /// Responds to a request with its path.
     private static void echo(Socket peer) throws IOException {
-        respond(peer, hear(peer));
+        respond(peer, readRequestPath(peer));
     }
 
     /// Returns the peer's side of a new connection that has served one request.
-    private Socket used() throws IOException {
+    private Socket acceptUsedConnection() throws IOException {
         var first = get("/first");
         Socket peer = server.accept();
         echo(peer);
@@ -123,7 +123,7 @@ class PeerClientTest {
 
     @Test
     void consecutiveRequestsShareAConnection() throws IOException {
-        client = new PeerClient(new Dialer(TestPort.LOOPS, PATIENCE_MS));
+        client = new PeerClient(new Dialer(TestPort.LOOPS, TIMEOUT_MS));
         assertEquals(1, connectionsFor(5, 1));
     }
 
@@ -151,8 +151,8 @@ class PeerClientTest {
     void aSlowRequestDelaysNoOther() throws IOException {
         var slow = get("/slow");
         try (Socket first = server.accept()) {
-            assertEquals("/slow", hear(first));
-            used().close();
+            assertEquals("/slow", readRequestPath(first));
+            acceptUsedConnection().close();
             assertFalse(slow.isDone());
             respond(first, "late");
             assertEquals("late", slow.join().text());
@@ -164,21 +164,21 @@ class PeerClientTest {
         get("/a");
         get("/b");
         try (Socket first = server.accept(); Socket second = server.accept()) {
-            hear(first);
-            hear(second);
+            readRequestPath(first);
+            readRequestPath(second);
             assertFails(TimeoutException.class, client.ask(PeerRequest.get(url, "/late", 1)));
             get("/next");
             respond(first, "");
-            assertEquals("/next", hear(first));
+            assertEquals("/next", readRequestPath(first));
         }
     }
 
     @Test
     void aRepeatableRequestIsRepeatedIfThePeerClosesTheConnection() throws IOException {
         CompletableFuture<PeerAnswer> answer;
-        try (Socket peer = used()) {
+        try (Socket peer = acceptUsedConnection()) {
             answer = client.ask(post().asRepeatable());
-            hear(peer);
+            readRequestPath(peer);
         }
         try (Socket peer = server.accept()) {
             echo(peer);
@@ -191,7 +191,7 @@ class PeerClientTest {
         var answer = get("/fatal");
         for (int i = 0; i < 2; i++) {
             try (Socket peer = server.accept()) {
-                assertEquals("/fatal", hear(peer));
+                assertEquals("/fatal", readRequestPath(peer));
             }
         }
         assertFails(IOException.class, answer);
@@ -200,31 +200,31 @@ class PeerClientTest {
     @Test
     void otherRequestsAreNotRepeated() throws IOException {
         CompletableFuture<PeerAnswer> answer;
-        try (Socket peer = used()) {
+        try (Socket peer = acceptUsedConnection()) {
             answer = client.ask(post());
-            hear(peer);
+            readRequestPath(peer);
         }
         assertFails(IOException.class, answer);
-        used().close();
+        acceptUsedConnection().close();
     }
 
     @Test
     void aRequestThatTimesOutIsNotRepeated() throws IOException {
-        try (Socket peer = used()) {
+        try (Socket peer = acceptUsedConnection()) {
             var late = client.ask(PeerRequest.get(url, "/late", 500));
-            assertEquals("/late", hear(peer));
+            assertEquals("/late", readRequestPath(peer));
             assertFails(TimeoutException.class, late);
             assertClosed(peer);
         }
-        used().close();
+        acceptUsedConnection().close();
     }
 
     @Test
     void aFailureClosesTheIdleConnectionsToo() throws IOException {
         client.ask(post());
         Socket broken = server.accept();
-        hear(broken);
-        try (Socket idle = used()) {
+        readRequestPath(broken);
+        try (Socket idle = acceptUsedConnection()) {
             broken.close();
             assertClosed(idle);
         }
@@ -239,7 +239,7 @@ class PeerClientTest {
 
     @Test
     void aConnectionStaysUntilItIsNoLongerUsed() throws IOException {
-        try (Socket peer = used()) {
+        try (Socket peer = acceptUsedConnection()) {
             for (int i = 0; i < 3; i++) {
                 review();
                 var next = get("/next");
@@ -250,7 +250,7 @@ class PeerClientTest {
             review();
             assertClosed(peer);
         }
-        used().close();
+        acceptUsedConnection().close();
     }
 
     /// Lets the time pass after which the connections are reviewed.
@@ -265,7 +265,7 @@ class PeerClientTest {
     void opensOneConnectionUntilThePeerHasAcceptedIt() {
         var dials = new AtomicInteger();
         // The peer never answers the handshake.
-        Dialer dialer = new Dialer(TestPort.LOOPS, PATIENCE_MS, PeerClientTest::anyCertificates)
+        Dialer dialer = new Dialer(TestPort.LOOPS, TIMEOUT_MS, PeerClientTest::anyCertificates)
                 .with(new Dialer.Route(_ -> {
                     dials.incrementAndGet();
                     return Optional.empty();
@@ -282,13 +282,13 @@ class PeerClientTest {
     @Test
     void certificatesThatHangAtTheirFirstUseDelayNoOtherRequest() throws IOException {
         var released = new CompletableFuture<TlsContext>();
-        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, released::join));
+        client = client(new Dialer(TestPort.LOOPS, TIMEOUT_MS, released::join));
         URI plain = url;
         try {
             url = URI.create("https://127.0.0.1:" + server.getLocalPort());
             get("/");
             url = plain;
-            used().close();
+            acceptUsedConnection().close();
         } finally {
             released.completeExceptionally(new IOException("released"));
         }
@@ -311,8 +311,8 @@ class PeerClientTest {
     private void assertConnectionsEnd(Runnable cause) throws IOException {
         var running = get("/running");
         try (Socket busy = server.accept()) {
-            hear(busy);
-            try (Socket idle = used()) {
+            readRequestPath(busy);
+            try (Socket idle = acceptUsedConnection()) {
                 cause.run();
                 assertClosed(idle);
             }
@@ -325,8 +325,8 @@ class PeerClientTest {
     @Test
     void connectionsEndWithEventLoopsThatAreBusyAtTheirStop() throws IOException {
         EventLoops loops = EventLoops.open(1);
-        client = new PeerClient(new Dialer(loops, PATIENCE_MS));
-        try (Socket peer = used()) {
+        client = new PeerClient(new Dialer(loops, TIMEOUT_MS));
+        try (Socket peer = acceptUsedConnection()) {
             loops.group().execute(() -> {
                 while (!loops.group().isShuttingDown()) {
                     Thread.onSpinWait();
@@ -339,7 +339,7 @@ class PeerClientTest {
     }
 
     /// Replaces server and client by ones with TLS, and returns the client's certificates.
-    private TlsContext secure(TestAuthority authority) throws IOException {
+    private TlsContext switchToTls(TestAuthority authority) throws IOException {
         authority.issue("server", "server", "127.0.0.1");
         authority.issue("client", "old");
         server.close();
@@ -348,14 +348,14 @@ class PeerClientTest {
         ((SSLServerSocket) server).setNeedClientAuth(true);
         url = URI.create("https://127.0.0.1:" + server.getLocalPort());
         TlsContext tls = TlsContext.forClient(authority.settings("client"));
-        client = client(new Dialer(TestPort.LOOPS, PATIENCE_MS, () -> tls));
+        client = client(new Dialer(TestPort.LOOPS, TIMEOUT_MS, () -> tls));
         return tls;
     }
 
     private void failRenewal() throws IOException {
-        var renewal = client.renew(PeerRequest.get(url, "/trial", PATIENCE_MS));
+        var renewal = client.renew(PeerRequest.get(url, "/trial", TIMEOUT_MS));
         try (Socket refused = server.accept()) {
-            assertThrows(IOException.class, () -> hear(refused));
+            assertThrows(IOException.class, () -> readRequestPath(refused));
         }
         assertThrows(CompletionException.class, renewal::join);
     }
@@ -364,16 +364,16 @@ class PeerClientTest {
     void anOutdatedConnectionStaysUntilItsSuccessorWorks(@TempDir Path directory)
             throws IOException {
         TestAuthority authority = new TestAuthority(directory);
-        TlsContext tls = secure(authority);
-        try (Socket before = used()) {
+        TlsContext tls = switchToTls(authority);
+        try (Socket before = acceptUsedConnection()) {
             BooleanSupplier changed = tls.outdated();
             Instant now = Instant.now();
             authority.issue("client", now.minusSeconds(20), now.minusSeconds(10), "expired");
-            Reloads.await(() -> changed.getAsBoolean() && tls.expiry().get().isBefore(now));
+            ReloadWaiter.await(() -> changed.getAsBoolean() && tls.expiry().get().isBefore(now));
             failRenewal();
             review();
             var late = client.ask(PeerRequest.get(url, "/late", 500));
-            assertEquals("/late", hear(before));
+            assertEquals("/late", readRequestPath(before));
             assertFails(TimeoutException.class, late);
             respond(before, "too late");
             var next = get("/next");
@@ -381,8 +381,8 @@ class PeerClientTest {
             assertEquals("/next", next.join().text());
 
             authority.issue("client", "new");
-            Reloads.await(() -> tls.expiry().get().isAfter(now));
-            var renewal = client.renew(PeerRequest.get(url, "/trial", PATIENCE_MS));
+            ReloadWaiter.await(() -> tls.expiry().get().isAfter(now));
+            var renewal = client.renew(PeerRequest.get(url, "/trial", TIMEOUT_MS));
             try (Socket after = echoOnValidConnection()) {
                 renewal.join();
                 assertClosed(before);
@@ -411,15 +411,15 @@ class PeerClientTest {
     void aRequestWaitsForABusyConnectionIfNewOnesFailTheirHandshake(@TempDir Path directory)
             throws IOException {
         TestAuthority authority = new TestAuthority(directory);
-        secure(authority);
-        try (Socket before = used()) {
+        switchToTls(authority);
+        try (Socket before = acceptUsedConnection()) {
             var first = get("/first");
-            assertEquals("/first", hear(before));
+            assertEquals("/first", readRequestPath(before));
             ((SSLServerSocket) server).setEnabledProtocols(new String[] {"TLSv1.1"});
             failRenewal();
             var second = get("/second");
             try (Socket refused = server.accept()) {
-                assertThrows(IOException.class, () -> hear(refused));
+                assertThrows(IOException.class, () -> readRequestPath(refused));
             }
             assertThrows(TimeoutException.class, () -> second.get(1, TimeUnit.SECONDS));
             respond(before, "done");
@@ -432,12 +432,12 @@ class PeerClientTest {
     void aConnectionEndsIfNewFilesDistrustThePeer(@TempDir Path directory, @TempDir Path other)
             throws IOException {
         TestAuthority authority = new TestAuthority(directory);
-        TlsContext tls = secure(authority);
-        try (Socket before = used()) {
+        TlsContext tls = switchToTls(authority);
+        try (Socket before = acceptUsedConnection()) {
             BooleanSupplier changed = tls.outdated();
             Files.move(new TestAuthority(other).file("ca.pem"), authority.file("ca.pem"),
                     StandardCopyOption.ATOMIC_MOVE);
-            Reloads.await(changed);
+            ReloadWaiter.await(changed);
             failRenewal();
             review();
             assertClosed(before);
@@ -447,14 +447,14 @@ class PeerClientTest {
     @Test
     void aRenewedCertificateIsUsedAfterAReview(@TempDir Path directory) throws IOException {
         TestAuthority authority = new TestAuthority(directory);
-        TlsContext tls = secure(authority);
-        try (SSLSocket before = (SSLSocket) used()) {
+        TlsContext tls = switchToTls(authority);
+        try (SSLSocket before = (SSLSocket) acceptUsedConnection()) {
             assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
             BooleanSupplier renewed = tls.outdated();
             authority.issue("client", "new");
-            Reloads.await(renewed);
+            ReloadWaiter.await(renewed);
             review();
-            try (SSLSocket after = (SSLSocket) used()) {
+            try (SSLSocket after = (SSLSocket) acceptUsedConnection()) {
                 assertEquals("CN=new", after.getSession().getPeerPrincipal().getName());
             }
         }

@@ -19,7 +19,7 @@ class SnapshotPostTest {
 
     /// A snapshot size larger than the queues of sender and receiver hold.
     private static final int BYTES = 8 << 20;
-    private static final int PIECES = 64;
+    private static final int CHUNK_COUNT = 64;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -61,7 +61,8 @@ class SnapshotPostTest {
 
         @Override
         public Optional<Iterator<byte[]>> rows() {
-            return Optional.of(Collections.nCopies(PIECES, filled('r', BYTES / PIECES)).iterator());
+            return Optional.of(
+                    Collections.nCopies(CHUNK_COUNT, filled('r', BYTES / CHUNK_COUNT)).iterator());
         }
 
         @Override

@@ -67,9 +67,10 @@ class RecordedChainsTest {
     @Test
     void admitsWhomEtcdAdmits() throws IOException {
         Path folder = Path.of(System.getProperty("kvd.chains", directory.toString()));
-        List<String> recipes = Recipes.all();
-        List<Chain> chains = IntStream.range(0, recipes.size()).parallel()
-                .mapToObj(i -> Chain.write(recipes.get(i), folder.resolve("" + i))).toList();
+        List<String> recipes = ChainRecipes.all();
+        List<GeneratedChain> chains = IntStream.range(0, recipes.size()).parallel()
+                .mapToObj(i -> GeneratedChain.write(recipes.get(i), folder.resolve("" + i)))
+                .toList();
         List<String[]> recorded = Files.readAllLines(ROOT.resolve("tests/golden/tls/verdicts.tsv"))
                 .stream().skip(1).map(line -> line.split("\t")).toList();
         assertEquals(recipes, recorded.stream().map(row -> row[3]).toList(), "record them again");
@@ -83,7 +84,7 @@ class RecordedChainsTest {
         if (MemberCall.hasLibrary()) {
             compare(recipes, recorded, verdicts(chains, this::servedAsMember));
             // Only a few chains need Java's TLS.
-            int natively = Collections.frequency(outcomes, MemberCall.NATIVE);
+            int natively = Collections.frequency(outcomes, MemberCall.BOTH_BORINGSSL);
             assertTrue(natively > outcomes.size() * 0.8, natively + " of " + outcomes.size());
         }
     }
@@ -112,7 +113,8 @@ class RecordedChainsTest {
 
     /// For each chain, whether a client port, a peer port and a client accept it. They trust the
     /// authorities of all chains.
-    private List<List<Boolean>> verdicts(List<Chain> chains, Caller caller) throws IOException {
+    private List<List<Boolean>> verdicts(List<GeneratedChain> chains, Caller caller)
+            throws IOException {
         TlsSettings judge = settings(chains.getFirst(), Optional.of(authorities(chains)));
         TlsContext server = TlsContext.forServer(judge);
         TlsContext client = TlsContext.forMember(judge);
@@ -124,7 +126,8 @@ class RecordedChainsTest {
     }
 
     private static List<Boolean> verdicts(
-            Chain chain, TestPort clients, TestPort peers, TlsContext client, Caller caller) {
+            GeneratedChain chain, TestPort clients, TestPort peers, TlsContext client,
+            Caller caller) {
         try {
             TlsContext own = TlsContext.forMember(settings(chain, Optional.empty()));
             try (TestPort presenting = MemberCall.port(new TlsPort(own, false, false, false))) {
@@ -138,9 +141,9 @@ class RecordedChainsTest {
         }
     }
 
-    private TlsFile authorities(List<Chain> chains) throws IOException {
+    private TlsFile authorities(List<GeneratedChain> chains) throws IOException {
         var all = new StringBuilder();
-        for (Chain chain : chains) {
+        for (GeneratedChain chain : chains) {
             TlsFile file = file(chain, "trusted.pem");
             if (usable(file)) {
                 all.append(Files.readString(file.path()));
@@ -157,11 +160,11 @@ class RecordedChainsTest {
         }
     }
 
-    private static TlsFile file(Chain chain, String name) {
+    private static TlsFile file(GeneratedChain chain, String name) {
         return new TlsFile(name, chain.folder().resolve(name));
     }
 
-    private static TlsSettings settings(Chain own, Optional<TlsFile> authorities) {
+    private static TlsSettings settings(GeneratedChain own, Optional<TlsFile> authorities) {
         return new TlsSettings(Optional.of(file(own, "sent.pem")),
                 Optional.of(file(own, "key.pem")), authorities, Optional.empty(), Set.of(),
                 Set.of(), authorities.isEmpty(), TlsProtocols.STANDARD);

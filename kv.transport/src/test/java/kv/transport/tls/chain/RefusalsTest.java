@@ -25,16 +25,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The reasons that are given for a refusal.
 class RefusalsTest {
 
-    private final ChainRules rules = new ChainRules(Purpose.CLIENT, Instant.now());
+    private final ChainRules rules = new ChainRules(CertificatePurpose.CLIENT, Instant.now());
 
     @TempDir
     private Path directory;
 
-    private Chain chain(String recipe) {
-        return Chain.write(recipe, directory.resolve("0"));
+    private GeneratedChain chain(String recipe) {
+        return GeneratedChain.write(recipe, directory.resolve("0"));
     }
 
-    private static List<X509Certificate> read(Chain chain, String file) throws IOException {
+    private static List<X509Certificate> read(GeneratedChain chain, String file)
+            throws IOException {
         return Certificates.read(new TlsFile(file, chain.folder().resolve(file)));
     }
 
@@ -58,9 +59,9 @@ class RefusalsTest {
         "mid:require=0 | has no policy | Certificate Policies"})
     void namesTheCertificateAndTheField(String traits, String start, String end)
             throws IOException {
-        Chain chain = chain("root>mid>leaf " + traits);
-        var authorities = new Authorities(read(chain, "trusted.pem"), "(ca.pem)");
-        String reason = assertThrows(Refusal.class,
+        GeneratedChain chain = chain("root>mid>leaf " + traits);
+        var authorities = new TrustedAuthorities(read(chain, "trusted.pem"), "(ca.pem)");
+        String reason = assertThrows(CertificateRefusal.class,
                 () -> ChainSearch.verify(read(chain, "sent.pem"), authorities, rules)).getMessage();
         assertTrue(reason.startsWith("the certificate of CN=leaf0: " + start)
                 && reason.endsWith(end + ")"), reason);
@@ -77,10 +78,12 @@ class RefusalsTest {
     /// A damaged certificate that Java's parser lets through is refused, and causes no other error.
     @Test
     void refusesDamagedCertificates() throws IOException, CertificateException {
-        Chain chain = chain("root>leaf leaf:names=dns:a,ip:::1,uri:a://b/c,email:a@b leaf:ca=true,1"
-                + " leaf:permit=dns:a,net:10.0.0.0/8,email:a@b leaf:policies=1 leaf:map=1,2"
-                + " leaf:nomap=0 leaf:issuerid=a leaf:crl=uri:a leaf:access=uri:a leaf:usage=sign");
-        var authorities = new Authorities(read(chain, "trusted.pem"), "ca.pem");
+        GeneratedChain chain =
+                chain("root>leaf leaf:names=dns:a,ip:::1,uri:a://b/c,email:a@b leaf:ca=true,1"
+                        + " leaf:permit=dns:a,net:10.0.0.0/8,email:a@b leaf:policies=1 leaf:map=1,2"
+                        + " leaf:nomap=0 leaf:issuerid=a leaf:crl=uri:a leaf:access=uri:a"
+                        + " leaf:usage=sign");
+        var authorities = new TrustedAuthorities(read(chain, "trusted.pem"), "ca.pem");
         X509Certificate whole = read(chain, "sent.pem").getFirst();
         assertEquals(2, ChainSearch.verify(List.of(whole), authorities, rules).size());
         var random = new Random(1);
@@ -90,7 +93,7 @@ class RefusalsTest {
             bytes[random.nextInt(whole.getTBSCertificate().length)] ^= (byte) (1 << i % 8);
             for (X509Certificate damaged : parse(bytes)) {
                 parsed++;
-                assertThrows(Refusal.class,
+                assertThrows(CertificateRefusal.class,
                         () -> ChainSearch.verify(List.of(damaged), authorities, rules));
             }
         }

@@ -31,7 +31,7 @@ class WatchedFilesTest {
             hangs.join();
             assertEquals("old", watched.latest().content());
             Files.writeString(file, "newest");
-            Reloads.await(() -> watched.latest().content().equals("newest"));
+            ReloadWaiter.await(() -> watched.latest().content().equals("newest"));
         } finally {
             released.complete("hangs");
         }
@@ -49,7 +49,7 @@ class WatchedFilesTest {
         })) {
             watched.start("old");
             Files.writeString(file, "newer");
-            Reloads.await(() -> watched.latest().content().equals("newer"));
+            ReloadWaiter.await(() -> watched.latest().content().equals("newer"));
         }
     }
 
@@ -65,10 +65,10 @@ class WatchedFilesTest {
         })) {
             watched.start("old");
             Files.writeString(file, "newer");
-            Reloads.await(() -> watched.latest().failure().isPresent());
+            ReloadWaiter.await(() -> watched.latest().failure().isPresent());
             assertEquals("old", watched.latest().content());
             failing.set(false);
-            Reloads.await(() -> watched.latest().content().equals("newer"));
+            ReloadWaiter.await(() -> watched.latest().content().equals("newer"));
             assertEquals(Optional.empty(), watched.latest().failure());
         }
     }

@@ -30,7 +30,7 @@ record UnlintedFiles(List<Path> linted, List<Path> obsolete) {
         }
         List<Path> obsolete = new ArrayList<>();
         for (Path path : missing) {
-            Path ending = ending(path, listed);
+            Path ending = identifyingSuffix(path, listed);
             List<Path> moved = unlisted.stream().filter(file -> file.endsWith(ending)).toList();
             if (moved.size() == 1) {
                 unlisted.remove(moved.getFirst());
@@ -43,7 +43,7 @@ record UnlintedFiles(List<Path> linted, List<Path> obsolete) {
 
     /// The end of a path by which a moved file is recognized: the file name, with its folder if
     /// several listed files have that name.
-    private static Path ending(Path path, List<Path> listed) {
+    private static Path identifyingSuffix(Path path, List<Path> listed) {
         boolean common = listed.stream().filter(other -> other.endsWith(path.getFileName()))
                 .count() > 1;
         int names = path.getNameCount();

@@ -21,13 +21,13 @@ final class AccessTable {
     private static final Path TABLE =
             Path.of(System.getProperty("kvd.root"), "tests/golden/api/access.tsv");
     /// The HMAC secret that signs the test's JWTs.
-    static final String KEY = "a secret of thirty-two characters";
+    static final String JWT_SECRET = "a secret of thirty-two characters";
     /// Index of the table's first column whose caller has no client certificate of its own.
-    static final int FIRST_TOKEN = 4;
+    static final int FIRST_TOKEN_COLUMN = 4;
     static final String NO_MESSAGE = "no message";
     /// The value of the header `X-Forwarded-For` that all calls send.
     static final String FORWARDED_FOR = "192.0.2.9";
-    private static final long YEAR_2100_S = 4_102_444_800L;
+    private static final long YEAR_2100_EPOCH_SECONDS = 4_102_444_800L;
 
     /// The user `alice` may read and write the keys from `b` to `c`.
     private static final List<String> SETUP = List.of(
@@ -51,35 +51,37 @@ final class AccessTable {
         return Files.readAllLines(TABLE);
     }
 
-    /// The token of each caller, from column [#FIRST_TOKEN] on; empty for the anonymous caller.
+    /// The token of each caller, from column [#FIRST_TOKEN_COLUMN] on; empty for the anonymous
+    /// caller.
     static List<String> tokens(long revision) throws Exception {
         return List.of(
-                token("alice", revision, 1, KEY),
-                token("alice", revision, YEAR_2100_S, "another key, just as long as that"),
-                token("alice", revision - 1, YEAR_2100_S, KEY),
-                token("alice", revision, YEAR_2100_S, KEY),
+                token("alice", revision, 1, JWT_SECRET),
+                token("alice", revision, YEAR_2100_EPOCH_SECONDS,
+                        "another key, just as long as that"),
+                token("alice", revision - 1, YEAR_2100_EPOCH_SECONDS, JWT_SECRET),
+                token("alice", revision, YEAR_2100_EPOCH_SECONDS, JWT_SECRET),
                 "",
-                token("root", revision, YEAR_2100_S, KEY));
+                token("root", revision, YEAR_2100_EPOCH_SECONDS, JWT_SECRET));
     }
 
     /// Adds users and keys, turns authentication on, and returns the auth revision.
-    static long prepare(Replay server) throws IOException, InterruptedException {
+    static long setUpAuth(Replay server) throws IOException, InterruptedException {
         for (String call : SETUP) {
             String[] parts = call.split(" ", 2);
-            JsonObject answer = server.run(step("etcdserverpb." + parts[0], parts[1]));
+            JsonObject answer = server.run(replayStep("etcdserverpb." + parts[0], parts[1]));
             assertEquals("ok", outcome(answer), call);
         }
-        return revision(server);
+        return authRevision(server);
     }
 
-    static long revision(Replay server) throws IOException, InterruptedException {
-        return server.run(step("etcdserverpb.Auth/AuthStatus", "{}"))
+    static long authRevision(Replay server) throws IOException, InterruptedException {
+        return server.run(replayStep("etcdserverpb.Auth/AuthStatus", "{}"))
                 .getAsJsonObject("resp").get("authRevision").getAsLong();
     }
 
     /// Builds the replay step for a call. For a stream, the step expects one response, which is
     /// enough to see whether the stream is allowed.
-    static JsonObject step(String method, String request) {
+    static JsonObject replayStep(String method, String request) {
         JsonObject step = new JsonObject();
         step.addProperty("rpc", method);
         if (Replay.streams(method)) {
@@ -101,7 +103,7 @@ final class AccessTable {
         JsonObject metadata = new JsonObject();
         metadata.addProperty(token.isEmpty() ? "grpcgateway-accept" : "token", token);
         metadata.addProperty("x-forwarded-for", FORWARDED_FOR);
-        JsonObject step = step(method, request);
+        JsonObject step = replayStep(method, request);
         step.add("md", metadata);
         return outcome(server.run(step));
     }
@@ -110,18 +112,19 @@ final class AccessTable {
     /// text of the error without etcd's prefix.
     static String outcome(JsonObject answer) {
         if (answer.has("recv")) {
-            return ofMessage(answer.getAsJsonArray("recv").get(0).getAsJsonObject());
+            return outcomeOfMessage(answer.getAsJsonArray("recv").get(0).getAsJsonObject());
         }
         JsonObject end = answer.getAsJsonObject(answer.has("err") ? "err" : "end");
         return end == null ? "ok"
-                : end.has("message") ? ofError(end.get("message").getAsString()) : NO_MESSAGE;
+                : end.has("message")
+                ? outcomeOfError(end.get("message").getAsString()) : NO_MESSAGE;
     }
 
-    static String ofMessage(JsonObject message) {
+    static String outcomeOfMessage(JsonObject message) {
         return message.has("cancel_reason") ? message.get("cancel_reason").getAsString() : "ok";
     }
 
-    static String ofError(String text) {
+    static String outcomeOfError(String text) {
         return text.replaceFirst("^etcdserver: ", "");
     }
 

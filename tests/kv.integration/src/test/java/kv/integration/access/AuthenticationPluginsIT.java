@@ -30,9 +30,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Member;
+import kv.harness.PemCertificate;
 import kv.harness.PluginJar;
+import kv.harness.ProcessMember;
 import kv.integration.console.ConsoleClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,19 +54,19 @@ class AuthenticationPluginsIT {
     private KeyPair key;
     private HttpsServer issuer;
     private Path data;
-    private Member server;
+    private ProcessMember server;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2_048);
         key = generator.generateKeyPair();
-        var certificate = Certificate.selfSigned(folder.resolve("issuer.pem"), "/CN=issuer");
+        var certificate = PemCertificate.selfSigned(folder.resolve("issuer.pem"), "/CN=issuer");
         startIssuer(certificate);
         data = folder.resolve("data");
-        server = Member.kvd(data).start("--bcrypt-cost=4", "--enable-v2",
+        server = ProcessMember.kvd(data).start("--bcrypt-cost=4", "--enable-v2",
                 "--listen-admin-urls=http://127.0.0.1:0",
-                "--plugin-dir=" + PluginJar.in(folder.resolve("plugins"),
+                "--plugin-dir=" + PluginJar.createIn(folder.resolve("plugins"),
                         AuthenticatorProvider.class, DirectoryPlugin.class),
                 "--plugin-option=oidc.issuer=" + issuerUrl(), "--plugin-option=oidc.audiences=kvd",
                 "--plugin-option=oidc.ca-file=" + certificate.file());
@@ -81,9 +81,9 @@ class AuthenticationPluginsIT {
                 .run("--user", "oidc", "--password", token, "get", "app/a").exitCode() == 0);
     }
 
-    private void startIssuer(Certificate certificate) throws Exception {
+    private void startIssuer(PemCertificate certificate) throws Exception {
         issuer = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        issuer.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
+        issuer.setHttpsConfigurator(new HttpsConfigurator(certificate.sslContext()));
         // One JSON document serves both as the OIDC discovery document and as the key set.
         byte[] document = json("{'issuer':'%s','jwks_uri':'%1$s','keys':[{'kty':'RSA','e':'AQAB',"
                 + "'n':'%s'}]}", issuerUrl(),

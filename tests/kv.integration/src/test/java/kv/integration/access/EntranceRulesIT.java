@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.authentication.AuthenticatorProvider;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
 import kv.harness.PluginJar;
-import kv.harness.Running;
-import kv.integration.access.Visitor.Basic;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
+import kv.integration.access.EntranceClient.BasicAuth;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,26 +55,27 @@ class EntranceRulesIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private Path backup;
-    private Member server;
-    private Running proxy;
-    private Member v2Proxy;
+    private ProcessMember server;
+    private RunningProcess proxy;
+    private ProcessMember v2Proxy;
     private URI proxyUrl;
     private Replay grpc;
     private Replay proxied;
-    private Visitor.Grpc root;
+    private EntranceClient.Grpc root;
 
     enum Entrance { GRPC, GRPC_PROXY, JSON, WEB_SOCKET, V2, V2_PROXY, KVD, CONSOLE }
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         backup = Files.createDirectory(folder.resolve("backup-volume"));
-        server = Member.kvd(folder.resolve("data")).start("--storage-engine=heap", "--enable-v2",
+        server = ProcessMember.kvd(folder.resolve("data"))
+                .start("--storage-engine=heap", "--enable-v2",
                 "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
-                "--backup-url=" + backup.toUri(), "--plugin-dir=" + PluginJar.in(
+                "--backup-url=" + backup.toUri(), "--plugin-dir=" + PluginJar.createIn(
                         folder.resolve("plugins"), AuthenticatorProvider.class, TokenPlugin.class));
-        proxy = Image.BUILT.kvd().start("grpc-proxy", "start", "--listen-addr=127.0.0.1:0",
+        proxy = LinkedImage.BUILT.kvd().start("grpc-proxy", "start", "--listen-addr=127.0.0.1:0",
                 "--endpoints=" + server.clientUrl());
-        v2Proxy = Member.kvd(folder.resolve("proxy"))
+        v2Proxy = ProcessMember.kvd(folder.resolve("proxy"))
                 .launch("--proxy=on", "--initial-cluster=m=" + server.peerUrl());
         grpc = new Replay(server.clientUrl());
         proxyUrl = proxy.awaitUrl("started gRPC proxy");
@@ -85,22 +86,24 @@ class EntranceRulesIT {
     }
 
     private void addUsers() throws Exception {
-        root = new Visitor.Grpc(grpc, "");
-        asRoot("Auth/RoleAdd", Map.of("name", "reader"));
-        asRoot("Auth/RoleGrantPermission", Map.of("name", "reader", "perm", Map.of("key", "aw==")));
+        root = new EntranceClient.Grpc(grpc, "");
+        callAsRoot("Auth/RoleAdd", Map.of("name", "reader"));
+        callAsRoot("Auth/RoleGrantPermission",
+                Map.of("name", "reader", "perm", Map.of("key", "aw==")));
         addUser(READER, "reader");
         addUser("root", "root");
         for (String name : OPERATORS) {
             addUser(name, "root");
         }
-        asRoot("Lease/LeaseGrant", Map.of("ID", 7, "TTL", 6000));
-        asRoot("Auth/AuthEnable", Map.of());
-        root = Visitor.Grpc.of(grpc, "root", PASSWORD);
+        callAsRoot("Lease/LeaseGrant", Map.of("ID", 7, "TTL", 6000));
+        callAsRoot("Auth/AuthEnable", Map.of());
+        root = EntranceClient.Grpc.of(grpc, "root", PASSWORD);
     }
 
     @AfterEach
     void liftLimits() {
-        assertEquals(200, basic("root").send("POST", "/kvd/lift-all-limits", "{}").statusCode());
+        assertEquals(200,
+                basicAuthClient("root").send("POST", "/kvd/lift-all-limits", "{}").statusCode());
     }
 
     @AfterAll
@@ -113,17 +116,20 @@ class EntranceRulesIT {
         server.close();
     }
 
-    private Visitor visit(Entrance entrance, String user, String password) throws Exception {
+    private EntranceClient visit(Entrance entrance, String user, String password) throws Exception {
         var web = new HttpEntrances(http, server.clientUrl());
         return switch (entrance) {
-            case GRPC -> Visitor.Grpc.of(grpc, user, password);
-            case GRPC_PROXY -> Visitor.Grpc.of(proxied, user, password);
-            case JSON -> Visitor.Gateway.of(web, false, user, password);
-            case WEB_SOCKET -> Visitor.Gateway.of(web, true, user, password);
-            case V2 -> new Visitor.V2(new Basic(http, server.clientUrl(), user, password));
-            case V2_PROXY -> new Visitor.V2(new Basic(http, v2Proxy.clientUrl(), user, password));
-            case KVD -> new Visitor.Own(new Basic(http, server.clientUrl(), user, password));
-            case CONSOLE -> Visitor.Console.of(http, server.consoleUrl(), user, password);
+            case GRPC -> EntranceClient.Grpc.of(grpc, user, password);
+            case GRPC_PROXY -> EntranceClient.Grpc.of(proxied, user, password);
+            case JSON -> EntranceClient.Gateway.of(web, false, user, password);
+            case WEB_SOCKET -> EntranceClient.Gateway.of(web, true, user, password);
+            case V2 ->
+                    new EntranceClient.V2(new BasicAuth(http, server.clientUrl(), user, password));
+            case V2_PROXY ->
+                    new EntranceClient.V2(new BasicAuth(http, v2Proxy.clientUrl(), user, password));
+            case KVD -> new EntranceClient.KvdApi(
+                    new BasicAuth(http, server.clientUrl(), user, password));
+            case CONSOLE -> EntranceClient.Console.of(http, server.consoleUrl(), user, password);
         };
     }
 
@@ -132,43 +138,44 @@ class EntranceRulesIT {
         return entrance == Entrance.V2 || entrance == Entrance.V2_PROXY ? "a:b:c:" : READER;
     }
 
-    private Basic basic(String user) {
-        return new Basic(http, server.clientUrl(), user, PASSWORD);
+    private BasicAuth basicAuthClient(String user) {
+        return new BasicAuth(http, server.clientUrl(), user, PASSWORD);
     }
 
-    private void asRoot(String method, Map<String, ?> request) throws Exception {
+    private void callAsRoot(String method, Map<String, ?> request) throws Exception {
         assertEquals("ok", root.call("etcdserverpb." + method, new Gson().toJson(request)), method);
     }
 
     private void addUser(String name, String role) throws Exception {
-        asRoot("Auth/UserAdd", Map.of("name", name, "password", PASSWORD));
-        asRoot("Auth/UserGrantRole", Map.of("user", name, "role", role));
+        callAsRoot("Auth/UserAdd", Map.of("name", name, "password", PASSWORD));
+        callAsRoot("Auth/UserGrantRole", Map.of("user", name, "role", role));
     }
 
     /// Writes the key `k` in both the v2 and the v3 API.
     private void write(String value) throws Exception {
-        asRoot("KV/Put", Map.of("key", "aw==", "value", base64(value)));
-        assertTrue(basic("root").send("PUT", "/v2/keys/k?value=" + value, "").statusCode() < 300);
+        callAsRoot("KV/Put", Map.of("key", "aw==", "value", base64(value)));
+        assertTrue(basicAuthClient("root").send("PUT", "/v2/keys/k?value=" + value, "")
+                .statusCode() < 300);
     }
 
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
-    private void limit(String kind, String name, String rate, int amount) {
-        assertEquals(200, basic("root").send("POST", "/kvd/set-limit",
+    private void setLimit(String kind, String name, String rate, int amount) {
+        assertEquals(200, basicAuthClient("root").send("POST", "/kvd/set-limit",
                 new Gson().toJson(Map.of(kind, name, rate + "_per_second", amount))).statusCode());
     }
 
-    private Optional<String> findRecord(String mark) throws IOException {
+    private Optional<String> findAuditRecord(String mark) throws IOException {
         return Files.readString(server.directory().resolve("member/audit.log")).lines()
                 .filter(line -> line.contains(mark) && line.endsWith("}")).findFirst();
     }
 
-    private String recorded(String mark, String field) throws IOException {
-        Await.until("the audit has " + mark, () -> findRecord(mark).isPresent());
+    private String awaitAuditField(String mark, String field) throws IOException {
+        Await.until("the audit has " + mark, () -> findAuditRecord(mark).isPresent());
         JsonObject record =
-                JsonParser.parseString(findRecord(mark).orElseThrow()).getAsJsonObject();
+                JsonParser.parseString(findAuditRecord(mark).orElseThrow()).getAsJsonObject();
         return record.has(field) ? record.get(field).getAsString() : "";
     }
 
@@ -181,8 +188,8 @@ class EntranceRulesIT {
     void everyNameLogsInAndIsRecordedAsItIs(Entrance entrance) throws Exception {
         for (String name : OPERATORS) {
             String mark = entrance + "-name-" + OPERATORS.indexOf(name);
-            assertEquals("ok", visit(entrance, name, PASSWORD).change(mark), name);
-            assertEquals(name, recorded(mark, "user"));
+            assertEquals("ok", visit(entrance, name, PASSWORD).tryRootChange(mark), name);
+            assertEquals(name, awaitAuditField(mark, "user"));
         }
     }
 
@@ -190,14 +197,14 @@ class EntranceRulesIT {
     @EnumSource
     void aRefusalIsRecordedWithItsUserAndForwardedFor(Entrance entrance) throws Exception {
         String mark = entrance + "-refused";
-        assertNotEquals("ok", visit(entrance, READER, PASSWORD).change(mark));
-        assertEquals("etcdserver: permission denied", recorded(mark, "result"));
-        assertEquals(READER, recorded(mark, "user"));
+        assertNotEquals("ok", visit(entrance, READER, PASSWORD).tryRootChange(mark));
+        assertEquals("etcdserver: permission denied", awaitAuditField(mark, "result"));
+        assertEquals(READER, awaitAuditField(mark, "user"));
         assertEquals(switch (entrance) {
             case CONSOLE -> "127.0.0.1";
             case GRPC_PROXY, V2_PROXY -> AccessTable.FORWARDED_FOR + ", 127.0.0.1";
             default -> AccessTable.FORWARDED_FOR;
-        }, recorded(mark, "forwarded_for"));
+        }, awaitAuditField(mark, "forwarded_for"));
     }
 
     /// The console is excluded, because it makes no call without a login.
@@ -205,19 +212,19 @@ class EntranceRulesIT {
     @EnumSource(mode = EXCLUDE, names = "CONSOLE")
     void aChangeWithAWrongPasswordIsRecordedWithoutAUser(Entrance entrance) throws Exception {
         String mark = entrance + "-stranger";
-        assertNotEquals("ok", visit(entrance, "ops:ann", "wrong").change(mark));
-        assertContains("auth", recorded(mark, "result"));
-        assertEquals("", recorded(mark, "user"));
+        assertNotEquals("ok", visit(entrance, "ops:ann", "wrong").tryRootChange(mark));
+        assertContains("auth", awaitAuditField(mark, "result"));
+        assertEquals("", awaitAuditField(mark, "user"));
     }
 
     @Test
     void refusedChangesOfMembersInTheV2ApiAreRecorded() throws Exception {
         String urls = "{\"peerURLs\":[\"http://%s.invalid:1\"]}";
-        basic(READER).send("POST", "/v2/members", urls.formatted("added"));
-        basic(READER).send("PUT", "/v2/members/1234", urls.formatted("updated"));
-        basic(READER).send("DELETE", "/v2/members/abcd", "");
+        basicAuthClient(READER).send("POST", "/v2/members", urls.formatted("added"));
+        basicAuthClient(READER).send("PUT", "/v2/members/1234", urls.formatted("updated"));
+        basicAuthClient(READER).send("DELETE", "/v2/members/abcd", "");
         for (String mark : List.of("added.invalid", "updated.invalid", "member=abcd")) {
-            assertEquals("etcdserver: permission denied", recorded(mark, "result"));
+            assertEquals("etcdserver: permission denied", awaitAuditField(mark, "result"));
         }
     }
 
@@ -228,12 +235,12 @@ class EntranceRulesIT {
     void aTokenEndsForCallsAndStreams(Entrance entrance) throws Exception {
         String user = "guest-" + entrance;
         addUser(user, "root");
-        Visitor visitor = visit(entrance, user, TokenPlugin.PREFIX + user);
+        EntranceClient visitor = visit(entrance, user, TokenPlugin.PREFIX + user);
         assertEquals("ok", visitor.read());
-        try (Feed feed = entrance == Entrance.KVD ? null : visitor.watch()) {
-            asRoot("Auth/UserDelete", Map.of("name", user));
+        try (WatchReader feed = entrance == Entrance.KVD ? null : visitor.watch()) {
+            callAsRoot("Auth/UserDelete", Map.of("name", user));
             if (feed != null) {
-                feed.until(Feed.END);
+                feed.readUntil(WatchReader.END);
             }
         }
         assertNotEquals("ok", visitor.read());
@@ -244,7 +251,7 @@ class EntranceRulesIT {
     void limitsRefuseCallsButNoLogin(Entrance entrance) throws Exception {
         String user = readerAt(entrance);
         for (var subject : Map.of("user", user, "address", "127.0.0.1").entrySet()) {
-            limit(subject.getKey(), subject.getValue(), "requests", 0);
+            setLimit(subject.getKey(), subject.getValue(), "requests", 0);
             assertContains("is limited to 0 requests", visit(entrance, user, PASSWORD).read());
             liftLimits();
         }
@@ -256,8 +263,8 @@ class EntranceRulesIT {
     @EnumSource(mode = EXCLUDE, names = "KVD")
     void responsesCountForALimitOfBytes(Entrance entrance) throws Exception {
         write("x".repeat(3_000));
-        Visitor visitor = visit(entrance, readerAt(entrance), PASSWORD);
-        limit("user", readerAt(entrance), "bytes", 50);
+        EntranceClient visitor = visit(entrance, readerAt(entrance), PASSWORD);
+        setLimit("user", readerAt(entrance), "bytes", 50);
         visitor.read();
         assertContains("is limited to 50 bytes", visitor.read());
     }
@@ -265,43 +272,43 @@ class EntranceRulesIT {
     @ParameterizedTest
     @EnumSource(names = {"GRPC", "GRPC_PROXY", "WEB_SOCKET"})
     void anOpenStreamKeepsItsWatchersButGetsNoNewOnes(Entrance entrance) throws Exception {
-        try (Feed feed = visit(entrance, READER, PASSWORD).watch()) {
-            limit("user", READER, "requests", 0);
-            feed.send(Visitor.CREATE);
-            assertContains("code = ResourceExhausted", feed.until("is limited"));
+        try (WatchReader feed = visit(entrance, READER, PASSWORD).watch()) {
+            setLimit("user", READER, "requests", 0);
+            feed.send(EntranceClient.CREATE_WATCH_REQUEST);
+            assertContains("code = ResourceExhausted", feed.readUntil("is limited"));
             write("goes-on");
-            feed.until(base64("goes-on"));
+            feed.readUntil(base64("goes-on"));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"GRPC", "GRPC_PROXY", "WEB_SOCKET"})
     void eventsWaitUntilTheirBytesAreAllowed(Entrance entrance) throws Exception {
-        try (Feed feed = visit(entrance, READER, PASSWORD).watch()) {
-            limit("user", READER, "bytes", 0);
+        try (WatchReader feed = visit(entrance, READER, PASSWORD).watch()) {
+            setLimit("user", READER, "bytes", 0);
             write("held");
-            feed.send(Visitor.CREATE);
-            assertFalse(feed.until("is limited").contains(base64("held")));
+            feed.send(EntranceClient.CREATE_WATCH_REQUEST);
+            assertFalse(feed.readUntil("is limited").contains(base64("held")));
             liftLimits();
-            feed.until(base64("held"));
+            feed.readUntil(base64("held"));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"V2", "V2_PROXY"})
     void aStreamOfTheV2ApiEndsAboveItsLimit(Entrance entrance) throws Exception {
-        try (Feed feed = visit(entrance, readerAt(entrance), PASSWORD).watch()) {
-            limit("user", readerAt(entrance), "bytes", 0);
+        try (WatchReader feed = visit(entrance, readerAt(entrance), PASSWORD).watch()) {
+            setLimit("user", readerAt(entrance), "bytes", 0);
             write("last");
-            assertContains("last", feed.until(Feed.END));
+            assertContains("last", feed.readUntil(WatchReader.END));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"GRPC", "GRPC_PROXY", "JSON", "WEB_SOCKET"})
     void aBlockedAddressLogsInRenewsLeasesAndChecksHealth(Entrance entrance) throws Exception {
-        limit("address", "127.0.0.1", "bytes", 0);
-        var visitor = (Visitor.V3) visit(entrance, READER, PASSWORD);
+        setLimit("address", "127.0.0.1", "bytes", 0);
+        var visitor = (EntranceClient.V3) visit(entrance, READER, PASSWORD);
         assertEquals("ok", visitor.call("etcdserverpb.Lease/LeaseKeepAlive", "{\"ID\":7}"));
         assertEquals("ok", visitor.call("etcdserverpb.Maintenance/Alarm", "{}"));
         assertEquals("permission denied",
@@ -310,12 +317,12 @@ class EntranceRulesIT {
 
     @Test
     void noLimitFailsAPageOfHealth() {
-        limit("address", "127.0.0.1", "bytes", 0);
+        setLimit("address", "127.0.0.1", "bytes", 0);
         for (URI page : List.of(server.clientUrl().resolve("/health"),
                 server.clientUrl().resolve("/readyz"), server.clientUrl().resolve("/livez"),
                 v2Proxy.clientUrl().resolve("/health"),
                 proxyUrl.resolve("/health"), proxyUrl.resolve("/proxy/health"))) {
-            var response = basic("root").send("GET", page.toString(), "");
+            var response = basicAuthClient("root").send("GET", page.toString(), "");
             assertEquals(200, response.statusCode(), page + " " + response.body());
         }
     }
@@ -325,9 +332,10 @@ class EntranceRulesIT {
         Files.move(backup, backup.resolveSibling("gone"));
         write("lost");
         Await.until("root is told",
-                () -> basic("ops").send("GET", "/kvd/backup", "").body().contains("backup-volume"));
-        var console = (Visitor.Console) visit(Entrance.CONSOLE, READER, PASSWORD);
-        for (String shown : List.of(basic(READER).send("GET", "/kvd/backup", "").body(),
+                () -> basicAuthClient("ops").send("GET", "/kvd/backup", "").body()
+                        .contains("backup-volume"));
+        var console = (EntranceClient.Console) visit(Entrance.CONSOLE, READER, PASSWORD);
+        for (String shown : List.of(basicAuthClient(READER).send("GET", "/kvd/backup", "").body(),
                 console.client().get("status").body())) {
             assertContains("only root sees the error", shown);
             assertFalse(shown.contains("backup-volume"), shown);

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 import kv.api.method.Method;
 import kv.api.method.Methods;
 import kv.api.spi.http.HttpHandlerProvider;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
 import kv.harness.PluginJar;
-import kv.harness.Running;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
 import kv.integration.console.ConsoleClient;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.AfterAll;
@@ -51,36 +51,36 @@ class EntrancesIT {
 
     /// The table's column for each user who can log in with a password; the empty name is
     /// anonymous.
-    private static final Map<String, Integer> USERS = Map.of("alice", 7, "", 8, "root", 9);
+    private static final Map<String, Integer> COLUMN_BY_USER = Map.of("alice", 7, "", 8, "root", 9);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private Member server;
-    private Running proxy;
+    private ProcessMember server;
+    private RunningProcess proxy;
     private Replay grpc;
     private List<String[]> rows;
     private List<String> tokens;
 
-    private interface Calls {
+    private interface MethodCaller {
         String call(String method, String request, String token) throws Exception;
     }
 
-    private record Entrance(String name, Predicate<String> offers, Calls calls) {
+    private record Entrance(String name, Predicate<String> hasMethod, MethodCaller methodCaller) {
     }
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        Path key = Files.writeString(folder.resolve("key"), AccessTable.KEY);
-        server = Member.kvd(folder.resolve("data")).start("--storage-engine=heap",
+        Path key = Files.writeString(folder.resolve("key"), AccessTable.JWT_SECRET);
+        server = ProcessMember.kvd(folder.resolve("data")).start("--storage-engine=heap",
                 "--enable-v2", "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
-                "--plugin-dir=" + PluginJar.in(folder.resolve("plugins"),
-                        HttpHandlerProvider.class, CallingPlugin.class),
+                "--plugin-dir=" + PluginJar.createIn(folder.resolve("plugins"),
+                        HttpHandlerProvider.class, ServiceCallPlugin.class),
                 "--auth-token=jwt,sign-method=HS256,priv-key=" + key);
-        proxy = Image.BUILT.kvd().start("grpc-proxy", "start",
+        proxy = LinkedImage.BUILT.kvd().start("grpc-proxy", "start",
                 "--listen-addr=127.0.0.1:0", "--endpoints=" + server.clientUrl(),
                 "--advertise-client-url=");
         grpc = new Replay(server.clientUrl());
-        tokens = AccessTable.tokens(AccessTable.prepare(grpc));
+        tokens = AccessTable.tokens(AccessTable.setUpAuth(grpc));
         rows = AccessTable.lines().stream().skip(1).map(line -> line.split("\t")).toList();
     }
 
@@ -105,7 +105,7 @@ class EntrancesIT {
             assertEquals("user name is empty",
                     AccessTable.call(grpc, method, "{\"name\":\"YQ==\"}", ""));
         }
-        JsonObject step = AccessTable.step("etcdserverpb.Lease/LeaseLeases", "{}");
+        JsonObject step = AccessTable.replayStep("etcdserverpb.Lease/LeaseLeases", "{}");
         step.add("md", new JsonObject());
         step.getAsJsonObject("md").addProperty("token", tokens.getLast());
         assertEquals("[{\"ID\":\"7\"}]",
@@ -121,9 +121,10 @@ class EntrancesIT {
         try (Replay proxied = new Replay(proxy.awaitUrl("started gRPC proxy"))) {
             List<Entrance> entrances = List.of(
                     new Entrance("gRPC", _ -> true, over(grpc)),
-                    new Entrance("JSON", HttpEntrances::inGateway, web::json),
-                    new Entrance("WebSocket", HttpEntrances::inGateway, web::webSocket),
-                    new Entrance("plugin", _ -> true, web::plugin),
+                    new Entrance("JSON", HttpEntrances::hasGatewayPath, web::callOverJson),
+                    new Entrance("WebSocket", HttpEntrances::hasGatewayPath,
+                            web::callOverWebSocket),
+                    new Entrance("plugin", _ -> true, web::callThroughPlugin),
                     new Entrance("proxy", name -> !name.startsWith("grpc."), over(proxied)));
             for (String[] row : rows) {
                 for (int caller = 0; caller < tokens.size(); caller++) {
@@ -134,17 +135,17 @@ class EntrancesIT {
         assertEquals("", String.join("\n", wrong));
     }
 
-    private static Calls over(Replay client) {
+    private static MethodCaller over(Replay client) {
         return (method, request, token) -> AccessTable.call(client, method, request, token);
     }
 
     private List<String> differences(List<Entrance> entrances, String[] row, int caller)
             throws Exception {
         List<String> wrong = new ArrayList<>();
-        String expected = row[AccessTable.FIRST_TOKEN + caller];
+        String expected = row[AccessTable.FIRST_TOKEN_COLUMN + caller];
         for (Entrance entrance : entrances) {
-            String got = entrance.offers().test(row[0])
-                    ? entrance.calls().call(row[0], row[1], tokens.get(caller)) : expected;
+            String got = entrance.hasMethod().test(row[0])
+                    ? entrance.methodCaller().call(row[0], row[1], tokens.get(caller)) : expected;
             if (!got.equals(expected)) {
                 wrong.add("%s, %s %s, caller %d: %s instead of %s".formatted(
                         entrance.name(), row[0], row[1], caller, got, expected));
@@ -159,7 +160,7 @@ class EntrancesIT {
     ///     method has several rows
     private int verdict(String call, String user) {
         String outcome = rows.stream().filter(row -> (row[0] + " " + row[1]).contains("/" + call))
-                .findFirst().orElseThrow()[USERS.get(user)];
+                .findFirst().orElseThrow()[COLUMN_BY_USER.get(user)];
         return outcome.endsWith("user name is empty") ? 401
                 : outcome.endsWith("permission denied") ? 403 : 200;
     }
@@ -173,7 +174,7 @@ class EntrancesIT {
     @CsvSource({"PUT, keys/a?value=1", "GET, keys/a", "POST, keys/b?value=1", "DELETE, keys/a",
         "GET, members", "GET, machines", "GET, stats/self", "GET, stats/store"})
     void theV2ApiIsForRoot(String method, String path) throws Exception {
-        for (String user : USERS.keySet()) {
+        for (String user : COLUMN_BY_USER.keySet()) {
             var request = HttpRequest.newBuilder(server.clientUrl().resolve("/v2/" + path))
                     .method(method, BodyPublishers.noBody());
             if (!user.isEmpty()) {
@@ -220,7 +221,7 @@ class EntrancesIT {
             RoleGrantPermission  | access/roles/grant   | {'role':'none','type':'read','key':'a'}
             """)
     void theConsoleHasTheRightsOfItsUser(String call, String path, String body) throws Exception {
-        for (String user : USERS.keySet()) {
+        for (String user : COLUMN_BY_USER.keySet()) {
             ConsoleClient client = console(user);
             var response = body == null ? client.get(path) : client.post(path, body);
             assertEquals(verdict(call, user), verdict(response.statusCode()), user);
@@ -235,7 +236,7 @@ class EntrancesIT {
         try (Stream<String> events = root.get("watch?key=b", BodyHandlers.ofLines()).body()) {
             Iterator<String> lines = events.iterator();
             root.change("access/users/password", "{'user':'root','password':'x'}");
-            tokens = AccessTable.tokens(AccessTable.revision(grpc));
+            tokens = AccessTable.tokens(AccessTable.authRevision(grpc));
             String line = "";
             while (!line.contains("error")) {
                 AccessTable.call(grpc, "etcdserverpb.KV/Put", "{\"key\":\"Yg==\"}",

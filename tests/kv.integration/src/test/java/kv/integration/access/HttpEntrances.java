@@ -26,13 +26,13 @@ import kv.integration.wire.RecordedMethod;
 /// @param server the member's client URL
 record HttpEntrances(HttpClient http, URI server) {
 
-    private static final Map<String, String> IRREGULAR = Map.of(
+    private static final Map<String, String> IRREGULAR_PATHS = Map.of(
             "Watch", "watch", "Compact", "kv/compaction",
             "MoveLeader", "maintenance/transfer-leadership",
             "UserChangePassword", "auth/user/changepw");
 
     /// Whether the JSON gateway has a path for a method.
-    static boolean inGateway(String method) {
+    static boolean hasGatewayPath(String method) {
         return !method.startsWith("grpc.health") && !method.endsWith("RangeStream");
     }
 
@@ -44,26 +44,27 @@ record HttpEntrances(HttpClient http, URI server) {
         }
         String rest = names[0].matches("Auth|Cluster")
                 ? String.join("/", words.stream().limit(2).toList()) : String.join("", words);
-        return "/v3/" + IRREGULAR.getOrDefault(
+        return "/v3/" + IRREGULAR_PATHS.getOrDefault(
                 names[1], (names[0] + "/" + rest).toLowerCase(Locale.ROOT));
     }
 
-    HttpRequest post(String path, byte[] body, String token) {
+    HttpRequest postRequest(String path, byte[] body, String token) {
         var request = HttpRequest.newBuilder(server.resolve(path))
                 .header("X-Forwarded-For", AccessTable.FORWARDED_FOR)
                 .POST(BodyPublishers.ofByteArray(body));
         return (token.isEmpty() ? request : request.header("Authorization", token)).build();
     }
 
-    String json(String method, String request, String token)
+    String callOverJson(String method, String request, String token)
             throws IOException, InterruptedException {
-        HttpRequest post = post(path(method), request.getBytes(StandardCharsets.UTF_8), token);
+        HttpRequest post =
+                postRequest(path(method), request.getBytes(StandardCharsets.UTF_8), token);
         try (Stream<String> lines = http.send(post, BodyHandlers.ofLines()).body()) {
             return outcome(lines.findFirst().orElse(""));
         }
     }
 
-    String webSocket(String method, String request, String token) {
+    String callOverWebSocket(String method, String request, String token) {
         var first = new FirstMessage(new StringBuilder(), new CompletableFuture<>());
         WebSocket socket = connect(method, token, first);
         socket.sendText(request, true);
@@ -86,23 +87,26 @@ record HttpEntrances(HttpClient http, URI server) {
         }
         JsonObject json = JsonParser.parseString(message).getAsJsonObject();
         if (json.get("error") instanceof JsonObject error) {
-            return AccessTable.ofError(error.get("message").getAsString());
+            return AccessTable.outcomeOfError(error.get("message").getAsString());
         }
-        return json.has("message") ? AccessTable.ofError(json.get("message").getAsString())
-                : AccessTable.ofMessage(json.has("result") ? json.getAsJsonObject("result") : json);
+        return json.has("message") ? AccessTable.outcomeOfError(json.get("message").getAsString())
+                : AccessTable.outcomeOfMessage(json.has("result")
+                        ? json.getAsJsonObject("result") : json);
     }
 
-    /// Makes a call through [CallingPlugin].
-    String plugin(String method, String request, String token)
+    /// Makes a call through [ServiceCallPlugin].
+    String callThroughPlugin(String method, String request, String token)
             throws IOException, InterruptedException {
         RecordedMethod messages = RecordedMethod.of(method);
         HttpResponse<byte[]> response = http.send(
-                post("/call/" + method, messages.request(request), token),
+                postRequest("/call/" + method, messages.request(request), token),
                 BodyHandlers.ofByteArray());
         return switch (response.statusCode()) {
-            case 200 -> AccessTable.ofMessage(messages.answer(response.body()).getAsJsonObject());
+            case 200 -> AccessTable.outcomeOfMessage(
+                    messages.answer(response.body()).getAsJsonObject());
             case 204 -> AccessTable.NO_MESSAGE;
-            default -> AccessTable.ofError(new String(response.body(), StandardCharsets.UTF_8));
+            default ->
+                    AccessTable.outcomeOfError(new String(response.body(), StandardCharsets.UTF_8));
         };
     }
 

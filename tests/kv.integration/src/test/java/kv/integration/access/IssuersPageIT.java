@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kv.harness.Command;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
-import kv.harness.Outcome;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 import kv.integration.program.KubeApiServer;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.AfterEach;
@@ -30,11 +30,11 @@ class IssuersPageIT {
     private static final String KEYS_URL =
             "--plugin-option oidc.keys-url=https://kubernetes.default.svc/openid/v1/jwks";
 
-    private final Ports ports = new Ports();
+    private final ReservedPorts ports = new ReservedPorts();
     @TempDir
     private Path temp;
     private PageCommands page;
-    private Command etcdctl;
+    private ExternalCommand etcdctl;
     /// The URL of a proxy that does not exist. Only loopback bypasses the proxy, so the programs
     /// can reach no other host.
     private URI deadProxy;
@@ -43,7 +43,7 @@ class IssuersPageIT {
     void openPage() throws IOException {
         URI client = ports.reserveUrl();
         deadProxy = ports.reserveUrl();
-        etcdctl = Command.of(ExternalProgram.require("etcdctl", "etcd-client"),
+        etcdctl = ExternalCommand.of(ExternalProgram.require("etcdctl", "etcd-client"),
                 "--endpoints", client, "--command-timeout=60s", "--dial-timeout=60s");
         page = new PageCommands("docs/issuers.md", temp).set("HOME", temp)
                 .set("HTTPS_PROXY", deadProxy).set("NO_PROXY", "127.0.0.1")
@@ -74,7 +74,7 @@ class IssuersPageIT {
     }
 
     private void readAsServiceAccount(URI url, String issuer) throws IOException {
-        try (Member store = Member.kvd(temp.resolve("store")).launch();
+        try (ProcessMember store = ProcessMember.kvd(temp.resolve("store")).launch();
                 var api = new KubeApiServer(temp.resolve("api"), url, issuer, store.clientUrl())) {
             api.awaitReady();
             page.set("KUBECONFIG", api.config())
@@ -105,11 +105,11 @@ class IssuersPageIT {
     void anEntityOfVaultReadsAlsoAfterARotation() throws IOException {
         URI url = https();
         Path authority = temp.resolve("vault-ca.pem");
-        Command vault = Command.of(
+        ExternalCommand vault = ExternalCommand.of(
                         ExternalProgram.require("vault", "vault, which Debian lacks: conda-forge"))
-                .unset(".*").set("HOME", temp).set("HTTPS_PROXY", deadProxy)
-                .set("HTTP_PROXY", deadProxy);
-        try (Running server = vault.start("server", "-dev-tls", "-dev-tls-cert-dir=" + temp,
+                .withoutEnv(".*").withEnv("HOME", temp).withEnv("HTTPS_PROXY", deadProxy)
+                .withEnv("HTTP_PROXY", deadProxy);
+        try (RunningProcess server = vault.start("server", "-dev-tls", "-dev-tls-cert-dir=" + temp,
                 "-dev-listen-address=" + url.getAuthority(), "-dev-root-token-id=admin",
                 "-dev-no-store-token")) {
             server.awaitLine("Development mode should NOT be used");
@@ -117,25 +117,26 @@ class IssuersPageIT {
                     .replace("https://vault.example.com:8200", url);
             run(VAULT, 4);
             startMember(VAULT);
-            Command admin = vault.set("VAULT_ADDR", url).set("VAULT_CACERT", authority)
-                    .set("VAULT_TOKEN", "admin");
+            ExternalCommand admin =
+                    vault.withEnv("VAULT_ADDR", url).withEnv("VAULT_CACERT", authority)
+                            .withEnv("VAULT_TOKEN", "admin");
             String ann = logInAsAnn(admin);
             page.set("VAULT_TOKEN", ann);
             run(VAULT, 3);
             page.requireAllRun(VAULT);
             admin.succeed("write", "-f", "identity/oidc/key/kvd/rotate");
-            assertEquals("app/greeting\nhello\n", read(admin.set("VAULT_TOKEN", ann)
-                    .succeed("read", "-field=token", "identity/oidc/token/kvd")).succeeded());
+            assertEquals("app/greeting\nhello\n", read(admin.withEnv("VAULT_TOKEN", ann)
+                    .succeed("read", "-field=token", "identity/oidc/token/kvd")).requireSuccess());
         }
     }
 
     /// Creates the Vault user `ann`, logs in, and returns her Vault token.
-    private static String logInAsAnn(Command admin) throws IOException {
+    private static String logInAsAnn(ExternalCommand admin) throws IOException {
         admin.succeed("auth", "enable", "userpass");
         admin.succeed("write", "auth/userpass/users/ann", "password=secret", "policies=kvd");
         String token = admin.succeed(
                 "write", "-field=token", "auth/userpass/login/ann", "password=secret");
-        String entity = admin.set("VAULT_TOKEN", token)
+        String entity = admin.withEnv("VAULT_TOKEN", token)
                 .succeed("read", "-field=entity_id", "auth/token/lookup-self");
         admin.succeed("write", "identity/entity/id/" + entity, "name=ann");
         return token;
@@ -157,7 +158,7 @@ class IssuersPageIT {
         }
     }
 
-    private Outcome read(String token) throws IOException {
+    private CommandResult read(String token) throws IOException {
         return etcdctl.run("--user", "oidc", "--password", token.strip(), "get", "app/greeting");
     }
 

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import kv.harness.Cluster;
-import kv.harness.Program;
+import kv.harness.ProcessCluster;
+import kv.harness.ServerProgram;
 import kv.integration.wire.Differences;
 import kv.integration.wire.RandomCalls;
 import kv.integration.wire.Replay;
@@ -46,13 +46,13 @@ class ServicesDifferentialIT {
     void respondsLikeEtcd(@TempDir Path directory) throws IOException, InterruptedException {
         assumeFalse(System.getProperty("kvd.etcd", "").isEmpty(), "needs -Dkvd.etcd=PATH");
         long seed = Long.getLong("kvd.seed", System.nanoTime());
-        System.out.println("ServicesDifferentialIT: " + Program.etcd() + ", seed " + seed
+        System.out.println("ServicesDifferentialIT: " + ServerProgram.etcd() + ", seed " + seed
                 + ", " + EPISODES + " episodes of " + CALLS + " calls, members: " + MEMBERS);
         List<String> found = new ArrayList<>();
         for (int episode = 0; episode < EPISODES; episode++) {
             Path folder = directory.resolve("episode" + episode);
-            try (Side theirs = Side.start(folder.resolve("etcd"), Program.etcd());
-                    Side ours = Side.start(folder.resolve("kvd"), Program.KVD)) {
+            try (Side theirs = Side.start(folder.resolve("etcd"), ServerProgram.etcd());
+                    Side ours = Side.start(folder.resolve("kvd"), ServerProgram.KVD)) {
                 play(new RandomCalls(seed + episode, MEMBERS > 1), theirs, ours)
                         .ifPresent(found::add);
             }
@@ -83,17 +83,18 @@ class ServicesDifferentialIT {
     }
 
     /// The members of one program.
-    private record Side(Cluster cluster, List<Replay> clients) implements AutoCloseable {
+    private record Side(ProcessCluster cluster, List<Replay> clients) implements AutoCloseable {
 
         private static final JsonObject READ = JsonParser.parseString("""
                 {"rpc": "etcdserverpb.KV/Range", "req": {"key": "YQ=="}}""").getAsJsonObject();
 
-        static Side start(Path folder, Program program) throws IOException {
+        static Side start(Path folder, ServerProgram program) throws IOException {
             Files.createDirectories(folder);
             // With the gate, kvd has the hashes of past compactions too.
             Object gate = program.isKvd() ? "--feature-gates=CompactHashCheck=true" : List.of();
-            Cluster cluster =
-                    new Cluster(folder, "--bcrypt-cost=4", gate).add(MEMBERS, program).start();
+            ProcessCluster cluster =
+                    new ProcessCluster(folder, "--bcrypt-cost=4", gate).add(MEMBERS, program)
+                            .start();
             Saved saved = new Saved();
             return new Side(cluster, cluster.members().stream()
                     .map(member -> new Replay(member.clientUrl(), saved)).toList());

@@ -28,13 +28,13 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Pattern;
 import kv.api.spi.audit.AuditProvider;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Cluster;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
+import kv.harness.PemCertificate;
 import kv.harness.PluginJar;
-import kv.harness.Program;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,15 +56,15 @@ class BlockedFilesIT {
             "key-file", "cert-file", "peer-crl-file", "peer-trusted-ca-file", "peer-key-file",
             "peer-cert-file");
     private static final String KEY = "{'key':'YQ=='}";
-    private static final Duration ATTEMPT = Duration.ofSeconds(2L * Await.PATIENCE);
-    private static final int DEATH_BY_SIGTERM = 143;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2L * Await.TIMEOUT_FACTOR);
+    private static final int SIGTERM_EXIT_CODE = 143;
 
     private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
     @TempDir
     private Path folder;
-    private Certificate certificate;
-    private Member member;
-    private List<Relay> relays;
+    private PemCertificate certificate;
+    private ProcessMember member;
+    private List<TcpRelay> relays;
     private HttpClient client;
     private String token = "";
 
@@ -80,7 +80,7 @@ class BlockedFilesIT {
         start();
         logIn();
         for (String output : OUTPUTS) {
-            fill(output);
+            fillPipe(output);
             requireService(output);
         }
         requireCountedLosses();
@@ -90,61 +90,64 @@ class BlockedFilesIT {
         requireServiceWhileReading("token-key", () -> { });
         requireServiceWhileReading("oidc-token", this::presentTokenOfIssuer);
 
-        assertEquals(DEATH_BY_SIGTERM, member.stop());
+        assertEquals(SIGTERM_EXIT_CODE, member.stop());
         assertTrue(member.log().contains("closed etcd server"), member.process()::tail);
     }
 
     @Test
     void aRefusedStartEndsWhileStandardErrorHangs() throws IOException {
         openPipe("stderr");
-        fill("stderr");
-        assertEquals(1, Member.kvd(file("data")).launchedBy(this::withErrorsInPipe)
-                .run("--heartbeat-interval=5000").exitCode());
-        assertEquals(1, withErrorsInPipe(Command.of(Program.KVD.path(), "gateway", "start"))
+        fillPipe("stderr");
+        assertEquals(1, ProcessMember.kvd(file("data")).launchedBy(this::withErrorsInPipe)
+                .runUntilExit("--heartbeat-interval=5000").exitCode());
+        assertEquals(1,
+                withErrorsInPipe(ExternalCommand.of(ServerProgram.KVD.path(), "gateway", "start"))
                 .run("--listen-addr=127.0.0.1:65536").exitCode());
     }
 
-    private Command withErrorsInPipe(Command command) {
-        return command.through("sh", "-c", "exec \"$@\" 2>\"$0\"", file("stderr"));
+    private ExternalCommand withErrorsInPipe(ExternalCommand command) {
+        return command.wrappedBy("sh", "-c", "exec \"$@\" 2>\"$0\"", file("stderr"));
     }
 
     /// Creates a named pipe, which the test keeps open but neither reads nor writes.
     private Path openPipe(String name) throws IOException {
-        Command.of("mkfifo", file(name)).succeed();
-        keep(new RandomAccessFile(file(name).toFile(), "rw"));
+        ExternalCommand.of("mkfifo", file(name)).succeed();
+        closeLater(new RandomAccessFile(file(name).toFile(), "rw"));
         return file(name);
     }
 
-    private void fill(String pipe) throws IOException {
-        Command.of("dd", "if=/dev/zero", "of=" + file(pipe), "oflag=nonblock").run();
+    private void fillPipe(String pipe) throws IOException {
+        ExternalCommand.of("dd", "if=/dev/zero", "of=" + file(pipe), "oflag=nonblock").run();
     }
 
     private Path file(String name) {
         return folder.resolve(name);
     }
 
-    private <T extends AutoCloseable> T keep(T resource) {
+    private <T extends AutoCloseable> T closeLater(T resource) {
         opened.push(resource);
         return resource;
     }
 
     private void start() throws IOException, GeneralSecurityException {
-        certificate = Certificate.selfSigned(file("own.pem"), "/O=kvd");
-        Cluster cluster = keep(new Cluster(folder, "--bcrypt-cost=4").add(2, Program.KVD));
+        certificate = PemCertificate.selfSigned(file("own.pem"), "/O=kvd");
+        ProcessCluster cluster =
+                closeLater(new ProcessCluster(folder, "--bcrypt-cost=4").add(2, ServerProgram.KVD));
         member = cluster.member(1).withTls(certificate);
-        Member peer = cluster.member(2).withTls(certificate);
-        relays = List.of(keep(new Relay(member.listenUrl())), keep(new Relay(peer.listenUrl())));
+        ProcessMember peer = cluster.member(2).withTls(certificate);
+        relays = List.of(closeLater(new TcpRelay(member.peerListenUrl())),
+                closeLater(new TcpRelay(peer.peerListenUrl())));
         member.advertise(relays.getFirst().url());
         peer.advertise(relays.getLast().url());
         addOutputs();
         addFiles();
         member.with("--plugin-option=reader.file=" + openPipe("plugin-file"),
-                "--plugin-dir=" + PluginJar.in(
-                        file("plugins"), AuditProvider.class, ReaderPlugin.class));
+                "--plugin-dir=" + PluginJar.createIn(
+                        file("plugins"), AuditProvider.class, BlockedReaderPlugin.class));
         String processor = Files.readString(Path.of("/proc/self/status"))
                 .replaceFirst("(?s).*Cpus_allowed_list:\\s*(\\d+).*", "$1");
         Path taskset = ExternalProgram.require("taskset", "util-linux");
-        member.launchedBy(command -> withErrorsInPipe(command).through(taskset, "-c", processor));
+        member.launchedBy(command -> withErrorsInPipe(command).wrappedBy(taskset, "-c", processor));
         cluster.start();
         connect();
     }
@@ -155,7 +158,7 @@ class BlockedFilesIT {
         for (String output : OUTPUTS) {
             openPipe(output);
         }
-        var collector = keep(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
+        var collector = closeLater(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
         member.with("--log-outputs=stderr," + file("log") + ",stdout",
                 "--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns",
                 "--audit-writes", "--audit-file", file("audit"),
@@ -164,11 +167,11 @@ class BlockedFilesIT {
     }
 
     private void addFiles() throws IOException {
-        Command.script("""
+        ExternalCommand.script("""
                 printf '[ca]\\ndefault_ca=c\\n[c]\\ndatabase=index\\ndefault_md=sha256\\n' >ca.conf
                 : >index
                 openssl ca -config ca.conf -cert own.pem -keyfile own.key -gencrl -crldays 1 \\
-                    -out own.crl""").in(folder).succeed();
+                    -out own.crl""").inDirectory(folder).succeed();
         for (String flag : TLS_FILES) {
             String source = flag.contains("crl") ? "crl" : flag.contains("key") ? "key" : "pem";
             member.with("--" + flag, Files.copy(file("own." + source), file(flag)));
@@ -184,14 +187,15 @@ class BlockedFilesIT {
     /// Replaces the client, so that the next request needs a handshake.
     private void connect() throws IOException, GeneralSecurityException {
         client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-                .sslContext(certificate.context()).build();
-        keep(client::shutdownNow);
+                .sslContext(certificate.sslContext()).build();
+        closeLater(client::shutdownNow);
     }
 
     /// @param json the body of a POST request; empty for a GET request
     /// @return the body of the response; empty if the request fails
     private CompletableFuture<String> send(String path, String json, String login) {
-        var request = HttpRequest.newBuilder(member.clientUrl().resolve(path)).timeout(ATTEMPT);
+        var request =
+                HttpRequest.newBuilder(member.clientUrl().resolve(path)).timeout(REQUEST_TIMEOUT);
         if (!json.isEmpty()) {
             request.POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
         }
@@ -204,7 +208,7 @@ class BlockedFilesIT {
     }
 
     /// Repeats a request until it succeeds, because a broken connection may lose a proposal.
-    private String ask(String path, String json, String when) throws IOException {
+    private String sendUntilServed(String path, String json, String when) throws IOException {
         var body = new StringBuilder();
         member.process().await(path + " is served " + when,
                 () -> !body.append(send(path, json, token).join()).isEmpty());
@@ -221,20 +225,21 @@ class BlockedFilesIT {
             send("/v3/auth/enable", "{}", "").join();
             return !send("/v3/auth/authenticate", root, "").join().isEmpty();
         });
-        token = JsonParser.parseString(ask("/v3/auth/authenticate", root, "at first"))
+        token = JsonParser.parseString(sendUntilServed("/v3/auth/authenticate", root, "at first"))
                 .getAsJsonObject().get("token").getAsString();
     }
 
     private void requireService(String blocked) throws IOException, GeneralSecurityException {
-        for (Relay relay : relays) {
+        for (TcpRelay relay : relays) {
             relay.disconnect();
         }
         connect();
         String when = "while " + blocked + " hangs";
-        ask("/v3/kv/range", KEY, when); // waits for the peer, so that the put is seldom lost
-        ask("/v3/kv/put", KEY, when);
-        ask("/metrics", "", when);
-        ask("/kvd/limits", "", when);
+        // Waits for the peer, so that the put is seldom lost.
+        sendUntilServed("/v3/kv/range", KEY, when);
+        sendUntilServed("/v3/kv/put", KEY, when);
+        sendUntilServed("/metrics", "", when);
+        sendUntilServed("/kvd/limits", "", when);
     }
 
     private void requireCountedLosses() throws IOException {
@@ -249,7 +254,7 @@ class BlockedFilesIT {
             for (int i = 0; i < 10; i++) {
                 send("/v3/kv/txn", txn, token).join();
             }
-            String metrics = ask("/metrics", "", "while the queues fill");
+            String metrics = sendUntilServed("/metrics", "", "while the queues fill");
             assertTrue(metrics.contains("kvd_log_lost_records_total{output=\"stdout\"} 0"));
             return counts.stream().allMatch(count -> count.matcher(metrics).find());
         });
@@ -260,12 +265,12 @@ class BlockedFilesIT {
     /// @param trigger an action that makes the member read the file
     private void requireServiceWhileReading(String name, Runnable trigger)
             throws IOException, GeneralSecurityException {
-        Command.of("mkfifo", file("pipe")).succeed();
+        ExternalCommand.of("mkfifo", file("pipe")).succeed();
         Files.move(file("pipe"), file(name), StandardCopyOption.ATOMIC_MOVE);
         // Opening a pipe for writing blocks until the member opens it for reading.
         CompletableFuture<Void> read = CompletableFuture.runAsync(() -> {
             try {
-                keep(Files.newOutputStream(file(name), StandardOpenOption.WRITE));
+                closeLater(Files.newOutputStream(file(name), StandardOpenOption.WRITE));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

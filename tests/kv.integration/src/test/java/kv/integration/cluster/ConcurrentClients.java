@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.harness.Await;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.wire.Changes;
 import kv.integration.wire.History;
 import kv.integration.wire.History.Change;
@@ -28,14 +28,14 @@ final class ConcurrentClients implements AutoCloseable {
     private final History history = new History();
     private final AtomicInteger answers = new AtomicInteger();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
-    private final List<Rpc> members;
+    private final List<RpcClient> members;
     private final List<ObservedEvents> watchers;
     private final SplittableRandom random;
     private volatile boolean over;
 
-    ConcurrentClients(List<Member> members, SplittableRandom random) {
+    ConcurrentClients(List<ProcessMember> members, SplittableRandom random) {
         this.members = members.stream()
-                .map(member -> new Rpc(member.clientUrl(), PATIENCE_S)).toList();
+                .map(member -> new RpcClient(member.clientUrl(), PATIENCE_S)).toList();
         this.watchers = members.stream().map(member -> new ObservedEvents()).toList();
         this.random = random;
     }
@@ -52,7 +52,7 @@ final class ConcurrentClients implements AutoCloseable {
 
     private void askUntilOver(RecordingClient client, int first) {
         for (int at = first; !over;) {
-            Rpc member = members.get(at % members.size());
+            RpcClient member = members.get(at % members.size());
             try {
                 client.step(member);
             } catch (StatusRuntimeException refused) {
@@ -78,7 +78,7 @@ final class ConcurrentClients implements AutoCloseable {
 
     /// Stops the clients, and compares their responses with the final history that a member
     /// returns. Returns a description of each contradiction.
-    List<String> violations(Member member) throws IOException, InterruptedException {
+    List<String> violations(ProcessMember member) throws IOException, InterruptedException {
         close();
         List<Change> changes = Changes.of(member.clientUrl());
         for (ObservedEvents watcher : watchers) {
@@ -87,7 +87,7 @@ final class ConcurrentClients implements AutoCloseable {
         }
         List<String> contradictions = new ArrayList<>(history.violations(changes));
         watchers.forEach(watcher -> contradictions.addAll(watcher.violations(changes)));
-        members.forEach(Rpc::close);
+        members.forEach(RpcClient::close);
         return contradictions;
     }
 

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,22 +31,22 @@ class CorruptionIT {
             "tests/golden/disk/snapshots/v3.7.1-keys5000.db.gz");
 
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @Test
     void aMemberWithDifferentDataIsDetected(@TempDir Path directory) throws IOException {
-        cluster = Cluster.ofThree(directory);
+        cluster = ProcessCluster.ofThree(directory);
         restore(directory);
         cluster.member(1).launch("--corrupt-check-time=500ms");
         cluster.member(2).launch("--corrupt-check-time=500ms");
         cluster.member(1).awaitLeader();
-        Member odd = cluster.member(3);
+        ProcessMember odd = cluster.member(3);
         odd.launch("--feature-gates=InitialCorruptCheck=true");
-        assertEquals(1, odd.process().awaitEnd(), odd.log());
+        assertEquals(1, odd.process().awaitExit(), odd.log());
         assertTrue(odd.log().contains("found data inconsistency with peers"), odd.log());
 
         odd.launch();
-        Command client = cluster.member(1).etcdctl();
+        ExternalCommand client = cluster.member(1).etcdctl();
         Await.until("the different member is detected",
                 () -> alarms(client).contains("alarm:CORRUPT"));
         String id = Long.toUnsignedString(odd.id());
@@ -59,13 +59,14 @@ class CorruptionIT {
         String hex = Long.toHexString(odd.id());
         Await.until("the member can be removed",
                 () -> client.run("member", "remove", hex).exitCode() == 0);
-        assertEquals(0, odd.process().awaitEnd(), odd.log());
+        assertEquals(0, odd.process().awaitExit(), odd.log());
         assertTrue(odd.log().contains("permanently removed from the cluster"), odd.log());
         Await.until("it has left the metrics", () -> cluster.member(1).metrics().lines().noneMatch(
                 line -> line.startsWith("etcd_network_active_peers") && line.contains(hex)));
     }
 
-    private static void showsItsPeers(Member member, Member other) throws IOException {
+    private static void showsItsPeers(ProcessMember member, ProcessMember other)
+            throws IOException {
         String peer = Long.toHexString(other.id());
         String metrics = member.metrics();
         for (String name : List.of("etcd_network_known_peers", "etcd_network_active_peers")) {
@@ -80,7 +81,7 @@ class CorruptionIT {
         }
     }
 
-    private static String alarms(Command client) throws IOException {
+    private static String alarms(ExternalCommand client) throws IOException {
         return client.run("alarm", "list").output();
     }
 

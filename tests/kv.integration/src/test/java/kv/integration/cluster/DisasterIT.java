@@ -21,10 +21,10 @@ import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.program.S3Server;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DisasterIT {
 
     private static final int CLIENTS_PER_MEMBER = 2;
-    private static final long PROMISED_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_BACKUP_LAG_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LOAD_MS = 7000;
     private static final long PUT_PAUSE_MS = 5;
 
@@ -52,9 +52,9 @@ class DisasterIT {
     private final Queue<Write> acknowledged = new ConcurrentLinkedQueue<>();
     private volatile boolean loading = true;
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     private Map<String, String> environment;
-    private String url;
+    private String backupUrl;
 
     /// An acknowledged put, whose value equals its key.
     private record Write(String key, long revision, long acknowledgedNs) {
@@ -64,44 +64,46 @@ class DisasterIT {
     void onlyTheLastFiveSecondsAreLost() throws IOException {
         try (S3Server s3 = new S3Server(temp.resolve("s3"))) {
             environment = s3.environment();
-            url = "s3://" + S3Server.BUCKET + "/kvd?region=us-east-1&endpoint=" + s3.endpoint();
-            cluster = Cluster.ofThree(temp);
+            backupUrl =
+                    "s3://" + S3Server.BUCKET + "/kvd?region=us-east-1&endpoint=" + s3.endpoint();
+            cluster = ProcessCluster.ofThree(temp);
             cluster.members().forEach(member ->
-                    member.launchedBy(kvd -> kvd.set(environment).with("--backup-url", url)));
+                    member.launchedBy(kvd ->
+                            kvd.withEnv(environment).with("--backup-url", backupUrl)));
             s3.awaitBucket();
             cluster.start();
             Await.until("the first snapshot is stored",
                     () -> cluster.leader().metric("kvd_backup_revision") > 0);
             final long killedNs = loadAndKill();
-            for (Member member : cluster.members()) {
-                member.loseData();
+            for (ProcessMember member : cluster.members()) {
+                member.deleteData();
             }
 
             Path file = temp.resolve("restored.db");
             String printed = restore("--snapshot-file", file, "--bump-revision", "0");
-            Member restored = restoreMember(
+            ProcessMember restored = restoreMember(
                     printed.replaceFirst("(?s).*must restore with ([^\n]*).*", "$1"));
-            assertWrites(restored, killedNs - PROMISED_NS);
+            assertWrites(restored, killedNs - MAX_BACKUP_LAG_NS);
             assertSameHashInEtcd(restored, file);
         }
     }
 
     /// @return the value of `System.nanoTime()` just before the first member is killed
     private long loadAndKill() throws IOException {
-        List<Member> members = cluster.members();
+        List<ProcessMember> members = cluster.members();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 for (int i = 0; i < CLIENTS_PER_MEMBER * members.size(); i++) {
-                    Member member = members.get(i % members.size());
+                    ProcessMember member = members.get(i % members.size());
                     String prefix = "/load/" + i + "/";
                     clients.execute(() -> write(member, prefix));
                 }
                 Await.until("clients write", () -> acknowledged.size() > 100);
-                Member leader = cluster.leader();
+                ProcessMember leader = cluster.leader();
                 leader.transferLeadershipTo(members.get((members.indexOf(leader) + 1) % 3));
                 Await.pause(LOAD_MS);
                 long killedNs = System.nanoTime();
-                members.forEach(Member::kill);
+                members.forEach(ProcessMember::kill);
                 return killedNs;
             } finally {
                 loading = false;
@@ -109,9 +111,9 @@ class DisasterIT {
         }
     }
 
-    private void write(Member member, String prefix) {
+    private void write(ProcessMember member, String prefix) {
         // A put may be dropped while the leader changes, so it gets a short deadline.
-        try (Rpc rpc = new Rpc(member.clientUrl(), Await.PATIENCE)) {
+        try (RpcClient rpc = new RpcClient(member.clientUrl(), Await.TIMEOUT_FACTOR)) {
             for (int i = 0; loading; i++) {
                 put(rpc, prefix + i).ifPresent(acknowledged::add);
                 Await.pause(PUT_PAUSE_MS);
@@ -119,7 +121,7 @@ class DisasterIT {
         }
     }
 
-    private static Optional<Write> put(Rpc rpc, String key) {
+    private static Optional<Write> put(RpcClient rpc, String key) {
         try {
             long revision = rpc.put(key, key);
             return Optional.of(new Write(key, revision, System.nanoTime()));
@@ -128,21 +130,22 @@ class DisasterIT {
         }
     }
 
-    private Member restoreMember(String point) throws IOException {
+    private ProcessMember restoreMember(String point) throws IOException {
         cluster.remove(cluster.member(2));
         cluster.remove(cluster.member(3));
-        Member member = cluster.member(1);
-        restore(List.of(point.split(" ")), member.identity());
+        ProcessMember member = cluster.member(1);
+        restore(List.of(point.split(" ")), member.identityFlags());
         return member.launchedBy(UnaryOperator.identity()).start();
     }
 
     private String restore(Object... flags) throws IOException {
-        return Image.BUILT.kvd().set(environment).with("backup", "restore", url).succeed(flags);
+        return LinkedImage.BUILT.kvd().withEnv(environment).with("backup", "restore", backupUrl)
+                .succeed(flags);
     }
 
     /// Asserts that the restored member has every write up to its revision, and every write that
     /// was acknowledged before `promisedNs`.
-    private void assertWrites(Member member, long promisedNs) {
+    private void assertWrites(ProcessMember member, long promisedNs) {
         RangeResponse all = member.rpc().range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("/load/"))
                 .setRangeEnd(ByteString.copyFromUtf8("/load0")));
@@ -158,8 +161,8 @@ class DisasterIT {
         }
     }
 
-    private void assertSameHashInEtcd(Member member, Path file) throws IOException {
-        try (Member etcd = Member.etcd(temp.resolve("etcd")).restore(file).start()) {
+    private void assertSameHashInEtcd(ProcessMember member, Path file) throws IOException {
+        try (ProcessMember etcd = ProcessMember.etcd(temp.resolve("etcd")).restore(file).start()) {
             HashKVResponse hash = etcd.rpc().unary("etcdserverpb.Maintenance/HashKV",
                     HashKVRequest.getDefaultInstance(), HashKVResponse.getDefaultInstance());
             long revision = hash.getHeader().getRevision();

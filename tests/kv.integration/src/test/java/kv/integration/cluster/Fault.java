@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 
 /// Faults that a test can inject into a cluster.
 enum Fault {
@@ -14,7 +14,7 @@ enum Fault {
     KILL {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            Member victim = cluster.anyone();
+            ProcessMember victim = cluster.anyone();
             victim.kill();
             return victim::launch;
         }
@@ -24,7 +24,7 @@ enum Fault {
     KILL_OF_LEADER {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            Member victim = cluster.all.leader();
+            ProcessMember victim = cluster.all.leader();
             victim.kill();
             return victim::launch;
         }
@@ -34,7 +34,7 @@ enum Fault {
     POWER_CUT(false) {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            cluster.all.members().forEach(Member::kill);
+            cluster.all.members().forEach(ProcessMember::kill);
             return cluster.all::start;
         }
     },
@@ -43,7 +43,7 @@ enum Fault {
     SUSPENSION {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            Member victim = cluster.anyone();
+            ProcessMember victim = cluster.anyone();
             victim.process().signal("STOP");
             return () -> victim.process().signal("CONT");
         }
@@ -92,7 +92,7 @@ enum Fault {
     BROKEN_TRIANGLE {
         @Override
         Recovery inject(FaultyCluster cluster) {
-            Member one = cluster.anyone();
+            ProcessMember one = cluster.anyone();
             String first = one.name();
             String second = cluster.all.members().stream().filter(member -> member != one)
                     .findFirst().orElseThrow().name();
@@ -125,10 +125,10 @@ enum Fault {
     SLOW_DISK {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            Member victim = cluster.anyone();
+            ProcessMember victim = cluster.anyone();
             restart(victim, () -> cluster.withSlowSyncs(
                     victim, 100 + cluster.random.nextInt(500)));
-            Member leader = cluster.all.leader();
+            ProcessMember leader = cluster.all.leader();
             if (leader != victim && cluster.random.nextBoolean()) {
                 try {
                     leader.transferLeadershipTo(victim);
@@ -147,7 +147,7 @@ enum Fault {
     FULL_DISK {
         @Override
         Recovery inject(FaultyCluster cluster) throws IOException {
-            Member victim = cluster.onSmallDisk();
+            ProcessMember victim = cluster.onSmallDisk();
             cluster.disk.fill();
             assertEquals(65, cluster.writeUntilItEnds(victim), victim::log);
             return () -> {
@@ -186,7 +186,7 @@ enum Fault {
         return () -> cluster.network.heal(breaks);
     }
 
-    private static void restart(Member member, Runnable meanwhile) throws IOException {
+    private static void restart(ProcessMember member, Runnable meanwhile) throws IOException {
         member.kill();
         meanwhile.run();
         member.launch().awaitLeader();

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,7 +91,7 @@ class FaultsIT {
         cluster.all.requireEqualData("after " + fault);
         System.out.printf("FaultsIT: %s for %.1f s, agreed again after %.1f s, leader %s%n", fault,
                 (endNs - startNs) / NS_PER_SECOND, (System.nanoTime() - endNs) / NS_PER_SECOND,
-                cluster.all.members().stream().filter(Member::leads)
-                        .map(Member::name).findFirst().orElse("none"));
+                cluster.all.members().stream().filter(ProcessMember::isLeader)
+                        .map(ProcessMember::name).findFirst().orElse("none"));
     }
 }

@@ -4,10 +4,10 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
-import kv.harness.Cluster;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import kv.integration.program.PeerNetwork;
 import kv.integration.program.SmallDisk;
 
@@ -20,7 +20,7 @@ final class FaultyCluster implements AutoCloseable {
     private static final int SOME_BYTES = 1_000_000;
     private static final int MOST_FILLINGS = 400;
 
-    final Cluster all;
+    final ProcessCluster all;
     final PeerNetwork network;
     final SmallDisk disk;
     final SplittableRandom random;
@@ -30,58 +30,59 @@ final class FaultyCluster implements AutoCloseable {
     FaultyCluster(Path directory, SplittableRandom random) throws IOException {
         this.random = random;
         network = new PeerNetwork(random.split());
-        all = Cluster.ofThree(directory, "--snapshot-count=500", "--snapshot-catchup-entries=100");
+        all = ProcessCluster.ofThree(directory, "--snapshot-count=500",
+                "--snapshot-catchup-entries=100");
         disk = new SmallDisk(directory.resolve("disk"), DISK_SIZE);
         onSmallDisk().with("--data-dir", directory.resolve("disk/m3"));
-        for (Member member : all.members()) {
-            member.advertise(network.door(member.name(), member.listenUrl()));
+        for (ProcessMember member : all.members()) {
+            member.advertise(network.door(member.name(), member.peerListenUrl()));
             usually(member);
         }
-        for (Member member : all.start().members()) {
+        for (ProcessMember member : all.start().members()) {
             network.introduce(member.id(), member.name());
         }
     }
 
     /// The member on the small disk.
-    Member onSmallDisk() {
+    ProcessMember onSmallDisk() {
         return all.member(3);
     }
 
-    Member anyone() {
+    ProcessMember anyone() {
         return all.member(1 + random.nextInt(3));
     }
 
     /// Removes the changes to the start command of a stopped member.
-    void usually(Member member) {
+    void usually(ProcessMember member) {
         member.launchedBy(kvd -> onItsDisk(member, kvd));
     }
 
     /// Makes each disk sync of a stopped member slower after its next start.
-    void withSlowSyncs(Member member, int millis) {
+    void withSlowSyncs(ProcessMember member, int millis) {
         Path strace = ExternalProgram.require("strace", "strace");
-        member.launchedBy(kvd -> onItsDisk(member, kvd.through(strace,
+        member.launchedBy(kvd -> onItsDisk(member, kvd.wrappedBy(strace,
                 "-D", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null",
                 "-e", "trace=fdatasync,fsync",
                 "-e", "inject=fdatasync,fsync:delay_enter=" + millis + "000")));
     }
 
-    private Command onItsDisk(Member member, Command command) {
+    private ExternalCommand onItsDisk(ProcessMember member, ExternalCommand command) {
         return member == onSmallDisk() ? disk.enter(command) : command;
     }
 
     /// Writes until a member exits because its disk is full.
     ///
     /// @return its exit code
-    int writeUntilItEnds(Member member) {
+    int writeUntilItEnds(ProcessMember member) {
         String value = "v".repeat(SOME_BYTES);
-        for (int i = 0; i < MOST_FILLINGS && member.runs(); i++) {
+        for (int i = 0; i < MOST_FILLINGS && member.isRunning(); i++) {
             try {
                 all.member(1 + i % 2).rpc().put("filling" + i, value);
             } catch (StatusRuntimeException betweenLeaders) {
                 // This member does not accept the write; try the next one.
             }
         }
-        return member.process().awaitEnd();
+        return member.process().awaitExit();
     }
 
     @Override

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 import kv.integration.program.KubeApiServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,11 +30,12 @@ class KubernetesIT {
     private static final String CACHED_READS = "apiserver_watch_cache_consistent_read_total";
 
     private final List<String> created = new ArrayList<>();
-    private Command kubectl;
+    private ExternalCommand kubectl;
 
     @Test
     void theWatchCacheServesListsAndWatches(@TempDir Path folder) throws IOException {
-        try (Cluster cluster = Cluster.ofThree(folder).start(); var ports = new Ports();
+        try (ProcessCluster cluster = ProcessCluster.ofThree(folder).start();
+                var ports = new ReservedPorts();
                 var api = new KubeApiServer(folder.resolve("api"),
                         URI.create("https://" + ports.reserveUrl().getAuthority()),
                         "https://issuer.invalid", cluster.member(1).clientUrl(),
@@ -43,9 +44,10 @@ class KubernetesIT {
                         "--etcd-compaction-interval=5s")) {
             api.awaitReady();
             kubectl = api.kubectl().with("--namespace=kube-public");
-            try (Running watch = kubectl.with("get", "configmaps", "--watch", "-o=name").start()) {
+            try (RunningProcess watch =
+                    kubectl.with("get", "configmaps", "--watch", "-o=name").start()) {
                 createAndList();
-                Member leader = cluster.leader();
+                ProcessMember leader = cluster.leader();
                 leader.kill();
                 Await.until("kube-apiserver is ready again",
                         () -> kubectl.run("get", "--raw", "/readyz").exitCode() == 0);

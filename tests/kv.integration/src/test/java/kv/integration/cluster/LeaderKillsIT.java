@@ -19,11 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Rpc;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,23 +40,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class LeaderKillsIT {
 
-    private static final int KILLS = Integer.getInteger("kvd.leader.kills", 20);
-    private static final int FEWER_KILLS = Math.max(4, KILLS / 10);
-    private static final int SILENT_EVERY = 4;
+    private static final int KILL_COUNT = Integer.getInteger("kvd.leader.kills", 20);
+    private static final int REDUCED_KILL_COUNT = Math.max(4, KILL_COUNT / 10);
+    private static final int KILLS_PER_SUSPENSION = 4;
     private static final int WRITERS_PER_MEMBER = 3;
     private static final int PAUSE_MS = 10;
 
     @TempDir
     private Path folder;
-    private final AtomicLong keys = new AtomicLong();
+    private final AtomicLong keyCount = new AtomicLong();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     @Test
     @Tag("faults")
     void threeMembers() throws IOException {
-        try (Cluster cluster = Cluster.ofThree(folder).start()) {
-            killLeadersUnderLocks(cluster, List.of(), KILLS);
+        try (ProcessCluster cluster = ProcessCluster.ofThree(folder).start()) {
+            killLeadersUnderLocks(cluster, List.of(), KILL_COUNT);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
@@ -64,10 +64,10 @@ class LeaderKillsIT {
     @Test
     @Tag("faults")
     void fiveMembersAndAReplica() throws IOException {
-        try (Cluster cluster = new Cluster(folder).add(5, Program.KVD).start();
-                Member replica = Member.kvd(folder.resolve("replica"))) {
+        try (ProcessCluster cluster = new ProcessCluster(folder).add(5, ServerProgram.KVD).start();
+                ProcessMember replica = ProcessMember.kvd(folder.resolve("replica"))) {
             replica.start("--replica", "--join", cluster.member(1).clientUrl());
-            killLeadersUnderLocks(cluster, List.of(replica), FEWER_KILLS);
+            killLeadersUnderLocks(cluster, List.of(replica), REDUCED_KILL_COUNT);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
@@ -75,8 +75,9 @@ class LeaderKillsIT {
     @Test
     @Tag("newer-etcd")
     void besideEtcd() throws IOException {
-        try (Cluster cluster = new Cluster(folder).add(1, Program.etcd()).add(2, Program.KVD)) {
-            killLeaders(cluster.start(), List.of(), FEWER_KILLS, false, _ -> { });
+        try (ProcessCluster cluster =
+                new ProcessCluster(folder).add(1, ServerProgram.etcd()).add(2, ServerProgram.KVD)) {
+            killLeaders(cluster.start(), List.of(), REDUCED_KILL_COUNT, false, _ -> { });
             requireEachPutOnce(cluster);
         }
     }
@@ -85,24 +86,27 @@ class LeaderKillsIT {
     @Test
     @Tag("released")
     void whileMembersAreUpgradedAndRolledBack() throws IOException {
-        Program released = Program.kvd(Image.released());
-        try (Cluster cluster = new Cluster(folder).add(1, released).add(2, Program.KVD)) {
-            Set<Member> old = new HashSet<>(Set.of(cluster.member(1)));
-            killLeaders(cluster.start(), List.of(), FEWER_KILLS, false,
-                    member -> member.become(toggle(old, member) ? released : Program.KVD));
+        ServerProgram released = ServerProgram.kvd(LinkedImage.released());
+        try (ProcessCluster cluster =
+                new ProcessCluster(folder).add(1, released).add(2, ServerProgram.KVD)) {
+            Set<ProcessMember> old = new HashSet<>(Set.of(cluster.member(1)));
+            killLeaders(cluster.start(), List.of(), REDUCED_KILL_COUNT, false,
+                    member -> member.switchProgram(toggle(old, member)
+                            ? released : ServerProgram.KVD));
             requireEachPutOnce(cluster);
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
 
     /// Adds the member to the set or removes it, and returns whether it is in the set afterwards.
-    private static boolean toggle(Set<Member> set, Member member) {
+    private static boolean toggle(Set<ProcessMember> set, ProcessMember member) {
         return !set.remove(member) && set.add(member);
     }
 
-    private void killLeadersUnderLocks(Cluster cluster, List<Member> replicas, int kills)
-            throws IOException {
-        List<Member> all = Stream.concat(cluster.members().stream(), replicas.stream()).toList();
+    private void killLeadersUnderLocks(ProcessCluster cluster, List<ProcessMember> replicas,
+            int kills) throws IOException {
+        List<ProcessMember> all =
+                Stream.concat(cluster.members().stream(), replicas.stream()).toList();
         try (var contenders = new LockContenders(all)) {
             killLeaders(cluster, replicas, kills, true, _ -> contenders.awaitGrants());
         }
@@ -113,17 +117,17 @@ class LeaderKillsIT {
     ///
     /// @param silences whether some leaders are suspended for an election before they are killed
     /// @param beforeStart runs while a killed member is down
-    private void killLeaders(Cluster cluster, List<Member> replicas, int kills, boolean silences,
-            MemberAction beforeStart) throws IOException {
-        Map<Member, Writers> writers = new HashMap<>();
+    private void killLeaders(ProcessCluster cluster, List<ProcessMember> replicas, int kills,
+            boolean silences, MemberAction beforeStart) throws IOException {
+        Map<ProcessMember, Writers> writers = new HashMap<>();
         try {
             cluster.awaitLeader();
             cluster.members().forEach(member -> writers.put(member, new Writers(member)));
             replicas.forEach(replica -> writers.put(replica, new Writers(replica)));
             for (int i = 0; i < kills; i++) {
-                Member victim = cluster.members().get(i % cluster.members().size());
+                ProcessMember victim = cluster.members().get(i % cluster.members().size());
                 awaitWrites(writers);
-                if (silences && i % SILENT_EVERY == 0) {
+                if (silences && i % KILLS_PER_SUSPENSION == 0) {
                     makeLeader(cluster, victim, writers);
                     suspendUntilReplaced(victim, writers);
                 }
@@ -142,12 +146,12 @@ class LeaderKillsIT {
 
     private interface MemberAction {
 
-        void run(Member member) throws IOException;
+        void run(ProcessMember member) throws IOException;
     }
 
-    private static void makeLeader(Cluster cluster, Member member, Map<Member, Writers> writers)
-            throws IOException {
-        if (!member.leads()) {
+    private static void makeLeader(ProcessCluster cluster, ProcessMember member,
+            Map<ProcessMember, Writers> writers) throws IOException {
+        if (!member.isLeader()) {
             cluster.leader().transferLeadershipTo(member);
             awaitWrites(writers);
         }
@@ -155,9 +159,9 @@ class LeaderKillsIT {
 
     /// Suspends the leader until another member leads. Meanwhile clients give up calls whose writes
     /// were lost; the old leader receives those writes when it resumes.
-    private static void suspendUntilReplaced(Member leader, Map<Member, Writers> writers)
-            throws IOException {
-        Map<Member, Writers> others = new HashMap<>(writers);
+    private static void suspendUntilReplaced(ProcessMember leader,
+            Map<ProcessMember, Writers> writers) throws IOException {
+        Map<ProcessMember, Writers> others = new HashMap<>(writers);
         others.remove(leader).expectsFailures = true;
         leader.process().signal("STOP");
         try {
@@ -168,17 +172,18 @@ class LeaderKillsIT {
         awaitWrites(writers);
     }
 
-    private static void awaitWrites(Map<Member, Writers> writers) throws IOException {
+    private static void awaitWrites(Map<ProcessMember, Writers> writers) throws IOException {
         for (Writers of : writers.values()) {
-            long enough = of.written.get() + 2 * WRITERS_PER_MEMBER;
-            Await.until("writes are acknowledged", () -> of.written.get() >= enough);
+            long enough = of.acknowledgedCount.get() + 2 * WRITERS_PER_MEMBER;
+            Await.until("writes are acknowledged", () -> of.acknowledgedCount.get() >= enough);
         }
     }
 
-    private void requireEachPutOnce(Cluster cluster) throws IOException {
-        Member member = cluster.leader();
+    private void requireEachPutOnce(ProcessCluster cluster) throws IOException {
+        ProcessMember member = cluster.leader();
         Set<String> lost = new HashSet<>(acknowledged);
-        for (KeyValue stored : member.rpc().range(Rpc.allKeys().setKeysOnly(true)).getKvsList()) {
+        for (KeyValue stored
+                : member.rpc().range(RpcClient.allKeys().setKeysOnly(true)).getKvsList()) {
             assertEquals(1, stored.getVersion(), stored.getKey().toStringUtf8());
             lost.remove(stored.getKey().toStringUtf8());
         }
@@ -192,23 +197,23 @@ class LeaderKillsIT {
     private final class Writers {
 
         private final List<Thread> threads = new ArrayList<>();
-        private final AtomicLong written = new AtomicLong();
+        private final AtomicLong acknowledgedCount = new AtomicLong();
         private volatile boolean expectsFailures;
         private volatile boolean stopped;
 
-        Writers(Member member) {
+        Writers(ProcessMember member) {
             for (int i = 0; i < WRITERS_PER_MEMBER; i++) {
                 threads.add(Thread.ofPlatform().daemon().start(() -> write(member)));
             }
         }
 
-        private void write(Member member) {
+        private void write(ProcessMember member) {
             while (!stopped) {
-                String key = "k" + keys.incrementAndGet();
+                String key = "k" + keyCount.incrementAndGet();
                 try {
                     member.rpc().put(key, "v");
                     acknowledged.add(key);
-                    written.incrementAndGet();
+                    acknowledgedCount.incrementAndGet();
                 } catch (StatusRuntimeException failed) {
                     if (!expectsFailures) {
                         failures.add(member.name() + ": " + failed.getMessage());

@@ -36,7 +36,7 @@ import kv.api.pb.v3lockpb.LockResponse;
 import kv.api.pb.v3lockpb.UnlockRequest;
 import kv.api.pb.v3lockpb.UnlockResponse;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 
 /// Clients that contend for two locks and two elections. Each call goes to a random member. A
 /// client gives up a waiting call after a random time, and calls again with the same lease.
@@ -48,7 +48,7 @@ import kv.harness.Member;
 final class LockContenders implements AutoCloseable {
 
     private static final int CLIENTS_PER_NAME = 3;
-    private static final long TTL_S = 86_400;
+    private static final long TTL_SECONDS = 86_400;
     private static final int MAX_HOLD_MS = 150;
     /// Shortest timeout of a lock or campaign call. Each call doubles it up to seven times, at
     /// random.
@@ -57,26 +57,26 @@ final class LockContenders implements AutoCloseable {
     private static final long PAUSE_AFTER_ERROR_MS = 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final List<Member> members;
+    private final List<ProcessMember> members;
     private final List<Resource> resources = List.of(new Resource("lock-a", false),
             new Resource("lock-b", false), new Resource("election-a", true),
             new Resource("election-b", true));
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
-    private final AtomicLong givenUp = new AtomicLong();
+    private final AtomicLong timedOutCallCount = new AtomicLong();
     private volatile boolean stopped;
 
     /// A lock or an election, and how many clients believe that they hold it.
-    private record Resource(String name, boolean election, AtomicInteger holders,
-            AtomicLong grants) {
+    private record Resource(String name, boolean isElection, AtomicInteger holderCount,
+            AtomicLong grantCount) {
 
-        Resource(String name, boolean election) {
-            this(name, election, new AtomicInteger(), new AtomicLong());
+        Resource(String name, boolean isElection) {
+            this(name, isElection, new AtomicInteger(), new AtomicLong());
         }
     }
 
     /// Starts the clients.
-    LockContenders(List<Member> members) {
+    LockContenders(List<ProcessMember> members) {
         this.members = members;
         for (Resource resource : resources) {
             for (int i = 0; i < CLIENTS_PER_NAME; i++) {
@@ -87,10 +87,10 @@ final class LockContenders implements AutoCloseable {
 
     /// Waits until each lock and election has been granted once more. Fails after a violation.
     void awaitGrants() throws IOException {
-        List<Long> before = resources.stream().map(each -> each.grants().get()).toList();
+        List<Long> before = resources.stream().map(each -> each.grantCount().get()).toList();
         for (Resource resource : resources) {
             Await.until(resource.name() + " is granted", () -> !violations.isEmpty()
-                    || resource.grants().get() > before.get(resources.indexOf(resource)));
+                    || resource.grantCount().get() > before.get(resources.indexOf(resource)));
         }
         assertEquals(List.of(), List.copyOf(violations));
     }
@@ -103,9 +103,10 @@ final class LockContenders implements AutoCloseable {
             Await.until("a contender has stopped", () -> !thread.isAlive());
         }
         System.out.printf("LockContenders: %d grants, %d calls given up%n",
-                resources.stream().mapToLong(each -> each.grants().get()).sum(), givenUp.get());
+                resources.stream().mapToLong(each -> each.grantCount().get()).sum(),
+                timedOutCallCount.get());
         assertEquals(List.of(), List.copyOf(violations));
-        assertTrue(givenUp.get() > 0, "no waiting call was given up");
+        assertTrue(timedOutCallCount.get() > 0, "no waiting call was given up");
     }
 
     private final class Contender implements Runnable {
@@ -123,11 +124,11 @@ final class LockContenders implements AutoCloseable {
         public void run() {
             try {
                 while (!stopped) {
-                    long lease = insist("etcdserverpb.Lease/LeaseGrant",
-                            LeaseGrantRequest.newBuilder().setTTL(TTL_S).build(),
+                    long lease = callUntilSuccess("etcdserverpb.Lease/LeaseGrant",
+                            LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build(),
                             LeaseGrantResponse.getDefaultInstance()).getID();
                     contendWith(lease);
-                    insist("etcdserverpb.Lease/LeaseRevoke",
+                    callUntilSuccess("etcdserverpb.Lease/LeaseRevoke",
                             LeaseRevokeRequest.newBuilder().setID(lease).build(),
                             LeaseRevokeResponse.getDefaultInstance());
                 }
@@ -152,51 +153,52 @@ final class LockContenders implements AutoCloseable {
 
         private Optional<LeaderKey> acquire(long lease) {
             Duration wait = Duration.ofMillis(MIN_WAIT_MS << random.nextInt(WAIT_STEPS));
-            if (resource.election()) {
-                return attempt("v3electionpb.Election/Campaign",
+            if (resource.isElection()) {
+                return tryCall("v3electionpb.Election/Campaign",
                         CampaignRequest.newBuilder().setName(name).setLease(lease).build(),
                         CampaignResponse.getDefaultInstance(), wait)
                         .map(CampaignResponse::getLeader);
             }
-            return attempt("v3lockpb.Lock/Lock",
+            return tryCall("v3lockpb.Lock/Lock",
                     LockRequest.newBuilder().setName(name).setLease(lease).build(),
                     LockResponse.getDefaultInstance(), wait)
                     .map(lock -> LeaderKey.newBuilder().setKey(lock.getKey()).build());
         }
 
         private void hold(ByteString key) throws IOException {
-            if (resource.holders().incrementAndGet() > 1) {
+            if (resource.holderCount().incrementAndGet() > 1) {
                 violations.add(key.toStringUtf8() + " is granted beside another holder");
             }
             Await.pause(random.nextInt(MAX_HOLD_MS));
-            RangeResponse queue = insist("etcdserverpb.KV/Range", RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8(resource.name() + "/"))
-                    .setRangeEnd(ByteString.copyFromUtf8(resource.name() + "0")).build(),
-                    RangeResponse.getDefaultInstance());
+            RangeResponse queue =
+                    callUntilSuccess("etcdserverpb.KV/Range", RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(resource.name() + "/"))
+                            .setRangeEnd(ByteString.copyFromUtf8(resource.name() + "0")).build(),
+                            RangeResponse.getDefaultInstance());
             if (queue.getKvsList().stream().min(Comparator.comparing(KeyValue::getCreateRevision))
                     .filter(oldest -> oldest.getKey().equals(key)).isEmpty()) {
                 violations.add(key.toStringUtf8() + " is held, but is not the oldest key at"
                         + " revision " + queue.getHeader().getRevision());
             }
-            resource.holders().decrementAndGet();
-            resource.grants().incrementAndGet();
+            resource.holderCount().decrementAndGet();
+            resource.grantCount().incrementAndGet();
         }
 
         private boolean release(LeaderKey granted) {
-            return (resource.election()
-                    ? attempt("v3electionpb.Election/Resign",
+            return (resource.isElection()
+                    ? tryCall("v3electionpb.Election/Resign",
                             ResignRequest.newBuilder().setLeader(granted).build(),
                             ResignResponse.getDefaultInstance(), TIMEOUT)
-                    : attempt("v3lockpb.Lock/Unlock",
+                    : tryCall("v3lockpb.Lock/Unlock",
                             UnlockRequest.newBuilder().setKey(granted.getKey()).build(),
                             UnlockResponse.getDefaultInstance(), TIMEOUT)).isPresent();
         }
 
-        private <M extends Message> M insist(String method, Message request, M like)
+        private <M extends Message> M callUntilSuccess(String method, Message request, M like)
                 throws IOException {
             var response = new AtomicReference<M>();
             Await.until(method + " succeeds", () -> {
-                attempt(method, request, like, TIMEOUT).ifPresent(response::set);
+                tryCall(method, request, like, TIMEOUT).ifPresent(response::set);
                 return response.get() != null;
             });
             return response.get();
@@ -204,18 +206,18 @@ final class LockContenders implements AutoCloseable {
 
         /// @return the response, or empty after an error. A repeated lease revocation that finds no
         ///     lease counts as a success
-        private <M extends Message> Optional<M> attempt(
+        private <M extends Message> Optional<M> tryCall(
                 String method, Message request, M like, Duration limit) {
             try {
                 List<M> responses = new ArrayList<>();
                 members.get(random.nextInt(members.size())).rpc()
-                        .responses(method, request, like, "", limit)
+                        .serverStreaming(method, request, like, "", limit)
                         .forEachRemaining(responses::add);
                 return Optional.of(responses.getFirst());
             } catch (StatusRuntimeException failure) {
                 Status.Code code = failure.getStatus().getCode();
                 if (code == Status.Code.DEADLINE_EXCEEDED) {
-                    givenUp.incrementAndGet();
+                    timedOutCallCount.incrementAndGet();
                 } else {
                     Await.pause(PAUSE_AFTER_ERROR_MS);
                 }

@@ -27,10 +27,10 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Rpc;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,15 +54,15 @@ class MixedClusterIT {
 
     private final AtomicInteger puts = new AtomicInteger();
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     private volatile boolean over;
 
     @Test
     void aKvdMemberJoinsLeadsAndStepsDown(@TempDir Path directory) throws IOException {
-        Program etcd = Program.etcd();
-        cluster = new Cluster(directory, "--strict-reconfig-check=false");
-        cluster.add(etcd).with(etcd.shortLog());
-        cluster.add(etcd).with(etcd.shortLog());
+        ServerProgram etcd = ServerProgram.etcd();
+        cluster = new ProcessCluster(directory, "--strict-reconfig-check=false");
+        cluster.add(etcd).with(etcd.shortLogFlags());
+        cluster.add(etcd).with(etcd.shortLogFlags());
         cluster.start();
         try (ExecutorService client = Executors.newVirtualThreadPerTaskExecutor()) {
             client.execute(this::writeUntilOver);
@@ -70,19 +70,19 @@ class MixedClusterIT {
         }
     }
 
-    private void goThroughStages(Member first, Program etcd) throws IOException {
+    private void goThroughStages(ProcessMember first, ServerProgram etcd) throws IOException {
         try {
             awaitPuts();
-            Member kvd = join(first, Program.KVD);
+            ProcessMember kvd = join(first, ServerProgram.KVD);
             requireSnapshot(kvd, "receive");
             stageOfALearner(first, kvd);
             promote(first, kvd.id());
             stage("a voter");
-            Member leader = cluster.leader();
+            ProcessMember leader = cluster.leader();
             leader.transferLeadershipTo(kvd);
             stage("the leader");
             requireTimeToLive(first);
-            Member third = join(kvd, etcd);
+            ProcessMember third = join(kvd, etcd);
             requireSnapshot(kvd, "send");
             promote(kvd, third.id());
             stage("the sender of a snapshot");
@@ -93,24 +93,24 @@ class MixedClusterIT {
         }
     }
 
-    private Member join(Member first, Program program) throws IOException {
-        Member joining = cluster.add(program);
+    private ProcessMember join(ProcessMember first, ServerProgram program) throws IOException {
+        ProcessMember joining = cluster.add(program);
         first.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest.newBuilder()
                         .addPeerURLs(joining.peerUrl().toString()).setIsLearner(true).build(),
                 MemberAddResponse.getDefaultInstance());
-        joining.launch(Cluster.JOINING).awaitLeader();
+        joining.launch(ProcessCluster.JOINING_FLAG).awaitLeader();
         return joining;
     }
 
     /// Fails unless a new member has received a snapshot. This is tested for snapshots from etcd
     /// and from kvd.
-    private static void requireSnapshot(Member kvd, String way) throws IOException {
+    private static void requireSnapshot(ProcessMember kvd, String way) throws IOException {
         Await.until("kvd counts a snapshot: " + way,
                 () -> kvd.metric("etcd_network_snapshot_" + way + "_success") > 0);
     }
 
     /// A follower asks its leader for the remaining time of a lease.
-    private static void requireTimeToLive(Member follower) {
+    private static void requireTimeToLive(ProcessMember follower) {
         long lease = follower.rpc().unary("etcdserverpb.Lease/LeaseGrant",
                 LeaseGrantRequest.newBuilder().setTTL(600).build(),
                 LeaseGrantResponse.getDefaultInstance()).getID();
@@ -119,7 +119,7 @@ class MixedClusterIT {
                 LeaseTimeToLiveResponse.getDefaultInstance()).getGrantedTTL());
     }
 
-    private static void promote(Member first, long id) throws IOException {
+    private static void promote(ProcessMember first, long id) throws IOException {
         Await.until("the learner can be promoted", () -> {
             try {
                 first.rpc().unary("etcdserverpb.Cluster/MemberPromote",
@@ -134,7 +134,7 @@ class MixedClusterIT {
 
     /// Compares the data of a learner with that of another member. Learners reject hash requests
     /// but serve serializable reads.
-    private void stageOfALearner(Member first, Member learner) throws IOException {
+    private void stageOfALearner(ProcessMember first, ProcessMember learner) throws IOException {
         awaitPuts();
         long revision = first.revision();
         Await.until("the learner has revision " + revision,
@@ -143,8 +143,8 @@ class MixedClusterIT {
         assertEquals(everything(first, revision), everything(learner, revision));
     }
 
-    private static List<KeyValue> everything(Member member, long revision) {
-        return member.rpc().range(Rpc.allKeys().setRevision(revision).setSerializable(true))
+    private static List<KeyValue> everything(ProcessMember member, long revision) {
+        return member.rpc().range(RpcClient.allKeys().setRevision(revision).setSerializable(true))
                 .getKvsList();
     }
 
@@ -162,8 +162,8 @@ class MixedClusterIT {
 
     private void writeUntilOver() {
         for (int n = 0; !over; n++) {
-            List<Member> members = cluster.members();
-            Member at = members.get(n % members.size());
+            List<ProcessMember> members = cluster.members();
+            ProcessMember at = members.get(n % members.size());
             Await.pause(REST_MS);
             try {
                 write(at, n);
@@ -174,7 +174,7 @@ class MixedClusterIT {
         }
     }
 
-    private static void write(Member at, int n) {
+    private static void write(ProcessMember at, int n) {
         ByteString key = ByteString.copyFromUtf8("key" + n % 50);
         if (n % 10 == 0) {
             long lease = at.rpc().unary("etcdserverpb.Lease/LeaseGrant",

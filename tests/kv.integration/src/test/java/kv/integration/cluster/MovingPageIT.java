@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,18 +33,18 @@ class MovingPageIT {
 
     private PageCommands page;
     /// The members m1 and m2 only reserve the addresses; the page's commands start the programs.
-    private Member m1;
-    private Member m2;
-    private int keys;
+    private ProcessMember m1;
+    private ProcessMember m2;
+    private int keyCount;
 
     @Test
     void allCommandsWork() throws IOException {
         try (var commands = new PageCommands("docs/moving.md", folder)
                         .with("docs/old-releases.md", "Delete the guard");
-                var cluster = new Cluster(folder)) {
-            m1 = cluster.add(Program.debianEtcd());
+                var cluster = new ProcessCluster(folder)) {
+            m1 = cluster.add(ServerProgram.debianEtcd());
             configure(m1, "new", cluster);
-            m2 = cluster.add(Program.KVD);
+            m2 = cluster.add(ServerProgram.KVD);
             configure(m2, "existing", cluster);
             page = commands.set("ETCDCTL_API", 3).set("ETCDCTL_ENDPOINTS", m1.clientUrl())
                     .replace("/var/lib", folder).replace("http://10.0.0.2:2380", m2.peerUrl());
@@ -57,7 +57,8 @@ class MovingPageIT {
         }
     }
 
-    private void configure(Member member, String state, Cluster cluster) throws IOException {
+    private void configure(ProcessMember member, String state, ProcessCluster cluster)
+            throws IOException {
         Files.writeString(folder.resolve(member.name() + ".yml"), """
                 name: %1$s
                 data-dir: %2$s
@@ -75,7 +76,8 @@ class MovingPageIT {
     }
 
     private void checkBesideEtcd() throws IOException {
-        try (Running etcd = Command.of("etcd", "--config-file", "m1.yml").in(folder).start()) {
+        try (RunningProcess etcd =
+                ExternalCommand.of("etcd", "--config-file", "m1.yml").inDirectory(folder).start()) {
             readAllAndWrite(m1.clientUrl());
             page.run("Check first");
             readAllAndWrite(m1.clientUrl());
@@ -84,7 +86,7 @@ class MovingPageIT {
     }
 
     private void moveInPlace() throws IOException {
-        Running kvd = page.start("In place");
+        RunningProcess kvd = page.start("In place");
         readAllAndWrite(m1.clientUrl());
         page.run("In place");
         kvd.kill();
@@ -121,9 +123,9 @@ class MovingPageIT {
     }
 
     private void awaitKeys(URI server, String consistency) throws IOException {
-        List<String> expected = IntStream.range(0, keys).mapToObj(n -> "key" + n).toList();
+        List<String> expected = IntStream.range(0, keyCount).mapToObj(n -> "key" + n).toList();
         Await.until(server + " has " + expected, () -> {
-            var read = Program.etcdctl(server).run("get", "key", "--prefix", "--keys-only",
+            var read = ServerProgram.etcdctl(server).run("get", "key", "--prefix", "--keys-only",
                     consistency, "--dial-timeout=200ms", "--command-timeout=500ms");
             return read.exitCode() == 0 && expected.equals(
                     read.output().lines().filter(line -> !line.isEmpty()).toList());
@@ -132,7 +134,7 @@ class MovingPageIT {
 
     private void readAllAndWrite(URI server) throws IOException {
         awaitKeys(server, "--consistency=l");
-        var put = Program.etcdctl(server).run("put", "key" + keys++, "value");
+        var put = ServerProgram.etcdctl(server).run("put", "key" + keyCount++, "value");
         assertTrue(put.output().contains("OK"), put.output());
     }
 }

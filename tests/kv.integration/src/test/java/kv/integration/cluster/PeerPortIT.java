@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,11 +41,11 @@ class PeerPortIT {
                         new ConcurrentClients(cluster.all.members(), random.split())) {
             clients.begin();
             clients.awaitAnswers(ANSWERS);
-            for (Member member : cluster.all.members()) {
+            for (ProcessMember member : cluster.all.members()) {
                 long before = residentKb(member);
                 disturb(member, random);
                 clients.awaitAnswers(ANSWERS);
-                assertTrue(member.runs(), member.log());
+                assertTrue(member.isRunning(), member.log());
                 assertTrue(residentKb(member) < before + MOST_MORE_KB,
                         before + " kB became " + residentKb(member));
             }
@@ -55,7 +55,7 @@ class PeerPortIT {
         }
     }
 
-    private static void disturb(Member member, SplittableRandom random)
+    private static void disturb(ProcessMember member, SplittableRandom random)
             throws IOException {
         String cluster = "X-Etcd-Cluster-ID: "
                 + Long.toHexString(member.status().getHeader().getClusterId()) + "\r\n";
@@ -88,7 +88,7 @@ class PeerPortIT {
     }
 
     /// Opens connections and sends requests on them that never end.
-    private static List<Socket> idle(Member member) throws IOException {
+    private static List<Socket> idle(ProcessMember member) throws IOException {
         List<Socket> sockets = new ArrayList<>();
         for (int i = 0; i < IDLE; i++) {
             Socket socket = connect(member);
@@ -106,21 +106,21 @@ class PeerPortIT {
         return bytes;
     }
 
-    private static int post(Member member, String path, String headers, byte[] body)
+    private static int post(ProcessMember member, String path, String headers, byte[] body)
             throws IOException {
         return status(member, "POST " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
                 + "Content-Length: " + body.length + "\r\nConnection: close\r\n\r\n"
                 + new String(body, StandardCharsets.ISO_8859_1));
     }
 
-    private static int get(Member member, String path, String headers)
+    private static int get(ProcessMember member, String path, String headers)
             throws IOException {
         return status(member, "GET " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
                 + "X-Raft-To: " + Long.toHexString(member.id())
                 + "\r\nConnection: close\r\n\r\n");
     }
 
-    private static int status(Member member, String request) throws IOException {
+    private static int status(ProcessMember member, String request) throws IOException {
         try (Socket socket = connect(member)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             String answer = new String(socket.getInputStream().readNBytes(12));
@@ -128,17 +128,17 @@ class PeerPortIT {
         }
     }
 
-    private static void cutOff(Member member, String said) throws IOException {
+    private static void cutOff(ProcessMember member, String said) throws IOException {
         try (Socket socket = connect(member)) {
             socket.getOutputStream().write(said.getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 
-    private static Socket connect(Member member) throws IOException {
-        return new Socket(member.listenUrl().getHost(), member.listenUrl().getPort());
+    private static Socket connect(ProcessMember member) throws IOException {
+        return new Socket(member.peerListenUrl().getHost(), member.peerListenUrl().getPort());
     }
 
-    private static long residentKb(Member member) throws IOException {
+    private static long residentKb(ProcessMember member) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + member.process().pid() + "/status")).stream()
                 .filter(line -> line.startsWith("VmRSS:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))

@@ -16,10 +16,10 @@ import kv.api.pb.etcdserverpb.MemberPromoteResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Rpc;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,27 +42,29 @@ class RestoredClusterIT {
     Path directory;
 
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @Test
     void newMembersKeepTheRestoredKeys() throws IOException {
-        cluster = new Cluster(directory, "--strict-reconfig-check=false", "--max-learners=3");
-        List<Member> restored = cluster.add(2, Program.KVD).members();
+        cluster =
+                new ProcessCluster(directory, "--strict-reconfig-check=false", "--max-learners=3");
+        List<ProcessMember> restored = cluster.add(2, ServerProgram.KVD).members();
         restore();
         long keys = keys(restored.getFirst());
-        List<Member> newcomers = List.of(cluster.add(Program.KVD), cluster.add(Program.KVD),
-                cluster.add(Program.givenEtcd().orElse(Program.KVD)));
+        List<ProcessMember> newcomers =
+                List.of(cluster.add(ServerProgram.KVD), cluster.add(ServerProgram.KVD),
+                        cluster.add(ServerProgram.givenEtcd().orElse(ServerProgram.KVD)));
         grow(newcomers);
-        for (Member old : restored) {
+        for (ProcessMember old : restored) {
             remove(old, newcomers.getFirst());
             cluster.remove(old);
         }
 
-        Member first = newcomers.getFirst();
+        ProcessMember first = newcomers.getFirst();
         first.awaitLeader();
         first.rpc().put("later", "");
         cluster.requireEqualData("without the restored members");
-        for (Member member : newcomers) {
+        for (ProcessMember member : newcomers) {
             assertEquals(keys + 1, keys(member), member.name());
         }
     }
@@ -72,44 +74,44 @@ class RestoredClusterIT {
         try (InputStream content = new GZIPInputStream(Files.newInputStream(SNAPSHOT))) {
             Files.copy(content, snapshot);
         }
-        for (Member member : cluster.members()) {
+        for (ProcessMember member : cluster.members()) {
             member.restore(snapshot, "--skip-hash-check");
         }
         cluster.start();
     }
 
-    private void grow(List<Member> newcomers) throws IOException {
-        Member first = cluster.member(1);
-        for (Member newcomer : newcomers) {
+    private void grow(List<ProcessMember> newcomers) throws IOException {
+        ProcessMember first = cluster.member(1);
+        for (ProcessMember newcomer : newcomers) {
             change("add " + newcomer.name(), "Peer URLs already exists", () ->
                     first.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest
                                     .newBuilder().addPeerURLs(newcomer.peerUrl().toString())
                                     .setIsLearner(true).build(),
                             MemberAddResponse.getDefaultInstance()));
         }
-        for (Member newcomer : newcomers) {
-            newcomer.launch(Cluster.JOINING);
+        for (ProcessMember newcomer : newcomers) {
+            newcomer.launch(ProcessCluster.JOINING_FLAG);
         }
-        for (Member newcomer : newcomers) {
+        for (ProcessMember newcomer : newcomers) {
             newcomer.awaitLeader();
             promote(first, newcomer.id());
         }
     }
 
-    private static void promote(Member first, long id) throws IOException {
+    private static void promote(ProcessMember first, long id) throws IOException {
         change("promote a learner", "can only promote a learner member", () ->
                 first.rpc().unary("etcdserverpb.Cluster/MemberPromote",
                         MemberPromoteRequest.newBuilder().setID(id).build(),
                         MemberPromoteResponse.getDefaultInstance()));
     }
 
-    private static void remove(Member old, Member asked) throws IOException {
+    private static void remove(ProcessMember old, ProcessMember asked) throws IOException {
         long id = old.id();
         change("remove " + old.name(), "member not found", () ->
                 asked.rpc().unary("etcdserverpb.Cluster/MemberRemove",
                         MemberRemoveRequest.newBuilder().setID(id).build(),
                         MemberRemoveResponse.getDefaultInstance()));
-        assertEquals(0, old.process().awaitEnd());
+        assertEquals(0, old.process().awaitExit());
     }
 
     /// Repeats a membership change until it is done. On a busy machine, the response may be lost
@@ -127,7 +129,7 @@ class RestoredClusterIT {
         });
     }
 
-    private static long keys(Member member) {
-        return member.rpc().range(Rpc.allKeys().setCountOnly(true)).getCount();
+    private static long keys(ProcessMember member) {
+        return member.rpc().range(RpcClient.allKeys().setCountOnly(true)).getCount();
     }
 }

@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Rpc;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,14 +38,14 @@ class TakeoverIT {
 
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     private volatile boolean over;
 
     @Test
     void aClusterMovesToKvdAndBack(@TempDir Path directory) throws IOException {
-        cluster = new Cluster(directory).add(3, Program.etcd()).start();
-        List<Member> members = cluster.members();
-        List<Long> ids = members.stream().map(Member::id).toList();
+        cluster = new ProcessCluster(directory).add(3, ServerProgram.etcd()).start();
+        List<ProcessMember> members = cluster.members();
+        List<Long> ids = members.stream().map(ProcessMember::id).toList();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < WRITERS; i++) {
                 int writer = i;
@@ -60,22 +60,22 @@ class TakeoverIT {
                 over = true;
             }
         }
-        assertEquals(ids, members.stream().map(Member::id).toList());
+        assertEquals(ids, members.stream().map(ProcessMember::id).toList());
         Set<String> missing = new TreeSet<>(acknowledged);
         missing.removeAll(keys());
         assertEquals(Set.of(), missing);
     }
 
-    private void moveThereAndBack(List<Member> moving) throws IOException {
+    private void moveThereAndBack(List<ProcessMember> moving) throws IOException {
         startAndCompare("before the move");
-        for (Member member : moving) {
+        for (ProcessMember member : moving) {
             member.stop();
-            member.become(Program.KVD);
+            member.switchProgram(ServerProgram.KVD);
             startAndCompare(member.name() + " is kvd");
         }
-        for (Member member : moving) {
+        for (ProcessMember member : moving) {
             member.stop();
-            member.migrateTo(Program.etcd(), false);
+            member.migrateTo(ServerProgram.etcd(), false);
             startAndCompare(member.name() + " is etcd again");
         }
     }
@@ -101,7 +101,7 @@ class TakeoverIT {
     }
 
     private Set<String> keys() {
-        return cluster.member(1).rpc().range(Rpc.allKeys().setKeysOnly(true)).getKvsList().stream()
-                .map(kv -> kv.getKey().toStringUtf8()).collect(Collectors.toSet());
+        return cluster.member(1).rpc().range(RpcClient.allKeys().setKeysOnly(true)).getKvsList()
+                .stream().map(kv -> kv.getKey().toStringUtf8()).collect(Collectors.toSet());
     }
 }

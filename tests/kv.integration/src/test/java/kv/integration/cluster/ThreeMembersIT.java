@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import kv.integration.wire.Changes;
 import kv.integration.wire.History;
 import kv.integration.wire.RecordingClient;
@@ -37,12 +37,12 @@ class ThreeMembersIT {
     private final History history = new History();
     private final AtomicInteger answers = new AtomicInteger();
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     private volatile boolean over;
 
     @BeforeEach
     void found(@TempDir Path directory) throws IOException {
-        cluster = Cluster.ofThree(directory, "--metrics=extensive").start();
+        cluster = ProcessCluster.ofThree(directory, "--metrics=extensive").start();
     }
 
     @Test
@@ -71,7 +71,7 @@ class ThreeMembersIT {
     }
 
     /// Fails if a metric or label is missing that etcd's published dashboard and alerts refer to.
-    private static void hasTheMetricsOfEtcdsDashboard(Member member) throws IOException {
+    private static void hasTheMetricsOfEtcdsDashboard(ProcessMember member) throws IOException {
         List<String> needed = Files.readAllLines(Path.of(
                 System.getProperty("kvd.root"), "tests/golden/ops/dashboard-metrics.tsv"));
         List<String> metrics = member.metrics().lines().toList();
@@ -87,12 +87,12 @@ class ThreeMembersIT {
         }
     }
 
-    private void refusesToComeBackWithoutItsData(Member member) throws IOException {
+    private void refusesToComeBackWithoutItsData(ProcessMember member) throws IOException {
         member.kill();
-        member.loseData();
+        member.deleteData();
         for (String state : List.of("new", "existing")) {
             member.launch("--initial-cluster-state", state);
-            assertEquals(1, member.process().awaitEnd());
+            assertEquals(1, member.process().awaitExit());
             assertTrue(member.log().contains("has already been bootstrapped"), member.log());
         }
     }
@@ -100,12 +100,12 @@ class ThreeMembersIT {
     private void loseLeaders() throws IOException {
         try {
             awaitAnswers();
-            Member stopped = cluster.leader();
+            ProcessMember stopped = cluster.leader();
             stopped.process().signal("STOP");
             awaitAnotherLeader(stopped);
             awaitAnswers();
             stopped.process().signal("CONT");
-            Member killed = cluster.leader();
+            ProcessMember killed = cluster.leader();
             killed.kill();
             awaitAnotherLeader(killed);
             awaitAnswers();
@@ -137,8 +137,8 @@ class ThreeMembersIT {
     }
 
     /// Waits until all running members follow a leader other than `gone`.
-    private void awaitAnotherLeader(Member gone) throws IOException {
+    private void awaitAnotherLeader(ProcessMember gone) throws IOException {
         Await.until("another member leads", () -> cluster.members().stream()
-                .filter(member -> member != gone).anyMatch(Member::leads));
+                .filter(member -> member != gone).anyMatch(ProcessMember::isLeader));
     }
 }

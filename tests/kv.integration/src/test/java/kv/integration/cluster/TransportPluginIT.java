@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,15 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class TransportPluginIT {
 
-    private final List<Running> servers = new ArrayList<>();
+    private final List<RunningProcess> servers = new ArrayList<>();
 
     @TempDir
     private Path temp;
-    private Image image;
+    private LinkedImage image;
 
     @AfterEach
     void stop() {
-        servers.forEach(Running::kill);
+        servers.forEach(RunningProcess::kill);
     }
 
     @Test
@@ -45,12 +45,12 @@ class TransportPluginIT {
                     + " --initial-cluster=a=registry://a,b=registry://b,c=registry://c")
                     .replace("N", name));
         }
-        for (Running member : servers) {
+        for (RunningProcess member : servers) {
             member.awaitLine("start-up plan");
         }
-        Running proxy = start("grpc-proxy start --listen-addr=registry://proxy"
+        RunningProcess proxy = start("grpc-proxy start --listen-addr=registry://proxy"
                 + " --endpoints=registry://a-client,registry://b-client");
-        Running gateway =
+        RunningProcess gateway =
                 start("gateway start --listen-addr=127.0.0.1:0 --endpoints=registry://c-client");
         proxy.awaitLine("started gRPC proxy");
         String address = gateway.awaitUrl("ready to proxy client requests").getAuthority();
@@ -60,7 +60,7 @@ class TransportPluginIT {
     }
 
     private void install() throws IOException {
-        image = Image.BUILT.copyTo(temp.resolve("image"));
+        image = LinkedImage.BUILT.copyTo(temp.resolve("image"));
         Path source = Path.of(System.getProperty("kvd.root"), "plugins/examples/registry/src/main");
         Path classes = temp.resolve("classes");
         tool("javac", "--system", image.home(), "-d", classes,
@@ -74,7 +74,7 @@ class TransportPluginIT {
                 Stream.of(arguments).map(Object::toString).toArray(String[]::new)));
     }
 
-    private Running start(String arguments) throws IOException {
+    private RunningProcess start(String arguments) throws IOException {
         servers.add(withPlugin(image.kvd(), arguments).start());
         return servers.getLast();
     }
@@ -84,8 +84,8 @@ class TransportPluginIT {
                 "--endpoints", endpoint), arguments).succeed();
     }
 
-    private Command withPlugin(Command program, String arguments) {
-        return program.with(List.of(arguments.split(" "))).in(temp)
-                .set("ETCD_PLUGIN_OPTION", "registry.folder=ports");
+    private ExternalCommand withPlugin(ExternalCommand program, String arguments) {
+        return program.with(List.of(arguments.split(" "))).inDirectory(temp)
+                .withEnv("ETCD_PLUGIN_OPTION", "registry.folder=ports");
     }
 }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Member;
+import kv.harness.PemCertificate;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class ConsoleGuardsIT {
     private static final String SAVE = "{'key':'/app/new','value':'','modified':0}";
 
     @AutoClose
-    private Member server;
+    private ProcessMember server;
     @AutoClose
     private HttpClient http;
     private URI console;
@@ -44,12 +44,12 @@ class ConsoleGuardsIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        var own = Certificate.selfSigned(folder.resolve("member.pem"), "/CN=root");
-        server = Member.kvd(folder.resolve("data")).withTls(own).start(
+        var own = PemCertificate.selfSigned(folder.resolve("member.pem"), "/CN=root");
+        server = ProcessMember.kvd(folder.resolve("data")).withTls(own).start(
                 "--listen-admin-urls", "https://127.0.0.1:0",
                 "--client-cert-auth", "--trusted-ca-file", own.file(),
                 "--bcrypt-cost", "4", "--warning-apply-duration", "1ns");
-        http = HttpClient.newBuilder().sslContext(own.context()).build();
+        http = HttpClient.newBuilder().sslContext(own.sslContext()).build();
         console = server.consoleUrl();
         ConsoleClient guest = with("");
         guest.change("access/roles/add", "{'role':'reader'}");

@@ -16,9 +16,9 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import kv.harness.Certificate;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.PemCertificate;
+import kv.harness.ProcessMember;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +44,7 @@ class ConsoleIT {
     @AutoClose
     private Browser browser;
     @AutoClose
-    private Member server;
+    private ProcessMember server;
     private URI console;
     private ConsoleClient api;
     private Tab tab;
@@ -52,8 +52,9 @@ class ConsoleIT {
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
         browser = new Browser();
-        server = Member.kvd(data).start("--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
-                "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
+        server =
+                ProcessMember.kvd(data).start("--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
+                        "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
         console = server.consoleUrl();
         api = new ConsoleClient(http, console, "");
         tab = browser.tab();
@@ -442,7 +443,7 @@ class ConsoleIT {
     @Test
     void logsInAndReconnectsAfterARestart(@TempDir Path data) throws IOException {
         URI url;
-        try (var first = Member.kvd(data).start(
+        try (var first = ProcessMember.kvd(data).start(
                 "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
             url = first.consoleUrl();
             var guest = new ConsoleClient(http, url, "");
@@ -455,7 +456,8 @@ class ConsoleIT {
             tab.shows("#sentence", "Healthy");
         }
         tab.shows("#advice", "Last update: ");
-        try (var _ = Member.kvd(data).start("--listen-admin-urls", url, "--admin-read-only")) {
+        try (var _ =
+                ProcessMember.kvd(data).start("--listen-admin-urls", url, "--admin-read-only")) {
             logIn("root-password");
             tab.shows("#sentence", "Healthy");
             at("nav [href=leases]").click();
@@ -492,13 +494,13 @@ class ConsoleIT {
 
     @Test
     void showsARealEtcdOverTlsAndSaysWhatItLacks(@TempDir Path folder) throws Exception {
-        var own = Certificate.selfSigned(folder.resolve("console.pem"), "/CN=console");
-        try (var etcd = Member.etcd(folder.resolve("data")).start();
-                var program = Image.BUILT.kvd().start("console", "start",
+        var own = PemCertificate.selfSigned(folder.resolve("console.pem"), "/CN=console");
+        try (var etcd = ProcessMember.etcd(folder.resolve("data")).start();
+                var program = LinkedImage.BUILT.kvd().start("console", "start",
                         "--endpoints", etcd.clientUrl(),
                         "--listen-url", "https://127.0.0.1:0",
                         "--cert-file", own.file(),
-                        "--key-file", own.key())) {
+                        "--key-file", own.keyFile())) {
             URI url = program.awaitUrl("started the console");
             tab.open(url);
             tab.shows("#sentence", "Healthy");

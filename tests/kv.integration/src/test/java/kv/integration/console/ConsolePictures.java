@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import kv.harness.Await;
-import kv.harness.Cluster;
+import kv.harness.ProcessCluster;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
 import org.junit.jupiter.api.Test;
@@ -29,10 +29,10 @@ class ConsolePictures {
 
     private static final Path ROOT = Path.of(System.getProperty("kvd.root")).normalize();
     /// The shortest time span that the console's charts show.
-    private static final long CHARTS_MS = 300_000;
+    private static final long CHART_WINDOW_MS = 300_000;
     private static final long TWO_UPDATES_MS = 5_000;
 
-    private final List<String> withPaths = new ArrayList<>();
+    private final List<String> pagesWithLocalPaths = new ArrayList<>();
     @TempDir
     private Path data;
     private Tab tab;
@@ -41,26 +41,26 @@ class ConsolePictures {
     @Test
     @Timeout(900)
     void takesAllPictures() throws IOException {
-        try (var cluster = Cluster.ofThree(data, "--listen-admin-urls", "http://127.0.0.1:0",
+        try (var cluster = ProcessCluster.ofThree(data, "--listen-admin-urls", "http://127.0.0.1:0",
                         "--auth-token-ttl", "900", "--auto-compaction-retention", "1h",
                         "--backup-url", Files.createDirectory(data.resolve("backup")).toUri())
                         .start();
                 var http = HttpClient.newHttpClient();
-                var _ = new Workload(http, cluster.members());
+                var _ = new PictureWorkload(http, cluster.members());
                 var browser = new Browser()) {
             console = cluster.member(1).consoleUrl();
             tab = browser.tab();
             logIn();
-            long full = System.currentTimeMillis() + CHARTS_MS;
-            takeData();
-            takeOperation();
+            long full = System.currentTimeMillis() + CHART_WINDOW_MS;
+            captureDataPages();
+            captureOperationPages();
             Await.pause(Math.max(0, full - System.currentTimeMillis()));
             open("");
             Await.pause(TWO_UPDATES_MS); // a rate needs two readings
             tab.shows("#sentence", "Healthy");
             save("overview");
         }
-        assertEquals(List.of(), withPaths, "pages that show a path of this machine");
+        assertEquals(List.of(), pagesWithLocalPaths, "pages that show a path of this machine");
     }
 
     /// Logs in at the overview page. From this visit on, the charts record the other members.
@@ -68,14 +68,14 @@ class ConsolePictures {
         tab.page().setViewportSize(1280, 800); // wide enough for the whole navigation
         open("");
         tab.fill("dialog [name=username]", "root");
-        tab.enter("dialog [name=password]", Workload.PASSWORD);
+        tab.enter("dialog [name=password]", PictureWorkload.PASSWORD);
         tab.shows("#user", "root");
         tab.shows("#sentence", "Healthy");
     }
 
-    private void takeData() throws IOException {
-        take("keys", "keys#" + Workload.SETTINGS, "main", "timeoutMs");
-        take("leases", "leases", "#leases", "/shop/instances/");
+    private void captureDataPages() throws IOException {
+        capturePage("keys", "keys#" + PictureWorkload.SETTINGS_KEY, "main", "timeoutMs");
+        capturePage("leases", "leases", "#leases", "/shop/instances/");
         open("watch");
         tab.page().locator("#changes tbody tr").nth(14).waitFor();
         save("watch");
@@ -88,28 +88,29 @@ class ConsolePictures {
         save("transactions");
     }
 
-    private void takeOperation() throws IOException {
+    private void captureOperationPages() throws IOException {
         open("access");
         tab.fill("#tester", "shop");
-        tab.enter("#key", Workload.SETTINGS);
+        tab.enter("#key", PictureWorkload.SETTINGS_KEY);
         tab.shows("#answer", "shop may");
         save("access");
         open("maintenance");
         tab.click("Compare hashes");
         tab.shows("#result", "the same data");
         save("maintenance");
-        take("plugins", "plugins", "#plugins", "rocksdb");
-        take("audit", "audit", "#records", "root");
-        take("clients", "clients", "#traffic", "127.0.0.1");
-        take("members", "members", "#members", "leader");
-        take("advice", "advice", "#summary", "rules");
+        capturePage("plugins", "plugins", "#plugins", "rocksdb");
+        capturePage("audit", "audit", "#records", "root");
+        capturePage("clients", "clients", "#traffic", "127.0.0.1");
+        capturePage("members", "members", "#members", "leader");
+        capturePage("advice", "advice", "#summary", "rules");
     }
 
     private void open(String page) {
         tab.open(console.resolve("/" + page));
     }
 
-    private void take(String name, String page, String selector, String text) throws IOException {
+    private void capturePage(String name, String page, String selector, String text)
+            throws IOException {
         open(page);
         tab.shows(selector, text);
         save(name);
@@ -122,7 +123,7 @@ class ConsolePictures {
         page.evaluate("document.activeElement.blur(); scrollTo(0, 0)");
         String text = page.innerText("body");
         if (text.contains(data.toString()) || text.contains(ROOT.toString())) {
-            withPaths.add(name);
+            pagesWithLocalPaths.add(name);
         }
         var format = new JsonObject();
         format.addProperty("format", "webp");

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class AlertRulesIT {
 
     @Test
     void passTheirCases() throws IOException {
-        Command.of(ExternalProgram.require("promtool", "prometheus"))
+        ExternalCommand.of(ExternalProgram.require("promtool", "prometheus"))
                 .succeed("test", "rules", CASES);
     }
 
@@ -50,7 +50,7 @@ class AlertRulesIT {
         rules().forEach(rule -> METRIC.matcher(rule.text("expr")).results()
                 .map(MatchResult::group).forEach(used::add));
         assertFalse(used.isEmpty());
-        try (var server = Member.kvd(directory).start("--peer-auto-tls",
+        try (var server = ProcessMember.kvd(directory).start("--peer-auto-tls",
                 "--listen-peer-urls", "https://127.0.0.1:0", "--verify-files-interval=1h",
                 "--backup-url=" + backups.toUri())) {
             server.metrics().lines().forEach(sample -> used.remove(sample.split("[ {]")[0]));
@@ -58,11 +58,11 @@ class AlertRulesIT {
         assertEquals(Set.of(), used);
     }
 
-    private static List<Manifest> rules() throws IOException {
+    private static List<ManifestPart> rules() throws IOException {
         return read(RULES).list("groups").getFirst().list("rules");
     }
 
-    private static Manifest read(Path file) throws IOException {
-        return Manifest.parse(Files.readString(file)).getFirst();
+    private static ManifestPart read(Path file) throws IOException {
+        return ManifestPart.parse(Files.readString(file)).getFirst();
     }
 }

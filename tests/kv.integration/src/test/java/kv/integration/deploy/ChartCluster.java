@@ -30,15 +30,15 @@ import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Certificate.Algorithm;
-import kv.harness.Command;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Outcome;
-import kv.harness.Rpc;
-import kv.harness.Running;
+import kv.harness.PemCertificate;
+import kv.harness.PemCertificate.Algorithm;
+import kv.harness.RpcClient;
+import kv.harness.RunningProcess;
 
-/// A Kubernetes cluster for tests of the Helm chart: a [ControlPlane], a [Kubelet], the secrets
+/// A Kubernetes cluster for tests of the Helm chart: a [ControlPlane], a [FakeKubelet], the secrets
 /// `client`, `peer` and `admin`, and a writer behind the service. Tests act through helm and
 /// kubectl. Used by one thread.
 final class ChartCluster implements AutoCloseable {
@@ -49,51 +49,53 @@ final class ChartCluster implements AutoCloseable {
     static final String INSTALL = "helm install kvd jlink/deploy/chart --set " + VALUES + ",";
     static final String UPGRADE = "helm upgrade kvd jlink/deploy/chart --reuse-values --set ";
     static final String PASSWORD = "secret";
-    private static final String MEMBERS = "DNS:*.kvd-peers.default.svc.cluster.local,"
+    private static final String MEMBER_DNS_NAMES = "DNS:*.kvd-peers.default.svc.cluster.local,"
             + "DNS:*.kvd-replica-peers.default.svc.cluster.local";
     private static final int WRITES_PER_STEP = 20;
 
-    private final Node node;
+    private final ContainerHost node;
     private final ControlPlane api;
     private final SteadyWriter writer;
-    private final Kubelet kubelet;
+    private final FakeKubelet kubelet;
 
     ChartCluster(Path directory) throws IOException, GeneralSecurityException {
-        node = new Node(directory);
+        node = new ContainerHost(directory);
         api = new ControlPlane(directory);
-        var clients = Certificate.authority(directory.resolve("client/ca.crt"), Algorithm.EC);
-        var peers = Certificate.authority(directory.resolve("peer/ca.crt"), Algorithm.EC);
-        issue("client", clients, "tls", "DNS:kvd.default.svc," + MEMBERS);
-        issue("admin", clients, "admin", "DNS:admin");
-        issue("peer", peers, "tls", MEMBERS);
+        var clients = PemCertificate.authority(directory.resolve("client/ca.crt"), Algorithm.EC);
+        var peers = PemCertificate.authority(directory.resolve("peer/ca.crt"), Algorithm.EC);
+        issueTlsSecret("client", clients, "tls", "DNS:kvd.default.svc," + MEMBER_DNS_NAMES);
+        issueTlsSecret("admin", clients, "admin", "DNS:admin");
+        issueTlsSecret("peer", peers, "tls", MEMBER_DNS_NAMES);
         writer = new SteadyWriter(directory.resolve("client"));
-        kubelet = new Kubelet(api, node, directory.resolve("volumes"), writer);
+        kubelet = new FakeKubelet(api, node, directory.resolve("volumes"), writer);
     }
 
     /// Requires the Kubernetes programs. Call this before the test moves to its isolated network,
     /// where the test can no longer be skipped.
     static void requirePrograms() {
-        for (String name : List.of("helm", "kubectl", "kube-apiserver", ControlPlane.MANAGER)) {
+        for (String name
+                : List.of("helm", "kubectl", "kube-apiserver", ControlPlane.CONTROLLER_MANAGER)) {
             ExternalProgram.require(name, "Kubernetes and Helm, which Debian lacks: conda-forge");
         }
     }
 
-    private void issue(String secret, Certificate authority, String user, String hosts)
+    private void issueTlsSecret(String secret, PemCertificate authority, String user, String hosts)
             throws IOException {
-        Certificate own = authority.issue(user + ".crt", "/CN=" + user, hosts);
+        PemCertificate own = authority.issue(user + ".crt", "/CN=" + user, hosts);
         createSecret(secret, Map.of("ca.crt", Files.readString(authority.file()),
-                "tls.crt", Files.readString(own.file()), "tls.key", Files.readString(own.key())));
+                "tls.crt", Files.readString(own.file()), "tls.key",
+                Files.readString(own.keyFile())));
     }
 
     void createSecret(String name, Map<String, String> data) {
         api.send("POST", "secrets", Map.of("metadata", Map.of("name", name), "stringData", data));
     }
 
-    Node node() {
+    ContainerHost node() {
         return node;
     }
 
-    Kubelet kubelet() {
+    FakeKubelet kubelet() {
         return kubelet;
     }
 
@@ -101,29 +103,29 @@ final class ChartCluster implements AutoCloseable {
         return writer;
     }
 
-    Pod pod(int ordinal) {
+    ScheduledPod pod(int ordinal) {
         return kubelet.pod("kvd-" + ordinal);
     }
 
     /// The client of a voter that is ready.
-    Rpc client(int ordinal) {
+    RpcClient client(int ordinal) {
         return writer.client(pod(ordinal).container());
     }
 
-    Command shell(String line) {
+    ExternalCommand shell(String line) {
         return api.shell(line);
     }
 
     String succeed(String line) throws IOException {
-        Outcome end = shell(line).run();
-        assertEquals(0, end.exitCode(), () -> line + "\n" + end.output() + kubelet.describe());
+        CommandResult end = shell(line).run();
+        assertEquals(0, end.exitCode(), () -> line + "\n" + end.output() + kubelet.logTails());
         return end.output();
     }
 
     void requireRefusal(String line, String reason) throws IOException {
-        Outcome end = shell(line).run();
+        CommandResult end = shell(line).run();
         assertNotEquals(0, end.exitCode(), line);
-        assertTrue(end.output().contains(reason), () -> end.output() + kubelet.describe());
+        assertTrue(end.output().contains(reason), () -> end.output() + kubelet.logTails());
     }
 
     /// Requires that a command fails, and that the hook Job `kvd-shrink` logs the reason.
@@ -133,23 +135,23 @@ final class ChartCluster implements AutoCloseable {
 
     /// Fails the Job `kvd-founded`, which waits for the members, instead of awaiting its long
     /// timeout.
-    void failFounding(Running helm) throws IOException {
+    void failFounding(RunningProcess helm) throws IOException {
         await("the Job runs", () -> shell("kubectl get job/kvd-founded"
                 + " --output jsonpath={.status.active}").run().out().equals("1"));
         succeed("kubectl patch job/kvd-founded"
                 + " --patch '{\"spec\": {\"activeDeadlineSeconds\": 1}}'");
-        assertNotEquals(0, helm.awaitEnd(), helm::log);
+        assertNotEquals(0, helm.awaitExit(), helm::log);
     }
 
     /// Deletes a pod, and keeps its replacement unscheduled until the test lets the kubelet run it.
     void takeDown(String name) throws IOException {
-        kubelet.hold(name);
+        kubelet.holdScheduling(name);
         succeed("kubectl delete pod " + name);
     }
 
     /// Runs a command under writes, and waits for the members. Prints how long that took, and the
     /// longest time without an acknowledged write.
-    void step(String name, String line, int voters, int replicas) throws IOException {
+    void runUnderWrites(String name, String line, int voters, int replicas) throws IOException {
         long from = System.nanoTime();
         succeed(line);
         awaitMembers(voters, replicas);
@@ -160,21 +162,21 @@ final class ChartCluster implements AutoCloseable {
     }
 
     private void awaitWrites() throws IOException {
-        int enough = writer.acknowledged().size() + WRITES_PER_STEP;
-        await("writes are acknowledged", () -> writer.acknowledged().size() >= enough);
+        int enough = writer.acknowledgedKeys().size() + WRITES_PER_STEP;
+        await("writes are acknowledged", () -> writer.acknowledgedKeys().size() >= enough);
     }
 
     /// Waits until all pods are up to date and ready, and requires that they are the only members.
     void awaitMembers(int voters, int replicas) throws IOException {
         await("the pods are ready", () ->
-                api.get("statefulsets").list("items").stream().allMatch(ChartCluster::settled)
-                && kubelet.ready().size() == voters + replicas);
+                api.get("statefulsets").list("items").stream().allMatch(ChartCluster::isRolledOut)
+                && kubelet.readyPods().size() == voters + replicas);
         List<Member> members = members();
         assertEquals(voters + replicas, members.size(), members::toString);
         assertEquals(replicas, members.stream().filter(Member::getIsLearner).count());
     }
 
-    private static boolean settled(Manifest set) {
+    private static boolean isRolledOut(ManifestPart set) {
         return set.number("metadata.generation") == set.number("status.observedGeneration")
                 && Stream.of("status.replicas", "status.readyReplicas", "status.updatedReplicas")
                         .allMatch(count -> set.number(count) == set.number("spec.replicas"));
@@ -183,19 +185,19 @@ final class ChartCluster implements AutoCloseable {
     /// Waits until the present pod of a voter has logged a text.
     void awaitLine(int ordinal, String text) throws IOException {
         await("kvd-" + ordinal + " logs " + text, () -> {
-            Pod pod = pod(ordinal);
-            return pod != null && !pod.deleted() && pod.log().contains(text);
+            ScheduledPod pod = pod(ordinal);
+            return pod != null && !pod.isDeleted() && pod.log().contains(text);
         });
     }
 
-    void await(String what, Await.Question condition) throws IOException {
+    void await(String what, Await.PolledCondition condition) throws IOException {
         try {
             Await.until(what, () -> {
-                Await.pause(Kubelet.POLL_MS);
-                return condition.ask();
+                Await.pause(FakeKubelet.POLL_MS);
+                return condition.isMet();
             });
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + kubelet.describe(), e);
+            throw new IOException(e.getMessage() + kubelet.logTails(), e);
         }
     }
 
@@ -209,20 +211,20 @@ final class ChartCluster implements AutoCloseable {
     /// Ends the writes, and requires the acknowledged ones at each member that is ready.
     void requireAllWrites() {
         writer.stop();
-        assertFalse(kubelet.ready().isEmpty());
-        for (Pod pod : kubelet.ready()) {
-            Set<String> lost = new HashSet<>(writer.acknowledged());
+        assertFalse(kubelet.readyPods().isEmpty());
+        for (ScheduledPod pod : kubelet.readyPods()) {
+            Set<String> lost = new HashSet<>(writer.acknowledgedKeys());
             lost.removeAll(writer.keys(pod.container()));
             assertEquals(Set.of(), lost, pod.container().host());
         }
         System.out.printf("%d of %d writes acknowledged, none lost%n",
-                writer.acknowledged().size(), writer.sent());
+                writer.acknowledgedKeys().size(), writer.sentCount());
     }
 
     /// Turns authentication on, and starts the writer.
     void startWritesAsUser() throws IOException {
         node.exec(pod(0).container(), "kvsh --command-timeout=1m user add admin:" + PASSWORD)
-                .succeeded();
+                .requireSuccess();
         enableUsers(client(0));
         writer.start();
         awaitWrites();
@@ -230,25 +232,25 @@ final class ChartCluster implements AutoCloseable {
 
     /// The client is the user `tls` by its certificate, and may only use the writer's keys. The
     /// user `admin`, which must exist, gets the role `root`.
-    private static void enableUsers(Rpc client) {
+    private static void enableUsers(RpcClient client) {
         for (String name : List.of("root", "tls")) {
-            change(client, "UserAdd", AuthUserAddRequest.newBuilder().setName(name)
+            callAuth(client, "UserAdd", AuthUserAddRequest.newBuilder().setName(name)
                     .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
-            change(client, "RoleAdd", AuthRoleAddRequest.newBuilder().setName(name));
-            change(client, "UserGrantRole",
+            callAuth(client, "RoleAdd", AuthRoleAddRequest.newBuilder().setName(name));
+            callAuth(client, "UserGrantRole",
                     AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
         }
-        change(client, "UserGrantRole",
+        callAuth(client, "UserGrantRole",
                 AuthUserGrantRoleRequest.newBuilder().setUser("admin").setRole("root"));
-        change(client, "RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder()
+        callAuth(client, "RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder()
                 .setName("tls").setPerm(Permission.newBuilder()
                         .setPermType(Permission.Type.READWRITE)
                         .setKey(ByteString.copyFromUtf8("key/"))
                         .setRangeEnd(ByteString.copyFromUtf8("key0"))));
-        change(client, "AuthEnable", AuthEnableRequest.newBuilder());
+        callAuth(client, "AuthEnable", AuthEnableRequest.newBuilder());
     }
 
-    private static void change(Rpc client, String method, Message.Builder request) {
+    private static void callAuth(RpcClient client, String method, Message.Builder request) {
         client.unary("etcdserverpb.Auth/" + method, request.build(), Empty.getDefaultInstance());
     }
 
@@ -259,7 +261,7 @@ final class ChartCluster implements AutoCloseable {
     }
 
     /// The group of the first match, which must exist.
-    static String find(String pattern, String text) {
+    static String firstGroup(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().findFirst()
                 .orElseThrow(() -> new AssertionError("no " + pattern + " in\n" + text)).group(1);
     }

@@ -2,7 +2,7 @@ package kv.integration.deploy;
 
 import static kv.integration.deploy.ChartCluster.INSTALL;
 import static kv.integration.deploy.ChartCluster.UPGRADE;
-import static kv.integration.deploy.ChartCluster.find;
+import static kv.integration.deploy.ChartCluster.firstGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Command;
-import kv.harness.Running;
-import kv.integration.program.OwnNetwork;
+import kv.harness.ExternalCommand;
+import kv.harness.RunningProcess;
+import kv.integration.program.IsolatedNetwork;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +38,7 @@ class ChartFoundingIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void foundsOnlyOnce(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory)) {
             cluster = started;
@@ -50,7 +50,7 @@ class ChartFoundingIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void foundsOnlyOnceWithKubectl(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory)) {
             cluster = started;
@@ -59,14 +59,14 @@ class ChartFoundingIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void aParentFoundsWhenItEnablesTheChartAndKeepsItsName(@TempDir Path directory)
             throws Exception {
         Path parent = Files.createDirectories(directory.resolve("shop/charts")).getParent();
         Files.writeString(parent.resolve("Chart.yaml"), """
                 {apiVersion: v2, name: shop, version: 1.0.0,
                  dependencies: [{name: kvd, version: 1.x, condition: kvd.enabled}]}""");
-        Command.of("cp", "-r", Release.CHART, parent.resolve("charts/kvd")).succeed();
+        ExternalCommand.of("cp", "-r", RenderedChart.CHART, parent.resolve("charts/kvd")).succeed();
         String release = " shop " + parent + " --set "
                 + ("kvd." + ChartCluster.VALUES + ",members=1,fullnameOverride=kvd,")
                         .replace(",", ",kvd.");
@@ -96,17 +96,18 @@ class ChartFoundingIT {
         failAfterPodsStart(UPGRADE + "image=kvd");
         cluster.requireRefusal(UPGRADE + "members=1", "finish it with members=3");
         String mend = UPGRADE + "'extraArgs={--log-level=info}'";
-        try (Running helm = cluster.shell("exec " + mend).start()) {
+        try (RunningProcess helm = cluster.shell("exec " + mend).start()) {
             cluster.awaitLine(2, "serving peer traffic");
-            cluster.succeed(find("(kubectl delete pod .*)",
+            cluster.succeed(firstGroup("(kubectl delete pod .*)",
                     cluster.succeed("kubectl logs job/kvd-shrink")));
-            assertEquals(0, helm.awaitEnd(), helm::log);
+            assertEquals(0, helm.awaitExit(), helm::log);
         }
         cluster.awaitMembers(3, 0);
     }
 
     private void failAfterPodsStart(String command) throws IOException {
-        try (Running helm = cluster.shell("exec " + command + ",'extraArgs={--wrong}'").start()) {
+        try (RunningProcess helm =
+                cluster.shell("exec " + command + ",'extraArgs={--wrong}'").start()) {
             cluster.awaitLine(0, "-wrong");
             cluster.failFounding(helm);
         }

@@ -1,6 +1,6 @@
 package kv.integration.deploy;
 
-import static kv.integration.deploy.ChartCluster.find;
+import static kv.integration.deploy.ChartCluster.firstGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import kv.harness.Command;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Outcome;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,8 +35,8 @@ class ChartIT {
 
     @Test
     void passesLint() throws IOException {
-        Release.helm("lint", "image=kvd").succeeded();
-        Release.helm("lint", ChartCluster.VALUES).succeeded();
+        RenderedChart.helm("lint", "image=kvd").requireSuccess();
+        RenderedChart.helm("lint", ChartCluster.VALUES).requireSuccess();
     }
 
     @ParameterizedTest
@@ -53,7 +53,7 @@ class ChartIT {
             backup.url=s3://b,backup.restore=now | backup.restore.*not match pattern
             """)
     void refusesWrongValues(String wrong, String reason) throws IOException {
-        Outcome refusal = Release.helm("template", "image=kvd," + wrong);
+        CommandResult refusal = RenderedChart.helm("template", "image=kvd," + wrong);
 
         assertNotEquals(0, refusal.exitCode());
         assertTrue(Pattern.compile(reason).matcher(refusal.output()).find(), refusal.output());
@@ -61,7 +61,7 @@ class ChartIT {
 
     @Test
     void selectsItsOwnPods() throws IOException {
-        Release release = Release.render("image=kvd");
+        RenderedChart release = RenderedChart.render("image=kvd");
         var labels = release.statefulSet().map("spec.template.metadata.labels");
         var selector = release.statefulSet().map("spec.selector.matchLabels");
         assertTrue(labels.entrySet().containsAll(selector.entrySet()));
@@ -78,8 +78,8 @@ class ChartIT {
 
     @Test
     void replicasAreNotAmongTheVoters() throws IOException {
-        Release release = Release.render("image=kvd,replicas=2");
-        Manifest replicas = release.object("StatefulSet", "kvd-replica");
+        RenderedChart release = RenderedChart.render("image=kvd,replicas=2");
+        ManifestPart replicas = release.object("StatefulSet", "kvd-replica");
         var labels = replicas.map("spec.template.metadata.labels").entrySet();
         assertFalse(labels.containsAll(
                 release.statefulSet().map("spec.selector.matchLabels").entrySet()));
@@ -89,9 +89,9 @@ class ChartIT {
 
     @Test
     void keepsWhatCannotChangeInTheReleasedStatefulSet() throws IOException {
-        Manifest present = Release.render("image=kvd").statefulSet();
-        for (Path chart : Release.RELEASED_CHARTS) {
-            Manifest released = Release.render(chart, "image=kvd").statefulSet();
+        ManifestPart present = RenderedChart.render("image=kvd").statefulSet();
+        for (Path chart : RenderedChart.RELEASED_CHARTS) {
+            ManifestPart released = RenderedChart.render(chart, "image=kvd").statefulSet();
             for (String part : List.of("selector", "serviceName", "podManagementPolicy")) {
                 assertEquals(released.at("spec." + part), present.at("spec." + part));
             }
@@ -103,7 +103,7 @@ class ChartIT {
         assertEquals("PersistentVolumeClaim", claim(present).text("kind"));
     }
 
-    private static Manifest claim(Manifest statefulSet) {
+    private static ManifestPart claim(ManifestPart statefulSet) {
         return statefulSet.list("spec.volumeClaimTemplates").getFirst();
     }
 
@@ -113,11 +113,11 @@ class ChartIT {
                 {apiVersion: v2, name: shop, version: 1.0.0, dependencies: [
                   {name: kvd, version: "1.x", alias: one, condition: one.enabled},
                   {name: kvd, version: "1.x", alias: two, condition: two.enabled}]}""");
-        Command.of("cp", "-rT", Release.CHART,
+        ExternalCommand.of("cp", "-rT", RenderedChart.CHART,
                 Files.createDirectory(parent.resolve("charts")).resolve("kvd")).succeed();
         String values = "global.team=a,one.image=kvd,one.fullnameOverride=store,one.enabled=true,"
                 + "two.image=kvd,two.nameOverride=locks,two.replicas=1,two.enabled=";
-        Release both = Release.render(parent, values + true);
+        RenderedChart both = RenderedChart.render(parent, values + true);
         List<String> names = both.objects().stream()
                 .map(object -> object.text("kind") + "/" + object.text("metadata.name")).toList();
 
@@ -126,7 +126,8 @@ class ChartIT {
         assertFalse(both.objects().toString().contains("kvd-peers"));
         assertNotEquals(both.object("Service", "store").map("spec.selector"),
                 both.object("Service", "kvd-locks").map("spec.selector"));
-        assertFalse(Release.render(parent, values + false).objects().toString().contains("locks"));
+        assertFalse(RenderedChart.render(parent, values + false).objects().toString()
+                .contains("locks"));
     }
 
     /// Argo CD compares no hooks, kustomize refuses two objects with one name, and kubectl would
@@ -139,7 +140,8 @@ class ChartIT {
             backup.url=s3://b,backup.restore=--to-index 5 | false | 1
             """)
     void permitsInAnOrdinaryObject(String values, boolean upgrade, int permit) throws IOException {
-        Release release = Release.render("image=kvd," + values, "--is-upgrade=" + upgrade);
+        RenderedChart release =
+                RenderedChart.render("image=kvd," + values, "--is-upgrade=" + upgrade);
         List<String> names = release.objects().stream()
                 .map(object -> object.text("kind") + "/" + object.text("metadata.name")).toList();
 
@@ -154,9 +156,10 @@ class ChartIT {
 
     @Test
     void passesTheBackupWithItsSecrets() throws IOException {
-        String set = Release.render("image=kvd,backup.url=s3://b/c?region=r,backup.keySecret=k,"
-                + "backup.credentialsSecret=aws,backup.claimName=nfs,serviceAccountName=me")
-                .statefulSet().toString();
+        String set =
+                RenderedChart.render("image=kvd,backup.url=s3://b/c?region=r,backup.keySecret=k,"
+                        + "backup.credentialsSecret=aws,backup.claimName=nfs,serviceAccountName=me")
+                        .statefulSet().toString();
         for (String part : List.of("--backup-url=s3://b/c?region=r", "secretRef={name=aws}",
                 "--backup-key-file=/etc/kvd/backup/key", "mountPath=/etc/kvd/backup",
                 "secretName=k", "claimName=nfs", "serviceAccountName=me")) {
@@ -170,7 +173,7 @@ class ChartIT {
                 + "backup.url=s3://b,backup.restore=--to-index ";
         Set<String> tokens = new HashSet<>();
         for (String index : List.of("5", "6")) {
-            Release release = Release.render(values + index);
+            RenderedChart release = RenderedChart.render(values + index);
             String token =
                     release.object("ConfigMap", "kvd").text("data.ETCD_INITIAL_CLUSTER_TOKEN");
             assertTrue(tokens.add(token));
@@ -183,26 +186,28 @@ class ChartIT {
     @Test
     void mountsTheTokenOfTheAccountOnlyIfAsked() throws IOException {
         String mounts = "automountServiceAccountToken=true";
-        assertFalse(Release.render("image=kvd").statefulSet().toString().contains(mounts));
-        assertTrue(Release.render("image=kvd," + mounts).statefulSet().toString().contains(mounts));
+        assertFalse(RenderedChart.render("image=kvd").statefulSet().toString().contains(mounts));
+        assertTrue(RenderedChart.render("image=kvd," + mounts).statefulSet().toString()
+                .contains(mounts));
     }
 
     @Test
     void aChangeOfTheSizesOrTheStateRestartsNoPod() throws IOException {
         String values = "image=kvd,backup.url=s3://b,backup.restore=--to-index 5";
-        assertEquals(Release.render(values).statefulSet().at("spec.template"),
-                Release.render(values + ",members=5,replicas=2,clusterState=existing")
+        assertEquals(RenderedChart.render(values).statefulSet().at("spec.template"),
+                RenderedChart.render(values + ",members=5,replicas=2,clusterState=existing")
                         .statefulSet().at("spec.template"));
     }
 
     @Test
     void leavesChoicesToThePlatform() throws IOException {
-        Release release = Release.render("image=kvd,podSecurityContext.runAsUser=null,"
+        RenderedChart release = RenderedChart.render("image=kvd,podSecurityContext.runAsUser=null,"
                 + "podSecurityContext.runAsGroup=null,podSecurityContext.fsGroup=null,"
                 + "securityContext=null,priorityClassName=high,podLabels.team=a,extraEnv[0].name=A,"
                 + "topologySpreadConstraints[0].topologyKey=zone,podMonitor.enabled=true");
-        for (Manifest owner : List.of(release.statefulSet(), release.object("Job", "kvd-shrink"))) {
-            Manifest pod = owner.at("spec.template");
+        for (ManifestPart owner
+                : List.of(release.statefulSet(), release.object("Job", "kvd-shrink"))) {
+            ManifestPart pod = owner.at("spec.template");
             assertEquals(Set.of("runAsNonRoot", "fsGroupChangePolicy", "seccompProfile"),
                     pod.map("spec.securityContext").keySet());
             assertEquals(Map.of(), pod.list("spec.containers").getFirst().map("securityContext"));
@@ -221,26 +226,26 @@ class ChartIT {
     /// `--reuse-values` replaces the chart's defaults with those of the installed chart.
     @Test
     void rendersTheSamePodsWithTheValuesOfReleasedCharts(@TempDir Path copy) throws IOException {
-        Command.of("cp", "-rT", Release.CHART, copy).succeed();
-        Manifest present = Release.render("image=kvd").statefulSet();
-        for (Path chart : Release.RELEASED_CHARTS) {
-            Command.of("cp", chart.resolve("values.yaml"), copy).succeed();
-            assertEquals(present, Release.render(copy, "image=kvd").statefulSet());
+        ExternalCommand.of("cp", "-rT", RenderedChart.CHART, copy).succeed();
+        ManifestPart present = RenderedChart.render("image=kvd").statefulSet();
+        for (Path chart : RenderedChart.RELEASED_CHARTS) {
+            ExternalCommand.of("cp", chart.resolve("values.yaml"), copy).succeed();
+            assertEquals(present, RenderedChart.render(copy, "image=kvd").statefulSet());
         }
     }
 
     @Test
     void theManualsPluginIsThereBeforeTheRestore(@TempDir Path directory) throws IOException {
         Path values = Files.writeString(directory.resolve("values.yaml"),
-                find("(?s)## Add a storage plugin.*?```yaml(.*?)```", Files.readString(
+                firstGroup("(?s)## Add a storage plugin.*?```yaml(.*?)```", Files.readString(
                         ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md"))));
-        Release release = Release.render(
+        RenderedChart release = RenderedChart.render(
                 "image=kvd,backup.url=s3://b,backup.restore=--to-index 5", "--values=" + values);
 
         assertEquals("plugins", release.initContainers().getFirst().text("name"));
         assertTrue(release.statefulSet().named("spec.template.spec.volumes", "plugins")
                 .has("emptyDir"));
-        for (Manifest user : List.of(release.initContainers().getLast(), release.container())) {
+        for (ManifestPart user : List.of(release.initContainers().getLast(), release.container())) {
             assertTrue(user.texts("args").contains(
                     "--plugin-dir=" + user.named("volumeMounts", "plugins").text("mountPath")));
         }

@@ -2,7 +2,7 @@ package kv.integration.deploy;
 
 import static kv.integration.deploy.ChartCluster.INSTALL;
 import static kv.integration.deploy.ChartCluster.UPGRADE;
-import static kv.integration.deploy.ChartCluster.find;
+import static kv.integration.deploy.ChartCluster.firstGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import kv.api.pb.etcdserverpb.Member;
 import kv.harness.Await;
-import kv.integration.program.OwnNetwork;
+import kv.integration.program.IsolatedNetwork;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,23 +41,24 @@ class ChartLifeIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void changesItsMembers(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory)) {
             install(started);
-            cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
-            cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
-            cluster.step("5 to 3", UPGRADE + "members=3", 3, 0);
-            cluster.step("a rollback to 5", "helm rollback kvd 2", 5, 0);
+            cluster.runUnderWrites("a lost volume",
+                    "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
+            cluster.runUnderWrites("3 to 5", UPGRADE + "members=5", 5, 0);
+            cluster.runUnderWrites("5 to 3", UPGRADE + "members=3", 3, 0);
+            cluster.runUnderWrites("a rollback to 5", "helm rollback kvd 2", 5, 0);
             shrinkWhileVotersAreDown();
-            cluster.step("a replica", UPGRADE + "replicas=1", 3, 1);
-            cluster.step("no replica", UPGRADE + "replicas=0", 3, 0);
+            cluster.runUnderWrites("a replica", UPGRADE + "replicas=1", 3, 1);
+            cluster.runUnderWrites("no replica", UPGRADE + "replicas=0", 3, 0);
             cluster.requireAllWrites();
         }
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void keepsAndRecoversItsQuorum(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory)) {
             install(started);
@@ -69,12 +70,13 @@ class ChartLifeIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void neverCutsItsMembersOff(@TempDir Path directory) throws Exception {
         try (var started = new ChartCluster(directory);
                 var page = new PageCommands("docs/kubernetes.md", directory)) {
             cluster = started;
-            cluster.succeed(INSTALL + "tls.peerSecret=,'extraArgs={" + find("(--listen-admin.*?)]",
+            cluster.succeed(
+                    INSTALL + "tls.peerSecret=,'extraArgs={" + firstGroup("(--listen-admin.*?)]",
                     Files.readString(ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md")))
                     + "}'");
             cluster.awaitMembers(3, 0);
@@ -83,48 +85,49 @@ class ChartLifeIT {
             refuseOtherPeerUrlsAndNames();
             mendAnUpgradeWithoutHooks();
             addPeerTls(page.replace("$NAMESPACE", "default"));
-            Pod running = cluster.pod(2);
+            ScheduledPod running = cluster.pod(2);
             page.take(VOLUMES); // the claims are bound to no volume that could grow
-            cluster.step("larger claims", page.take(VOLUMES) + "\n" + page.take(VOLUMES), 3, 0);
-            assertFalse(running.deleted());
+            cluster.runUnderWrites("larger claims",
+                    page.take(VOLUMES) + "\n" + page.take(VOLUMES), 3, 0);
+            assertFalse(running.isDeleted());
             cluster.requireAllWrites();
         }
     }
 
     private void refuseOtherPeerUrlsAndNames() throws IOException {
-        Pod last = cluster.pod(2);
+        ScheduledPod last = cluster.pod(2);
         for (String values : List.of("tls.peerSecret=peer", "clusterDomain=other.local",
                 "'extraArgs={--listen-peer-urls,http://0.0.0.0:2390}'",
                 "'extraArgs={--listen-peer-urls=http://127.0.0.1:2380}'")) {
             cluster.requireRefusalByJob(UPGRADE + values, "refused: the peers use http://kvd-");
         }
         cluster.requireRefusal(UPGRADE + "nameOverride=new --no-hooks", "set fullnameOverride=kvd");
-        assertFalse(last.deleted());
+        assertFalse(last.isDeleted());
     }
 
     /// The upgraded pod still sees a quorum although no peer can connect to it. The pod must
     /// nevertheless stop the rollout.
     private void mendAnUpgradeWithoutHooks() throws IOException {
-        Pod next = cluster.pod(1);
+        ScheduledPod next = cluster.pod(1);
         cluster.succeed(UPGRADE + "tls.peerSecret=peer --no-hooks");
         cluster.awaitLine(2, "[+]linearizable_read ok\\n[+]non_learner ok\\n[-]peer_port failed");
-        cluster.step("the rollback", "helm rollback kvd 1", 3, 0);
-        assertFalse(next.deleted());
+        cluster.runUnderWrites("the rollback", "helm rollback kvd 1", 3, 0);
+        assertFalse(next.isDeleted());
     }
 
     private void addPeerTls(PageCommands page) throws IOException {
-        cluster.step("both schemes", page.take(PEER_TLS), 3, 0);
+        cluster.runUnderWrites("both schemes", page.take(PEER_TLS), 3, 0);
         String updates = page.take(PEER_TLS).replace("kubectl exec kvd-0 --", "echo");
         String last = page.take(PEER_TLS);
         cluster.requireRefusalByJob(last, "refused: the peers use http://kvd-");
         for (String update : cluster.succeed(updates).lines().toList()) {
-            cluster.node().exec(cluster.pod(0).container(), update).succeeded();
+            cluster.node().exec(cluster.pod(0).container(), update).requireSuccess();
         }
-        cluster.step("only TLS", last, 3, 0);
+        cluster.runUnderWrites("only TLS", last, 3, 0);
         cluster.requireRefusalByJob("helm rollback kvd 1", "refused: the peers use https://kvd-");
         cluster.succeed("helm rollback kvd --no-hooks "
-                + find("(?m)^(\\d+).*deployed", cluster.succeed("helm history kvd")));
-        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
+                + firstGroup("(?m)^(\\d+).*deployed", cluster.succeed("helm history kvd")));
+        cluster.runUnderWrites("a lost volume", "kubectl delete pvc/data-kvd-1 pod/kvd-1", 3, 0);
     }
 
     private void install(ChartCluster started) throws IOException {
@@ -140,43 +143,43 @@ class ChartLifeIT {
                 .findAny().orElseThrow().getID();
         cluster.takeDown("kvd-2");
         cluster.requireRefusalByJob(UPGRADE + "members=3", "is to stay and is not ready");
-        cluster.kubelet().release("kvd-2");
+        cluster.kubelet().allowScheduling("kvd-2");
         cluster.awaitMembers(5, 0);
 
         cluster.takeDown("kvd-3");
         String removals = cluster.succeed("helm rollback kvd 1; kubectl logs job/kvd-shrink");
-        assertEquals(Long.toHexString(fourth), find("Member +(\\w+) removed", removals));
+        assertEquals(Long.toHexString(fourth), firstGroup("Member +(\\w+) removed", removals));
         cluster.awaitMembers(3, 0);
     }
 
     /// The Helm rollback must succeed, although the upgrade has left a voter that is not ready.
     private void rollBackMistypedFlag() throws IOException {
-        Pod last = cluster.pod(2);
-        Pod next = cluster.pod(1);
+        ScheduledPod last = cluster.pod(2);
+        ScheduledPod next = cluster.pod(1);
         cluster.requireRefusal(UPGRADE + "'extraArgs={--mistyped}' --rollback-on-failure"
-                + " --timeout " + 30 * Await.PATIENCE + "s", "has been rolled back");
+                + " --timeout " + 30 * Await.TIMEOUT_FACTOR + "s", "has been rolled back");
         cluster.awaitMembers(3, 0);
-        assertTrue(last.deleted());
-        assertFalse(next.deleted());
+        assertTrue(last.isDeleted());
+        assertFalse(next.isDeleted());
     }
 
     private void upgradeWhileVoterIsDown() throws IOException {
-        Pod last = cluster.pod(2);
+        ScheduledPod last = cluster.pod(2);
         cluster.takeDown("kvd-0");
         cluster.requireRefusalByJob(UPGRADE + "podLabels.team=other", "refused: https://kvd-0.");
         cluster.succeed(UPGRADE + "allowUnreadyVoters=true");
-        String overridden = find("REVISION: (\\d+)", cluster.succeed("helm status kvd"));
+        String overridden = firstGroup("REVISION: (\\d+)", cluster.succeed("helm status kvd"));
         cluster.requireRefusalByJob("helm rollback kvd " + overridden, "refused: https://kvd-0.");
-        assertFalse(last.deleted());
+        assertFalse(last.isDeleted());
     }
 
     private void recoverFromOneVolume(Path directory) throws IOException {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
             cluster.succeed(page.take(QUORUM));
-            cluster.kubelet().release("kvd-0");
+            cluster.kubelet().allowScheduling("kvd-0");
             cluster.awaitLine(0, "the join waits");
             cluster.node().exec(cluster.pod(1).container(),
-                    find("kubectl exec kvd-1 -- (.*)", page.take(QUORUM))).succeeded();
+                    firstGroup("kubectl exec kvd-1 -- (.*)", page.take(QUORUM))).requireSuccess();
             cluster.succeed(page.take(QUORUM));
             page.requireAllRun(QUORUM);
         }

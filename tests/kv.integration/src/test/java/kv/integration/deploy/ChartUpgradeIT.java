@@ -4,7 +4,7 @@ import static kv.integration.deploy.ChartCluster.UPGRADE;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.integration.program.OwnNetwork;
+import kv.integration.program.IsolatedNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,13 +24,13 @@ class ChartUpgradeIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void upgradesTheFirstChart(@TempDir Path directory) throws Exception {
         try (var cluster = new ChartCluster(directory)) {
-            install(cluster, Release.FIRST_CHART, "members=1");
+            install(cluster, RenderedChart.FIRST_CHART, "members=1");
             cluster.awaitMembers(1, 0);
             cluster.startWritesAsUser();
-            cluster.step("the new chart", UPGRADE + "join.certSecret=admin", 1, 0);
+            cluster.runUnderWrites("the new chart", UPGRADE + "join.certSecret=admin", 1, 0);
             cluster.requireAllWrites();
             cluster.requireEmptyVolumeWaits();
         }
@@ -39,15 +39,15 @@ class ChartUpgradeIT {
     /// The second released chart has no record of the founding, and its hooks do not check the
     /// voters.
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void upgradesTheSecondChartAndRollsBack(@TempDir Path directory) throws Exception {
-        upgradeAndRollBack(Release.SECOND_CHART, directory);
+        upgradeAndRollBack(RenderedChart.SECOND_CHART, directory);
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void upgradesThePreviousChartAndRollsBack(@TempDir Path directory) throws Exception {
-        upgradeAndRollBack(Release.PREVIOUS_CHART, directory);
+        upgradeAndRollBack(RenderedChart.PREVIOUS_CHART, directory);
     }
 
     private static void upgradeAndRollBack(Path chart, Path directory) throws Exception {
@@ -55,10 +55,12 @@ class ChartUpgradeIT {
             install(cluster, chart, "join.certSecret=admin");
             cluster.awaitMembers(3, 0);
             cluster.startWritesAsUser();
-            cluster.step("the new chart and image", UPGRADE + "image=kvd", 3, 0);
-            cluster.step("a lost volume", "kubectl delete pvc/data-kvd-0 pod/kvd-0", 3, 0);
-            cluster.step("the way back", "helm rollback kvd 1", 3, 0);
-            cluster.step("the new chart, and 3 to 1", UPGRADE + "image=kvd,members=1", 1, 0);
+            cluster.runUnderWrites("the new chart and image", UPGRADE + "image=kvd", 3, 0);
+            cluster.runUnderWrites("a lost volume",
+                    "kubectl delete pvc/data-kvd-0 pod/kvd-0", 3, 0);
+            cluster.runUnderWrites("the way back", "helm rollback kvd 1", 3, 0);
+            cluster.runUnderWrites("the new chart, and 3 to 1",
+                    UPGRADE + "image=kvd,members=1", 1, 0);
             cluster.requireAllWrites();
             cluster.requireEmptyVolumeWaits(); // although clusterState is still new
         }

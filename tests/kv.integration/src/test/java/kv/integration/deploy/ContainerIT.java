@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kv.harness.Certificate;
-import kv.harness.Certificate.Algorithm;
-import kv.harness.Member;
-import kv.integration.program.OwnNetwork;
+import kv.harness.PemCertificate;
+import kv.harness.PemCertificate.Algorithm;
+import kv.harness.ProcessMember;
+import kv.integration.program.IsolatedNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the container as `docker run`, the Compose file and kubeadm's static pod do.
 @Tag("long")
-@ExtendWith(OwnNetwork.class)
+@ExtendWith(IsolatedNetwork.class)
 class ContainerIT {
 
     private static final String PKI = "/etc/kubernetes/pki/etcd";
@@ -32,7 +32,7 @@ class ContainerIT {
 
     @Test
     void servesOtherHostsWithoutSettings(@TempDir Path directory) throws IOException {
-        try (var node = new Node(directory)) {
+        try (var node = new ContainerHost(directory)) {
             Path volume = directory.resolve("volume");
             var server = node.start("kvd",
                     ContainerSpec.of("kvd").mounting("/var/lib/kvd", volume));
@@ -43,11 +43,12 @@ class ContainerIT {
 
     @Test
     void checksAndRecordsWithoutATemporaryFolder(@TempDir Path directory) throws IOException {
-        try (var node = new Node(directory); var etcd = Member.etcd(directory.resolve("etcd"))) {
+        try (var node = new ContainerHost(directory);
+                var etcd = ProcessMember.etcd(directory.resolve("etcd"))) {
             etcd.start().stop();
             Set<String> before = Set.of(etcd.directory().toFile().list());
             ContainerSpec spec = ContainerSpec.of("kvd").mounting("/data", etcd.directory());
-            node.run(spec.running("kvd check --data-dir /data")).succeeded();
+            node.run(spec.running("kvd check --data-dir /data")).requireSuccess();
             assertEquals(before, Set.of(etcd.directory().toFile().list()));
 
             var server = node.startOnHost(spec.running("kvd --data-dir /data --enable-pprof"));
@@ -61,24 +62,24 @@ class ContainerIT {
 
     @Test
     void theComposeFileFormsACluster(@TempDir Path directory) throws IOException {
-        Manifest services = Manifest.parse(Files.readString(
+        ManifestPart services = ManifestPart.parse(Files.readString(
                 ContainerSpec.JLINK.resolve("deploy/compose.yaml"))).getFirst().at("services");
-        try (var node = new Node(directory)) {
-            List<Node.Container> members = new ArrayList<>();
+        try (var node = new ContainerHost(directory)) {
+            List<ContainerHost.Container> members = new ArrayList<>();
             for (String name : List.of("m3", "m1", "m2")) {
-                Manifest service = services.at(name);
+                ManifestPart service = services.at(name);
                 String[] volume = service.texts("volumes").getFirst().split(":");
                 members.add(node.start(name, ContainerSpec.of(service.text("image"))
                         .with(service.map("environment"))
                         .with(Map.of("KVD_JVM_OPTS", "-XX:MaxRAM=" + service.text("mem_limit")))
                         .mounting(volume[1], directory.resolve(volume[0]))));
             }
-            for (Node.Container member : members) {
+            for (ContainerHost.Container member : members) {
                 node.awaitProbe(member, member.address(), "2379", "/readyz");
             }
             String check = String.join(" ", services.texts("m1.healthcheck.test"));
             String health = node.exec(members.getFirst(),
-                    check.substring("CMD ".length()) + " --cluster").succeeded();
+                    check.substring("CMD ".length()) + " --cluster").requireSuccess();
             assertEquals(3, health.lines().filter(line -> line.contains("is healthy")).count());
         }
     }
@@ -86,37 +87,38 @@ class ContainerIT {
     @Test
     void kubeadmsPodIsBackedUpAndRestored(@TempDir Path directory) throws IOException {
         String page = Files.readString(ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md"));
-        Manifest container = Manifest.parse(page.substring(page.indexOf("apiVersion: v1\n"))
+        ManifestPart container = ManifestPart.parse(page.substring(page.indexOf("apiVersion: v1\n"))
                 .split("```")[0]).getFirst().list("spec.containers").getFirst();
         ContainerSpec pod = ContainerSpec.of("etcd").running(container.texts("command"))
                 .mounting("/var/lib/etcd", directory.resolve("data"))
                 .mounting("/backup", directory.resolve("backup"))
                 .mounting(PKI, directory.resolve("pki"));
-        var authority = Certificate.authority(directory.resolve("pki/ca.crt"), Algorithm.EC);
+        var authority = PemCertificate.authority(directory.resolve("pki/ca.crt"), Algorithm.EC);
         for (String name : List.of("server", "peer")) {
-            authority.issue(name + ".crt", "/CN=" + name, "IP:127.0.0.1,IP:" + Node.ADDRESS);
+            authority.issue(name + ".crt", "/CN=" + name,
+                    "IP:127.0.0.1,IP:" + ContainerHost.ADDRESS);
         }
-        try (var node = new Node(directory)) {
-            Node.Container server = start(node, pod, container);
-            node.exec(server, "etcdctl" + CONNECTION + "put greeting hello").succeeded();
-            node.exec(server, "etcdctl" + CONNECTION + "snapshot save /backup/db").succeeded();
+        try (var node = new ContainerHost(directory)) {
+            ContainerHost.Container server = start(node, pod, container);
+            node.exec(server, "etcdctl" + CONNECTION + "put greeting hello").requireSuccess();
+            node.exec(server, "etcdctl" + CONNECTION + "snapshot save /backup/db").requireSuccess();
             node.stop(server);
 
             pod = pod.mounting("/var/lib/etcd", directory.resolve("restored"));
             assertTrue(node.run(pod.running("etcdutl --write-out=table snapshot status /backup/db"))
-                    .succeeded().contains("TOTAL KEYS"));
+                    .requireSuccess().contains("TOTAL KEYS"));
             node.run(pod.running("etcdctl --data-dir /var/lib/etcd" + CONNECTION
-                    + "snapshot restore /backup/db")).succeeded();
+                    + "snapshot restore /backup/db")).requireSuccess();
             assertEquals("greeting\nhello\n", node.exec(start(node, pod, container),
-                    "etcdctl" + CONNECTION + "get greeting").succeeded());
+                    "etcdctl" + CONNECTION + "get greeting").requireSuccess());
         }
     }
 
-    private static Node.Container start(Node node, ContainerSpec pod, Manifest container)
-            throws IOException {
-        Node.Container server = node.startOnHost(pod);
+    private static ContainerHost.Container start(ContainerHost node, ContainerSpec pod,
+            ManifestPart container) throws IOException {
+        ContainerHost.Container server = node.startOnHost(pod);
         for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
-            Manifest request = container.at(probe + ".httpGet");
+            ManifestPart request = container.at(probe + ".httpGet");
             node.awaitProbe(server, request.text("host"), request.text("port"),
                     request.text("path"));
         }

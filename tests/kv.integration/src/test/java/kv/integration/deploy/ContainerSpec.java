@@ -11,9 +11,9 @@ import java.util.Map;
 /// The settings with which a container is started. They begin as those of a Dockerfile stage, and a
 /// manifest overrides them.
 ///
-/// @param folder the working directory in the container
+/// @param workingDirectory the working directory in the container
 /// @param volumes the host directories to mount, by their paths in the container
-record ContainerSpec(String user, String folder, Map<String, String> environment,
+record ContainerSpec(String user, String workingDirectory, Map<String, String> environment,
         List<String> command, Map<String, Path> volumes) {
 
     static final Path JLINK = Path.of(System.getProperty("kvd.root"), "jlink");
@@ -37,12 +37,12 @@ record ContainerSpec(String user, String folder, Map<String, String> environment
                 List.of(new Gson().fromJson(last.get("CMD"), String[].class)), Map.of());
     }
 
-    ContainerSpec as(String other) {
-        return new ContainerSpec(other, folder, environment, command, volumes);
+    ContainerSpec withUser(String other) {
+        return new ContainerSpec(other, workingDirectory, environment, command, volumes);
     }
 
     ContainerSpec running(List<String> other) {
-        return new ContainerSpec(user, folder, environment, other, volumes);
+        return new ContainerSpec(user, workingDirectory, environment, other, volumes);
     }
 
     /// @param line the container's command and its arguments, separated by spaces
@@ -58,12 +58,12 @@ record ContainerSpec(String user, String folder, Map<String, String> environment
     ContainerSpec with(Map<String, String> variables) {
         Map<String, String> all = new HashMap<>(environment);
         all.putAll(variables);
-        return new ContainerSpec(user, folder, all, command, volumes);
+        return new ContainerSpec(user, workingDirectory, all, command, volumes);
     }
 
     ContainerSpec mounting(String path, Path volume) {
         Map<String, Path> all = new HashMap<>(volumes);
         all.put(path, volume);
-        return new ContainerSpec(user, folder, environment, command, all);
+        return new ContainerSpec(user, workingDirectory, environment, command, all);
     }
 }

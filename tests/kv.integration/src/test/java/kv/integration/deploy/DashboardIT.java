@@ -21,12 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class DashboardIT {
             """;
 
     @AutoClose
-    private final Ports ports = new Ports();
+    private final ReservedPorts ports = new ReservedPorts();
     @AutoClose
     private final HttpClient http = HttpClient.newHttpClient();
     @TempDir
@@ -60,8 +60,8 @@ class DashboardIT {
                 .flatMap(panel -> objects(panel, "targets").stream())
                 .map(target -> text(target, "expr")).toList();
         assertFalse(queries.isEmpty());
-        try (Member member = Member.kvd(temp.resolve("data"));
-                Running prometheus = startPrometheus(member)) {
+        try (ProcessMember member = ProcessMember.kvd(temp.resolve("data"));
+                RunningProcess prometheus = startPrometheus(member)) {
             member.start("--backup-url=" + Files.createDirectory(temp.resolve("backup")).toUri());
             prometheus.awaitLine("Server is ready to receive web requests");
             for (String query : queries) {
@@ -79,11 +79,11 @@ class DashboardIT {
         }
     }
 
-    private static void countsLoadAndRefusals(Member member) throws IOException {
+    private static void countsLoadAndRefusals(ProcessMember member) throws IOException {
         member.rpc().put("a", "1");
         assertTrue(member.metric("kvd_client_load") > 0);
         assertTrue(member.metric("kvd_heaviest_client_load") > 0);
-        Command limit = Image.BUILT.kvsh()
+        ExternalCommand limit = LinkedImage.BUILT.kvsh()
                 .with("--endpoints", member.clientUrl(), "--command-timeout=60s", "limit");
         limit.succeed("set", "address", "127.0.0.1", "--requests", 0);
         assertThrows(StatusRuntimeException.class, () -> member.rpc().put("a", "2"));
@@ -94,13 +94,14 @@ class DashboardIT {
         assertEquals(1, member.metric("kvd_client_limit_refusals_total"));
     }
 
-    private Running startPrometheus(Member member) throws IOException {
+    private RunningProcess startPrometheus(ProcessMember member) throws IOException {
         api = ports.reserveUrl().resolve("/api/v1/");
         Files.writeString(temp.resolve("prometheus.yml"),
                 CONFIG.formatted(member.clientUrl().getAuthority()));
-        return Command.of(ExternalProgram.require("prometheus", "prometheus")).in(temp).start(
-                "--config.file=prometheus.yml", "--storage.tsdb.path=series",
-                "--web.listen-address=" + api.getAuthority());
+        return ExternalCommand.of(ExternalProgram.require("prometheus", "prometheus"))
+                .inDirectory(temp).start(
+                        "--config.file=prometheus.yml", "--storage.tsdb.path=series",
+                        "--web.listen-address=" + api.getAuthority());
     }
 
     private boolean hasNumber(String query) {

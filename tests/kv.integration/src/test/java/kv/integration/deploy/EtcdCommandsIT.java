@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ class EtcdCommandsIT {
 
     @BeforeAll
     static void install() throws IOException {
-        Command.script("""
+        ExternalCommand.script("""
                 cd "$1"
                 install "$2/src/container/etcd" . && ln -s etcd etcdctl && ln -s etcd etcdutl
                 cat >kvd <<'END'
@@ -59,13 +59,13 @@ class EtcdCommandsIT {
             etcdutl version                               | kvd,--version
             """)
     void leadToKvdAndKvsh(String line, String expected) throws IOException {
-        assertEquals(expected, run(line, Map.of()).succeeded());
+        assertEquals(expected, run(line, Map.of()).requireSuccess());
     }
 
     @Test
     void etcdutlStartsNoServer() throws IOException {
-        assertTrue(run("etcdutl", Map.of()).succeeded().startsWith("Usage"));
-        assertTrue(run("etcdutl --data-dir d", Map.of()).succeeded().startsWith("Usage"));
+        assertTrue(run("etcdutl", Map.of()).requireSuccess().startsWith("Usage"));
+        assertTrue(run("etcdutl --data-dir d", Map.of()).requireSuccess().startsWith("Usage"));
         assertEquals(1, run("etcdutl gateway start", Map.of()).exitCode());
     }
 
@@ -86,22 +86,24 @@ class EtcdCommandsIT {
     @CsvSource({"etcd, etcd", "etcdctl, etcdctl", "etcdutl version, etcdutl", "kvd, java"})
     void giveTheirNamesToTheProcess(String line, String name, @TempDir Path real)
             throws IOException {
-        String said = Command.script("""
+        String said = ExternalCommand.script("""
                 cp -P "$1"/etcd* "$2" && ln -s "$3/bin/kvd" "$3/bin/kvsh" "$2"
                 export KVD_JVM_OPTS=@/proc/self/comm KVSH_JVM_OPTS=@/proc/self/comm
                 ! "$2"/$4 2>&1
-                """).succeed(bin, real, Image.BUILT.home(), line);
+                """).succeed(bin, real, LinkedImage.BUILT.home(), line);
         assertTrue(said.contains("main class " + name + "\n"), said);
     }
 
     @Test
     void areNotInTheImageThatIsPackaged() {
         for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
-            assertFalse(Files.exists(Image.BUILT.resolve("bin").resolve(name)), name);
+            assertFalse(Files.exists(LinkedImage.BUILT.resolve("bin").resolve(name)), name);
         }
     }
 
-    private static Outcome run(String line, Map<String, String> variables) throws IOException {
-        return Command.of("sh", "-c", line).unset(".*").set("PATH", bin).set(variables).run();
+    private static CommandResult run(String line, Map<String, String> variables)
+            throws IOException {
+        return ExternalCommand.of("sh", "-c", line).withoutEnv(".*").withEnv("PATH", bin)
+                .withEnv(variables).run();
     }
 }

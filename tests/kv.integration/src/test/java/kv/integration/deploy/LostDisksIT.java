@@ -2,7 +2,7 @@ package kv.integration.deploy;
 
 import static kv.integration.deploy.ChartCluster.INSTALL;
 import static kv.integration.deploy.ChartCluster.UPGRADE;
-import static kv.integration.deploy.ChartCluster.find;
+import static kv.integration.deploy.ChartCluster.firstGroup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.harness.Await;
 import kv.harness.ExternalProgram;
-import kv.harness.Running;
-import kv.integration.program.OwnNetwork;
+import kv.harness.RunningProcess;
+import kv.integration.program.IsolatedNetwork;
 import kv.integration.program.PageCommands;
 import kv.integration.program.S3Server;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,14 +45,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("s3")
 class LostDisksIT {
 
-    private static final String MANUAL = "Restore from the backup";
-    private static final String CHART = "Restore the cluster";
+    private static final String RECOVERY_HEADING = "Restore from the backup";
+    private static final String CHART_HEADING = "Restore the cluster";
     private static final String SHOWN_HISTORY = "20260131-080000-9f3a1c07";
     private static final String SHOWN_INDEX = "52388";
     private static final String URL = "s3://" + S3Server.BUCKET + "/kvd?region=us-east-1";
-    private static final List<Integer> MEMBERS = List.of(0, 1, 2);
-    private static final long PROMISED_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int PROMISED_WRITES = 50;
+    private static final List<Integer> ORDINALS = List.of(0, 1, 2);
+    private static final long MAX_BACKUP_LAG_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final int MIN_BACKED_UP_WRITES = 50;
     private static final Pattern RESTORABLE = Pattern.compile("(?m)^kvd_backup_revision [1-9]");
 
     private Path directory;
@@ -60,9 +60,9 @@ class LostDisksIT {
     private ChartCluster cluster;
     private SteadyWriter writer;
     /// The keys that were written more than five seconds before the disaster.
-    private Set<String> promised;
+    private Set<String> backedUpKeys;
     private Set<String> restoredKeys;
-    private int sentBeforeRestore;
+    private int writeCountBeforeRestore;
 
     @BeforeAll
     static void requirePrograms() {
@@ -71,11 +71,11 @@ class LostDisksIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void theManualAndTheChartBringTheWritesBack(@TempDir Path temp) throws Exception {
         directory = temp;
         try (var started = new ChartCluster(temp);
-                var server = new S3Server(temp.resolve("s3"), Node.ADDRESS)) {
+                var server = new S3Server(temp.resolve("s3"), ContainerHost.ADDRESS)) {
             cluster = started;
             writer = cluster.writer();
             s3 = server;
@@ -100,11 +100,11 @@ class LostDisksIT {
         cluster.succeed(INSTALL + "join.certSecret=admin,backup.keySecret=key,"
                 + "backup.credentialsSecret=aws,backup.url='" + URL + "'");
         cluster.awaitMembers(3, 0);
-        cluster.await("the backup has a snapshot", this::restorable);
+        cluster.await("the backup has a snapshot", this::isRestorable);
     }
 
-    private boolean restorable() throws IOException {
-        for (Pod pod : cluster.kubelet().ready()) {
+    private boolean isRestorable() throws IOException {
+        for (ScheduledPod pod : cluster.kubelet().readyPods()) {
             URI url = URI.create("http://" + pod.container().address() + ":2381/metrics");
             try (InputStream page = url.toURL().openStream()) {
                 if (RESTORABLE.matcher(new String(page.readAllBytes())).find()) {
@@ -118,11 +118,12 @@ class LostDisksIT {
     private void writeAndLoseDisks() throws IOException {
         cluster.startWritesAsUser();
         Await.until("writes are older than five seconds", () -> writer
-                .acknowledgedBefore(System.nanoTime() - PROMISED_NS).size() >= PROMISED_WRITES);
+                .acknowledgedBefore(System.nanoTime() - MAX_BACKUP_LAG_NS)
+                .size() >= MIN_BACKED_UP_WRITES);
         cluster.succeed("kubectl delete pvc --all --wait=false"); // they go with their pods
-        promised = writer.acknowledgedBefore(System.nanoTime() - PROMISED_NS);
-        MEMBERS.forEach(ordinal -> cluster.pod(ordinal).crash());
-        for (int ordinal : MEMBERS) {
+        backedUpKeys = writer.acknowledgedBefore(System.nanoTime() - MAX_BACKUP_LAG_NS);
+        ORDINALS.forEach(ordinal -> cluster.pod(ordinal).crash());
+        for (int ordinal : ORDINALS) {
             cluster.awaitLine(ordinal, "the join waits");
         }
     }
@@ -132,14 +133,15 @@ class LostDisksIT {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
             String list = cluster.node().run(cluster.pod(0).container().spec()
                     .with(Map.of("URL", URL))
-                    .runningInShell(find("kubectl exec kvd-0 -- (.*)", page.take(CHART))))
-                    .succeeded();
+                    .runningInShell(
+                            firstGroup("kubectl exec kvd-0 -- (.*)", page.take(CHART_HEADING))))
+                    .requireSuccess();
             assertEquals(1, list.split("founded empty").length - 1, list);
-            page.replace(SHOWN_HISTORY, find("history (\\S+)", list))
-                    .replace(SHOWN_INDEX, find("  to .* index (\\d+)", list));
-            String deletion = page.take(CHART);
-            String upgrade = page.take(CHART);
-            page.requireAllRun(CHART);
+            page.replace(SHOWN_HISTORY, firstGroup("history (\\S+)", list))
+                    .replace(SHOWN_INDEX, firstGroup("  to .* index (\\d+)", list));
+            String deletion = page.take(CHART_HEADING);
+            String upgrade = page.take(CHART_HEADING);
+            page.requireAllRun(CHART_HEADING);
             cluster.requireRefusal(upgrade, "to keep the present data, clear backup.restore");
             cluster.succeed(deletion);
             return upgrade;
@@ -154,23 +156,23 @@ class LostDisksIT {
         List<ContainerSpec> members = new ArrayList<>();
         String history = "";
         String index = "";
-        for (int ordinal : MEMBERS) {
+        for (int ordinal : ORDINALS) {
             ContainerSpec pod = cluster.pod(ordinal).container().spec();
             Path volume = pod.volumes().get("/var/lib/kvd");
             try (PageCommands page = backupPage(pod, volume)) {
                 boolean first = ordinal == 0;
-                String list = first ? page.run(MANUAL) : page.take(MANUAL);
-                history = first ? find("history (\\S+)", list) : history;
-                page.replace(SHOWN_HISTORY, history).run(MANUAL);
-                page.run(MANUAL);
+                String list = first ? page.run(RECOVERY_HEADING) : page.take(RECOVERY_HEADING);
+                history = first ? firstGroup("history (\\S+)", list) : history;
+                page.replace(SHOWN_HISTORY, history).run(RECOVERY_HEADING);
+                page.run(RECOVERY_HEADING);
                 if (first) {
-                    index = find("--to-index (\\d+)", page.run(MANUAL));
-                    page.take(MANUAL);
+                    index = firstGroup("--to-index (\\d+)", page.run(RECOVERY_HEADING));
+                    page.take(RECOVERY_HEADING);
                 } else {
-                    page.take(MANUAL);
-                    page.replace(SHOWN_INDEX, index).run(MANUAL);
+                    page.take(RECOVERY_HEADING);
+                    page.replace(SHOWN_INDEX, index).run(RECOVERY_HEADING);
                 }
-                members.add(withUsualFlags(pod).runningInShell(page.take(MANUAL)));
+                members.add(withUsualFlags(pod).runningInShell(page.take(RECOVERY_HEADING)));
             }
         }
         return members;
@@ -182,7 +184,8 @@ class LostDisksIT {
         return page.set("BACKUP", URL + " --backup-key-file " + directory.resolve("key/key"))
                 .set("DIR", volume.resolve("data")).set("NAME", pod.environment().get("POD_NAME"))
                 .set("PEER_URL",
-                        find("--initial-advertise-peer-urls=([^,]+)", pod.command().toString()))
+                        firstGroup("--initial-advertise-peer-urls=([^,]+)",
+                                pod.command().toString()))
                 .set("CLUSTER", pod.environment().get("ETCD_INITIAL_CLUSTER"))
                 .replace("2026-01-31T09:41:07.130Z", "…");
     }
@@ -197,41 +200,42 @@ class LostDisksIT {
     /// Helm fails because the third pod has no node. That pod starts when the others have written
     /// a new history, and a rollback to the failed revision ends the restore.
     private void restoreWithChart(String upgrade) throws IOException {
-        sentBeforeRestore = writer.sent();
-        cluster.kubelet().hold("kvd-2");
-        try (Running helm = cluster.shell("exec " + upgrade).start()) {
-            cluster.awaitLine(0, "restored index " + find("--to-index (\\d+)", upgrade));
+        writeCountBeforeRestore = writer.sentCount();
+        cluster.kubelet().holdScheduling("kvd-2");
+        try (RunningProcess helm = cluster.shell("exec " + upgrade).start()) {
+            cluster.awaitLine(0, "restored index " + firstGroup("--to-index (\\d+)", upgrade));
             cluster.failFounding(helm);
         }
         cluster.requireRefusal(upgrade + " --set members=5", "a restore has not ended");
-        cluster.await("the new cluster has a backup", this::restorable);
-        cluster.kubelet().release("kvd-2");
+        cluster.await("the new cluster has a backup", this::isRestorable);
+        cluster.kubelet().allowScheduling("kvd-2");
         cluster.awaitLine(2, "nothing is restored");
         cluster.awaitMembers(3, 0);
         cluster.succeed("helm rollback kvd 2");
-        cluster.step("a lost volume", "kubectl delete pvc/data-kvd-2 pod/kvd-2", 3, 0);
+        cluster.runUnderWrites("a lost volume", "kubectl delete pvc/data-kvd-2 pod/kvd-2", 3, 0);
         cluster.awaitLine(2, "restoring has ended");
         restoredKeys = oldKeys(cluster.pod(0).container());
-        assertTrue(restoredKeys.containsAll(promised), restoredKeys + " lacks some of " + promised);
+        assertTrue(restoredKeys.containsAll(backedUpKeys),
+                restoredKeys + " lacks some of " + backedUpKeys);
         // The backup need not have the writes of the last seconds.
-        writer.acknowledged().removeIf(key -> isOld(key) && !restoredKeys.contains(key));
+        writer.acknowledgedKeys().removeIf(key -> isOld(key) && !restoredKeys.contains(key));
     }
 
     /// Grows to five members, so that the Helm rollback to the restore must remove members.
     private void rollBackToTheRestore() throws IOException {
-        cluster.step("3 to 5", UPGRADE + "members=5", 5, 0);
-        cluster.step("a rollback to the restore", "helm rollback kvd 2", 3, 0);
+        cluster.runUnderWrites("3 to 5", UPGRADE + "members=5", 5, 0);
+        cluster.runUnderWrites("a rollback to the restore", "helm rollback kvd 2", 3, 0);
         cluster.requireAllWrites();
-        MEMBERS.forEach(ordinal -> requireRestored(cluster.pod(ordinal).container()));
+        ORDINALS.forEach(ordinal -> requireRestored(cluster.pod(ordinal).container()));
     }
 
     private void requireRestoredByHand(List<ContainerSpec> restored) throws IOException {
-        List<Node.Container> members = new ArrayList<>();
-        for (int ordinal : MEMBERS) {
+        List<ContainerHost.Container> members = new ArrayList<>();
+        for (int ordinal : ORDINALS) {
             members.add(cluster.node()
                     .start(cluster.pod(ordinal).container().host(), restored.get(ordinal)));
         }
-        for (Node.Container member : members) {
+        for (ContainerHost.Container member : members) {
             cluster.node().awaitProbe(member, member.address(), "2381", "/readyz");
             writer.add(member);
             requireRestored(member);
@@ -239,17 +243,17 @@ class LostDisksIT {
     }
 
     /// Requires the restored keys and the users.
-    private void requireRestored(Node.Container member) {
+    private void requireRestored(ContainerHost.Container member) {
         assertEquals(restoredKeys, oldKeys(member));
         assertEquals(Status.Code.PERMISSION_DENIED, assertThrows(StatusRuntimeException.class,
                 () -> writer.client(member).put("other", "")).getStatus().getCode());
     }
 
-    private Set<String> oldKeys(Node.Container member) {
+    private Set<String> oldKeys(ContainerHost.Container member) {
         return writer.keys(member).stream().filter(this::isOld).collect(Collectors.toSet());
     }
 
     private boolean isOld(String key) {
-        return Integer.parseInt(key.substring("key/".length())) < sentBeforeRestore;
+        return Integer.parseInt(key.substring("key/".length())) < writeCountBeforeRestore;
     }
 }

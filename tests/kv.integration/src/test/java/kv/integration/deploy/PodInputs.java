@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Kubernetes has at that moment.
 ///
 /// @param directory the parent of the folders that are created for the pod's volumes
-record PodInputs(ControlPlane api, Manifest pod, Path directory) {
+record PodInputs(ControlPlane api, ManifestPart pod, Path directory) {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\((\\w+)\\)");
     private static final String CLAIM = "persistentVolumeClaim.claimName";
@@ -28,32 +28,32 @@ record PodInputs(ControlPlane api, Manifest pod, Path directory) {
                         claim.has("metadata") && !claim.has("metadata.deletionTimestamp"));
     }
 
-    private Manifest claim(Manifest volume) {
+    private ManifestPart claim(ManifestPart volume) {
         return api.get("persistentvolumeclaims/" + volume.text(CLAIM));
     }
 
     /// Whether the ConfigMaps exist that the container requires.
-    boolean hasVariables(Manifest container) {
+    boolean hasVariables(ManifestPart container) {
         return container.list("envFrom").stream().map(source -> source.at("configMapRef"))
                 .filter(source -> source.has("name") && !source.has("optional"))
                 .allMatch(source -> api.get("configmaps/" + source.text("name")).has("metadata"));
     }
 
-    ContainerSpec spec(Manifest container) throws IOException {
+    ContainerSpec spec(ManifestPart container) throws IOException {
         Map<String, String> variables = variables(container);
         ContainerSpec spec = ContainerSpec.of("kvd").with(variables)
-                .as(pod.text("spec.securityContext.runAsUser"))
+                .withUser(pod.text("spec.securityContext.runAsUser"))
                 .running(Stream.of("command", "args").flatMap(key -> container.texts(key).stream())
                         .map(word -> expand(word, variables)).toList());
-        for (Manifest mount : container.list("volumeMounts")) {
+        for (ManifestPart mount : container.list("volumeMounts")) {
             spec = spec.mounting(
                     mount.text("mountPath"), folder(pod.named("spec.volumes", mount.text("name"))));
         }
         return spec;
     }
 
-    private Path folder(Manifest volume) throws IOException {
-        Manifest owner = volume.has(CLAIM) ? claim(volume) : pod;
+    private Path folder(ManifestPart volume) throws IOException {
+        ManifestPart owner = volume.has(CLAIM) ? claim(volume) : pod;
         Path folder = Files.createDirectories(
                 directory.resolve(volume.text("name") + "-" + owner.text("metadata.uid")));
         if (volume.has("secret")) {
@@ -64,15 +64,15 @@ record PodInputs(ControlPlane api, Manifest pod, Path directory) {
         return folder;
     }
 
-    private Map<String, String> variables(Manifest container) {
+    private Map<String, String> variables(ManifestPart container) {
         Map<String, String> variables = new HashMap<>();
-        for (Manifest source : container.list("envFrom")) {
+        for (ManifestPart source : container.list("envFrom")) {
             String prefix = source.has("prefix") ? source.text("prefix") : "";
             (source.has("secretRef") ? secret(source.text("secretRef.name"))
                     : api.get("configmaps/" + source.text("configMapRef.name")).map("data"))
                     .forEach((name, value) -> variables.put(prefix + name, value));
         }
-        for (Manifest variable : container.list("env")) {
+        for (ManifestPart variable : container.list("env")) {
             variables.put(variable.text("name"), variable.has("valueFrom")
                     ? pod.text(variable.text("valueFrom.fieldRef.fieldPath"))
                     : expand(variable.text("value"), variables));

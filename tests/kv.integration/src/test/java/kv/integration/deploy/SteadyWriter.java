@@ -23,7 +23,7 @@ import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.harness.Await;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 
 /// Puts a new key every 50 ms, at the ready members in rotation, like clients behind a service. It
 /// does not wait for responses, so a gap between acknowledgements does not depend on the calls'
@@ -31,16 +31,16 @@ import kv.harness.Rpc;
 final class SteadyWriter implements AutoCloseable {
 
     private static final long PERIOD_MS = 50;
-    private static final long LIMIT_S = 20L * Await.PATIENCE;
+    private static final long CALL_TIMEOUT_SECONDS = 20L * Await.TIMEOUT_FACTOR;
 
     private final ChannelCredentials credentials;
-    private final Map<String, Rpc> ready = new ConcurrentHashMap<>();
-    private final List<Rpc> clients = new CopyOnWriteArrayList<>();
+    private final Map<String, RpcClient> readyClients = new ConcurrentHashMap<>();
+    private final List<RpcClient> clients = new CopyOnWriteArrayList<>();
     /// The value of `System.nanoTime()` at which each key's put was acknowledged.
-    private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, Long> ackTimeNsByKey = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile int sent;
+    private volatile int sentCount;
 
     SteadyWriter(Path secret) throws IOException {
         credentials = TlsChannelCredentials.newBuilder()
@@ -50,35 +50,36 @@ final class SteadyWriter implements AutoCloseable {
     }
 
     /// Adds a member to those that receive writes. Thread-safe.
-    void add(Node.Container member) {
-        var client = new Rpc(Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
-                .overrideAuthority("kvd.default.svc").build(), LIMIT_S);
+    void add(ContainerHost.Container member) {
+        var client =
+                new RpcClient(Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
+                        .overrideAuthority("kvd.default.svc").build(), CALL_TIMEOUT_SECONDS);
         clients.add(client);
-        ready.put(member.host(), client);
+        readyClients.put(member.host(), client);
     }
 
     /// Sends no further writes to a member.
-    void remove(Node.Container member) {
-        ready.remove(member.host());
+    void remove(ContainerHost.Container member) {
+        readyClients.remove(member.host());
     }
 
     void start() {
-        clock.scheduleWithFixedDelay(this::send, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
+        scheduler.scheduleWithFixedDelay(this::send, 0, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
     private void send() {
-        List<Rpc> members = List.copyOf(ready.values());
+        List<RpcClient> members = List.copyOf(readyClients.values());
         if (members.isEmpty()) {
             return;
         }
-        Rpc member = members.get(sent % members.size());
-        String key = "key/" + sent++;
+        RpcClient member = members.get(sentCount % members.size());
+        String key = "key/" + sentCount++;
         calls.execute(() -> {
             try {
                 member.unary("etcdserverpb.KV/Put",
                         PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build(),
                         PutResponse.getDefaultInstance());
-                acknowledged.put(key, System.nanoTime());
+                ackTimeNsByKey.put(key, System.nanoTime());
             } catch (StatusRuntimeException _) {
                 // The put has failed, so the key may or may not be stored.
             }
@@ -87,21 +88,21 @@ final class SteadyWriter implements AutoCloseable {
 
     /// Sends no further writes, and waits for the responses.
     void stop() {
-        clock.close();
+        scheduler.close();
         calls.close();
     }
 
-    int sent() {
-        return sent;
+    int sentCount() {
+        return sentCount;
     }
 
-    Set<String> acknowledged() {
-        return acknowledged.keySet();
+    Set<String> acknowledgedKeys() {
+        return ackTimeNsByKey.keySet();
     }
 
     /// The keys that were acknowledged before a value of [System#nanoTime()].
     Set<String> acknowledgedBefore(long time) {
-        return acknowledged.entrySet().stream().filter(write -> write.getValue() - time < 0)
+        return ackTimeNsByKey.entrySet().stream().filter(write -> write.getValue() - time < 0)
                 .map(Map.Entry::getKey).collect(Collectors.toSet());
     }
 
@@ -109,7 +110,7 @@ final class SteadyWriter implements AutoCloseable {
     Duration longestGap(long from) {
         long before = from;
         long longest = 0;
-        for (long time : acknowledged.values().stream().sorted().toList()) {
+        for (long time : ackTimeNsByKey.values().stream().sorted().toList()) {
             if (time > before) {
                 longest = Math.max(longest, time - before);
                 before = time;
@@ -119,12 +120,12 @@ final class SteadyWriter implements AutoCloseable {
     }
 
     /// The client of a member that was added.
-    Rpc client(Node.Container member) {
-        return ready.get(member.host());
+    RpcClient client(ContainerHost.Container member) {
+        return readyClients.get(member.host());
     }
 
     /// The keys that a member has.
-    Set<String> keys(Node.Container member) {
+    Set<String> keys(ContainerHost.Container member) {
         RangeRequest all = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key/"))
                 .setRangeEnd(ByteString.copyFromUtf8("key0")).build();
         return client(member)
@@ -135,8 +136,8 @@ final class SteadyWriter implements AutoCloseable {
 
     @Override
     public void close() {
-        clock.close();
-        clients.forEach(Rpc::close);
+        scheduler.close();
+        clients.forEach(RpcClient::close);
         calls.close();
     }
 }

@@ -13,14 +13,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import kv.harness.Program;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
-/// Moves clusters that have already run on etcd to kvd and back; see [Drill].
+/// Moves clusters that have already run on etcd to kvd and back; see [ClusterDrill].
 ///
 /// | Property | Meaning | Default |
 /// |---|---|---|
@@ -31,23 +31,23 @@ import org.junit.jupiter.api.Timeout;
 /// | `kvd.drill.parallel` | how many seeds run at a time | 2 |
 class DrillIT {
 
-    static final String COMMAND = "mvn verify -Plong -pl tests/kv.integration -am"
+    static final String MAVEN_COMMAND = "mvn verify -Plong -pl tests/kv.integration -am"
             + " -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false"
             + " -Dfailsafe.failIfNoSpecifiedTests=false -Dit.test=";
-    private static final String PATHS = System.getProperty("kvd.drill.etcd", "");
+    private static final String ETCD_PATHS = System.getProperty("kvd.drill.etcd", "");
     private static final int MOVE_STEPS = 7;
 
     @Test
     @Timeout(600)
     void aRestoredClusterWithUsersMovesToKvdAndBack() throws IOException {
-        Program etcd = Program.debianEtcd();
-        Drill.run(new Drill.Programs(etcd, etcd, Program.KVD), 1,
-                COMMAND + "DrillIT#aRestoredClusterWithUsersMovesToKvdAndBack", drill -> {
-                    drill.found(2);
-                    drill.take(List.of(Step.RESTORE, Step.SWITCH_USERS));
+        ServerProgram etcd = ServerProgram.debianEtcd();
+        ClusterDrill.run(new ClusterDrill.Programs(etcd, etcd, ServerProgram.KVD), 1,
+                MAVEN_COMMAND + "DrillIT#aRestoredClusterWithUsersMovesToKvdAndBack", drill -> {
+                    drill.foundCluster(2);
+                    drill.take(List.of(DrillStep.RESTORE, DrillStep.SWITCH_USERS));
                     drill.beginMove();
-                    drill.take(List.of(Step.TAKEOVER, Step.MOVE_LEADER, Step.RETURN,
-                            Step.JOIN_KVD, Step.MINORITY));
+                    drill.take(List.of(DrillStep.TAKEOVER, DrillStep.MOVE_LEADER, DrillStep.RETURN,
+                            DrillStep.JOIN_KVD, DrillStep.MINORITY));
                 });
     }
 
@@ -55,20 +55,22 @@ class DrillIT {
     @Tag("long")
     @Tag("any-etcd")
     List<DynamicTest> membersAgreeAfterEachStep() throws IOException {
-        List<Program> given = new ArrayList<>();
-        for (String path : split(PATHS)) {
-            given.add(Program.etcd(Path.of(path)));
+        List<ServerProgram> given = new ArrayList<>();
+        for (String path : split(ETCD_PATHS)) {
+            given.add(ServerProgram.etcd(Path.of(path)));
         }
         List<String> versions = split(System.getProperty("kvd.drill.versions", ""));
-        List<Program> drilled = given.isEmpty() ? List.of(Program.debianEtcd()) : given.stream()
+        List<ServerProgram> drilled = given.isEmpty()
+                ? List.of(ServerProgram.debianEtcd()) : given.stream()
                 .filter(etcd -> versions.isEmpty() || versions.contains(etcd.version())).toList();
         assertFalse(drilled.isEmpty(), "kvd.drill.etcd has none of the versions " + versions);
         ExecutorService runs =
                 Executors.newFixedThreadPool(Integer.getInteger("kvd.drill.parallel", 2));
         List<DynamicTest> tests = new ArrayList<>();
         for (long seed : seeds()) {
-            for (Program etcd : drilled) {
-                var programs = new Drill.Programs(previous(etcd, given), etcd, Program.KVD);
+            for (ServerProgram etcd : drilled) {
+                var programs = new ClusterDrill.Programs(previousMinorEtcd(etcd, given), etcd,
+                        ServerProgram.KVD);
                 Future<?> run = runs.submit(() -> run(programs, seed));
                 tests.add(DynamicTest.dynamicTest(etcd + ", seed " + seed, run::get));
             }
@@ -78,18 +80,19 @@ class DrillIT {
     }
 
     /// Runs one seed, and prints one line with its result.
-    private Void run(Drill.Programs programs, long seed) throws IOException {
+    private Void run(ClusterDrill.Programs programs, long seed) throws IOException {
         String version = programs.etcd().version();
-        String repeat = COMMAND + "DrillIT#membersAgreeAfterEachStep -Dkvd.drill.etcd=" + PATHS
-                + " -Dkvd.drill.versions=" + version + " -Dkvd.seed=" + seed;
+        String repeat =
+                MAVEN_COMMAND + "DrillIT#membersAgreeAfterEachStep -Dkvd.drill.etcd=" + ETCD_PATHS
+                        + " -Dkvd.drill.versions=" + version + " -Dkvd.seed=" + seed;
         long startNs = System.nanoTime();
         String result = "passed";
         try {
-            Drill.run(programs, seed, repeat, drill -> {
-                drill.found(2);
-                drill.take(past(drill, programs));
+            ClusterDrill.run(programs, seed, repeat, drill -> {
+                drill.foundCluster(2);
+                drill.take(stepsUnderEtcd(drill, programs));
                 drill.beginMove();
-                drill.take(move(drill));
+                drill.take(stepsOfMove(drill));
             });
             return null;
         } catch (IOException | RuntimeException | AssertionError failure) {
@@ -101,34 +104,40 @@ class DrillIT {
         }
     }
 
-    private static List<Step> past(Drill drill, Drill.Programs programs) {
-        List<Step> steps = new ArrayList<>(List.of(Step.JOIN_ETCD, Step.JOIN_ETCD, Step.REMOVE));
-        for (Step step : List.of(Step.UPDATE, Step.RESTORE, Step.SWITCH_USERS)) {
-            if (drill.chance(2)) {
+    private static List<DrillStep> stepsUnderEtcd(ClusterDrill drill,
+            ClusterDrill.Programs programs) {
+        List<DrillStep> steps = new ArrayList<>(
+                List.of(DrillStep.JOIN_ETCD, DrillStep.JOIN_ETCD, DrillStep.REMOVE));
+        for (DrillStep step
+                : List.of(DrillStep.UPDATE, DrillStep.RESTORE, DrillStep.SWITCH_USERS)) {
+            if (drill.oneIn(2)) {
                 steps.add(step);
             }
         }
         if (!programs.first().equals(programs.etcd())) {
-            steps.add(Step.UPGRADE);
+            steps.add(DrillStep.UPGRADE);
         }
         return drill.shuffled(steps);
     }
 
     /// The steps of the move to kvd: a takeover, a join, a lost majority, and some random others.
-    private static List<Step> move(Drill drill) {
-        List<Step> steps = new ArrayList<>(List.of(Step.TAKEOVER, Step.JOIN_KVD, Step.MINORITY));
-        steps.addAll(drill.shuffled(List.of(Step.TAKEOVER, Step.RETURN, Step.RETURN, Step.KILL,
-                Step.MOVE_LEADER, Step.MOVE_LEADER, Step.ALARM, Step.SWITCH_USERS, Step.JOIN_ETCD,
-                Step.REMOVE, Step.UPDATE, Step.UPDATE_LEARNER, Step.RESTORE,
-                Step.RESTORE_AND_RETURN)));
+    private static List<DrillStep> stepsOfMove(ClusterDrill drill) {
+        List<DrillStep> steps = new ArrayList<>(
+                List.of(DrillStep.TAKEOVER, DrillStep.JOIN_KVD, DrillStep.MINORITY));
+        steps.addAll(drill.shuffled(
+                List.of(DrillStep.TAKEOVER, DrillStep.RETURN, DrillStep.RETURN, DrillStep.KILL,
+                DrillStep.MOVE_LEADER, DrillStep.MOVE_LEADER, DrillStep.ALARM,
+                DrillStep.SWITCH_USERS, DrillStep.JOIN_ETCD,
+                DrillStep.REMOVE, DrillStep.UPDATE, DrillStep.UPDATE_LEARNER, DrillStep.RESTORE,
+                DrillStep.RESTORE_AND_RETURN)));
         return drill.shuffled(steps.subList(0, MOVE_STEPS));
     }
 
     /// The newest etcd in `given` of the minor version before `etcd`; `etcd` itself if there is
     /// none.
-    private static Program previous(Program etcd, List<Program> given) {
-        String minor = "3." + (Integer.parseInt(etcd.minor().substring("3.".length())) - 1);
-        return given.stream().filter(other -> other.minor().equals(minor))
+    private static ServerProgram previousMinorEtcd(ServerProgram etcd, List<ServerProgram> given) {
+        String minor = "3." + (Integer.parseInt(etcd.minorVersion().substring("3.".length())) - 1);
+        return given.stream().filter(other -> other.minorVersion().equals(minor))
                 .max(Comparator.comparing(other -> Version.parse(other.version()))).orElse(etcd);
     }
 

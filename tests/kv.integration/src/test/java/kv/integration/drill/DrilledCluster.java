@@ -30,63 +30,63 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Program;
+import kv.harness.ProcessCluster;
+import kv.harness.ServerProgram;
 
 /// The members of a drill, and what an operator does with them. Each operation waits until it has
 /// taken effect, and fails as soon as a member exits that should be running.
 final class DrilledCluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(150);
-    private static final long SHORTEST_REST_MS = 20;
-    private static final long LONGEST_REST_MS = 1000;
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(150);
+    private static final long MIN_BACKOFF_MS = 20;
+    private static final long MAX_BACKOFF_MS = 1000;
     private static final List<String> FLAGS =
             List.of("--election-timeout=700", "--bcrypt-cost=4", "--strict-reconfig-check=false");
 
-    final Client client = new Client();
-    final Journal journal;
+    final DrillClient client = new DrillClient();
+    final DrillJournal journal;
 
     private final Path directory;
     private final boolean shortLogs;
-    private final List<Node> members = new CopyOnWriteArrayList<>();
-    private final Cluster processes;
-    private Consumer<kv.harness.Member> equipment = _ -> { };
+    private final List<DrilledMember> members = new CopyOnWriteArrayList<>();
+    private final ProcessCluster processes;
+    private Consumer<kv.harness.ProcessMember> memberSetup = _ -> { };
 
     /// @param shortLogs whether members keep so few log entries that a lagging member needs a
     ///     snapshot
     DrilledCluster(Path directory, boolean shortLogs) {
         this.directory = directory;
         this.shortLogs = shortLogs;
-        this.journal = new Journal(directory);
-        this.processes = new Cluster(directory, FLAGS);
+        this.journal = new DrillJournal(directory);
+        this.processes = new ProcessCluster(directory, FLAGS);
     }
 
-    List<Node> members() {
+    List<DrilledMember> members() {
         return List.copyOf(members);
     }
 
-    List<Node> members(Predicate<Node> condition) {
+    List<DrilledMember> members(Predicate<DrilledMember> condition) {
         return members.stream().filter(condition).toList();
     }
 
     /// The running members that have a vote.
-    List<Node> voters() {
+    List<DrilledMember> voters() {
         return members(node -> node.started && !node.learner);
     }
 
     /// The running members that serve all requests: the voters and the replicas.
-    List<Node> serving() {
-        return members(node -> node.started && node.servesAll());
+    List<DrilledMember> servingMembers() {
+        return members(node -> node.started && node.servesAllRequests());
     }
 
     /// Sets an action that configures each member that is created from now on.
-    void equip(Consumer<kv.harness.Member> preparation) {
-        equipment = preparation;
+    void setMemberSetup(Consumer<kv.harness.ProcessMember> preparation) {
+        memberSetup = preparation;
     }
 
     /// Creates a member that is going to add itself, without starting it.
-    Node expect(Program program) throws IOException {
-        Node node = create(program);
+    DrilledMember createJoiner(ServerProgram program) throws IOException {
+        DrilledMember node = create(program);
         node.learner = true;
         members.add(node);
         return node;
@@ -95,59 +95,63 @@ final class DrilledCluster implements AutoCloseable {
     /// Founds a cluster with one member for each program, in place of the present members.
     ///
     /// @param snapshot the data of the new cluster, if it has any
-    void found(List<Program> programs, Optional<Path> snapshot) throws IOException {
-        for (Node node : members) {
+    void foundCluster(List<ServerProgram> programs, Optional<Path> snapshot) throws IOException {
+        for (DrilledMember node : members) {
             kill(node);
             forget(node);
         }
         client.forgetTokens();
-        for (Program program : programs) {
+        for (ServerProgram program : programs) {
             members.add(create(program));
         }
-        journal.step("  found a cluster of " + members);
-        for (Node node : snapshot.isPresent() ? members : List.<Node>of()) {
+        journal.logStep("  found a cluster of " + members);
+        for (DrilledMember node : snapshot.isPresent() ? members : List.<DrilledMember>of()) {
             node.process.restore(snapshot.get());
         }
-        for (Node node : members) {
+        for (DrilledMember node : members) {
             launch(node, List.of());
         }
         awaitServing();
-        for (Node node : members) {
-            node.id = ask("the id of " + node, () -> status(node).getHeader().getMemberId());
+        for (DrilledMember node : members) {
+            node.id = callUntilAnswered("the id of " + node,
+                    () -> status(node).getHeader().getMemberId());
         }
     }
 
     /// Saves a snapshot of a member.
-    Path save(Node node) throws IOException {
-        journal.step("  save a snapshot of " + node);
+    Path saveSnapshot(DrilledMember node) throws IOException {
+        journal.logStep("  save a snapshot of " + node);
         Path file = directory.resolve(node.name() + ".db");
         await("a snapshot is saved", () -> {
-            client.save(node, file);
+            client.saveSnapshot(node, file);
             return true;
         });
         return file;
     }
 
     /// Adds a member through another one, without starting it.
-    Node add(Program program, boolean learner, Node at) throws IOException {
-        Node node = create(program);
+    DrilledMember add(ServerProgram program, boolean learner, DrilledMember at) throws IOException {
+        DrilledMember node = create(program);
         node.learner = learner;
-        journal.step("  add " + node + " at " + at);
-        change(at, MemberAddRequest.newBuilder().addPeerURLs(node.process.peerUrl().toString())
+        journal.logStep("  add " + node + " at " + at);
+        sendUntilAnswered(at,
+                MemberAddRequest.newBuilder().addPeerURLs(node.process.peerUrl().toString())
                 .setIsLearner(learner).build(), "Peer URLs already exists");
         awaitPeerUrl(node);
         members.add(node);
         return node;
     }
 
-    void promote(Node learner, Node at) throws IOException {
-        journal.step("  promote " + learner + " at " + at);
+    void promote(DrilledMember learner, DrilledMember at) throws IOException {
+        journal.logStep("  promote " + learner + " at " + at);
         await(learner + " is promoted", () -> {
-            Node leader = leader();
+            DrilledMember leader = leader();
             boolean refused =
-                    client.usersOn() && EtcdFault.FORWARDED_PROMOTION_REFUSED.isIn(leader.program);
+                    client.authEnabled()
+                            && EtcdFault.FORWARDED_PROMOTION_REFUSED.affects(leader.program);
             try {
-                change(refused ? leader : at, MemberPromoteRequest.newBuilder().setID(learner.id)
+                sendUntilAnswered(refused ? leader : at,
+                        MemberPromoteRequest.newBuilder().setID(learner.id)
                         .build(), "can only promote a learner member$");
                 return true;
             } catch (StatusRuntimeException behind) {
@@ -162,33 +166,36 @@ final class DrilledCluster implements AutoCloseable {
     }
 
     /// Gives a member another peer URL, on which it listens from its next start on.
-    void update(Node node, Node at) throws IOException {
-        journal.step("  update the peer URL of " + node + " at " + at);
+    void updatePeerUrl(DrilledMember node, DrilledMember at) throws IOException {
+        journal.logStep("  update the peer URL of " + node + " at " + at);
         node.process.changePeerUrl();
         node.updatedAsLearner |= node.learner;
-        change(at, MemberUpdateRequest.newBuilder().setID(node.id)
+        sendUntilAnswered(at, MemberUpdateRequest.newBuilder().setID(node.id)
                 .addPeerURLs(node.process.peerUrl().toString()).build(),
                 "Peer URLs already exists");
         awaitPeerUrl(node);
     }
 
-    void remove(Node node, Node at) throws IOException {
-        journal.step("  remove " + node + " at " + at);
+    void remove(DrilledMember node, DrilledMember at) throws IOException {
+        journal.logStep("  remove " + node + " at " + at);
         forget(node);
-        change(at, MemberRemoveRequest.newBuilder().setID(node.id).build(), "member not found");
-        for (Node voter : voters()) {
+        sendUntilAnswered(at, MemberRemoveRequest.newBuilder().setID(node.id).build(),
+                "member not found");
+        for (DrilledMember voter : voters()) {
             await(voter + " knows about the removal",
-                    () -> list(voter).stream().noneMatch(listed -> listed.getID() == node.id));
+                    () -> listMembers(voter).stream()
+                            .noneMatch(listed -> listed.getID() == node.id));
         }
         kill(node);
     }
 
-    void moveLeader(Node target) throws IOException {
-        journal.step("  let " + target + " lead");
+    void moveLeader(DrilledMember target) throws IOException {
+        journal.logStep("  let " + target + " lead");
         await(target + " leads", () -> {
-            Node leader = leader();
+            DrilledMember leader = leader();
             if (leader != target) {
-                change(leader, MoveLeaderRequest.newBuilder().setTargetID(target.id).build(),
+                sendUntilAnswered(leader,
+                        MoveLeaderRequest.newBuilder().setTargetID(target.id).build(),
                         "not leader");
             }
             return leader == target;
@@ -197,35 +204,35 @@ final class DrilledCluster implements AutoCloseable {
 
     /// Converts the data directory of a stopped kvd member for an etcd, in place or through a
     /// second directory.
-    void migrate(Node node, Program etcd, boolean inPlace) throws IOException {
-        journal.step("  migrate " + node + " to " + etcd + (inPlace ? " in place" : ""));
+    void migrate(DrilledMember node, ServerProgram etcd, boolean inPlace) throws IOException {
+        journal.logStep("  migrate " + node + " to " + etcd + (inPlace ? " in place" : ""));
         node.process.migrateTo(etcd, inPlace);
         node.become(etcd);
     }
 
     /// Starts a member without waiting for it.
-    void start(Node node) throws IOException {
-        journal.step("  start " + node);
-        launch(node, List.of(Cluster.JOINING));
+    void start(DrilledMember node) throws IOException {
+        journal.logStep("  start " + node);
+        launch(node, List.of(ProcessCluster.JOINING_FLAG));
     }
 
     /// Starts a kvd, and returns whether it refuses to run. The log of a refusal must contain
     /// `wayOut`, the remedy.
-    boolean refuses(Node node, String wayOut) throws IOException {
+    boolean refusesToStart(DrilledMember node, String wayOut) throws IOException {
         start(node);
         node.started = false;
-        await(node + " serves or ends", () -> !node.process.runs() || node.answers());
-        node.started = node.process.runs();
+        await(node + " serves or ends", () -> !node.process.isRunning() || node.isResponding());
+        node.started = node.process.isRunning();
         if (!node.started) {
-            assertEquals(1, node.process.process().awaitEnd(), "the exit code of " + node);
+            assertEquals(1, node.process.process().awaitExit(), "the exit code of " + node);
             assertTrue(node.process.log().contains(wayOut), node + " must name " + wayOut);
         }
         return !node.started;
     }
 
     /// Stops a member with SIGTERM or SIGKILL.
-    void stop(Node node, boolean kill) throws IOException {
-        journal.step((kill ? "  kill " : "  stop ") + node);
+    void stop(DrilledMember node, boolean kill) throws IOException {
+        journal.logStep((kill ? "  kill " : "  stop ") + node);
         requireAlive();
         if (kill) {
             kill(node);
@@ -237,11 +244,11 @@ final class DrilledCluster implements AutoCloseable {
 
     /// Waits until all running members follow a leader, and the voters serve linearizable reads.
     void awaitServing() throws IOException {
-        for (Node node : voters()) {
-            ask(node + " serves", () -> client.call(node, RangeRequest.newBuilder()
+        for (DrilledMember node : voters()) {
+            callUntilAnswered(node + " serves", () -> client.call(node, RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("k")).build(), Empty.getDefaultInstance()));
         }
-        for (Node node : members(node -> node.started && node.learner)) {
+        for (DrilledMember node : members(node -> node.started && node.learner)) {
             await(node + " follows", () -> {
                 long committed = status(leader()).getRaftIndex();
                 client.renewToken(voters().getFirst());
@@ -250,7 +257,7 @@ final class DrilledCluster implements AutoCloseable {
         }
     }
 
-    private boolean hasApplied(Node learner, long index) {
+    private boolean hasApplied(DrilledMember learner, long index) {
         try {
             return status(learner).getRaftAppliedIndex() >= index;
         } catch (StatusRuntimeException failure) {
@@ -263,8 +270,8 @@ final class DrilledCluster implements AutoCloseable {
         }
     }
 
-    Node leader() throws IOException {
-        List<Node> leaders = new ArrayList<>();
+    DrilledMember leader() throws IOException {
+        List<DrilledMember> leaders = new ArrayList<>();
         await("a member leads", () -> leaders.addAll(
                 voters().stream().filter(node -> status(node).getLeader() == node.id).toList()));
         return leaders.getFirst();
@@ -273,7 +280,7 @@ final class DrilledCluster implements AutoCloseable {
     /// Sends a request as root until it is answered.
     ///
     /// @param done a pattern for the refusal of a request that has already taken effect
-    void change(Node at, Message request, String done) throws IOException {
+    void sendUntilAnswered(DrilledMember at, Message request, String done) throws IOException {
         await(at + " answers " + request.getDescriptorForType().getName(), () -> {
             try {
                 client.send(at, request);
@@ -287,48 +294,48 @@ final class DrilledCluster implements AutoCloseable {
     }
 
     /// Repeats a call until it is answered.
-    <T> T ask(String what, Supplier<T> call) throws IOException {
+    <T> T callUntilAnswered(String what, Supplier<T> call) throws IOException {
         List<T> answer = new ArrayList<>();
         await(what, () -> answer.add(call.get()));
         return answer.getFirst();
     }
 
     /// Waits for a condition, and ignores calls that fail with an undecided result meanwhile.
-    void await(String what, Await.Question condition) throws IOException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+    void await(String what, Await.PolledCondition condition) throws IOException {
+        long deadline = System.nanoTime() + AWAIT_TIMEOUT.toNanos();
         StatusRuntimeException last = null;
         for (int turn = 0; System.nanoTime() - deadline < 0; turn++) {
             requireAlive();
             try {
-                if (condition.ask()) {
+                if (condition.isMet()) {
                     return;
                 }
             } catch (StatusRuntimeException failure) {
-                if (!Client.undecided(failure)) {
+                if (!DrillClient.isUndecided(failure)) {
                     throw failure;
                 }
                 last = failure;
             }
-            rest(turn);
+            backOff(turn);
         }
         throw new AssertionError("timed out waiting until " + what, last);
     }
 
     /// Sleeps longer with each attempt, so that on a busy machine the members get the processors.
-    static void rest(int turn) {
-        Await.pause(Math.min(LONGEST_REST_MS, SHORTEST_REST_MS * (turn + 1)));
+    static void backOff(int turn) {
+        Await.pause(Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * (turn + 1)));
     }
 
     void requireAlive() {
-        for (Node node : members) {
-            if (node.started && !node.process.runs()) {
+        for (DrilledMember node : members) {
+            if (node.started && !node.process.isRunning()) {
                 throw new AssertionError(node + " has ended");
             }
         }
     }
 
     /// The member list as one member reports it.
-    List<Member> list(Node at) {
+    List<Member> listMembers(DrilledMember at) {
         return client.call(at, MemberListRequest.getDefaultInstance(),
                 MemberListResponse.getDefaultInstance()).getMembersList();
     }
@@ -338,17 +345,17 @@ final class DrilledCluster implements AutoCloseable {
         return members + "\n" + processes.logs();
     }
 
-    private StatusResponse status(Node node) {
+    private StatusResponse status(DrilledMember node) {
         return client.call(node, StatusRequest.getDefaultInstance(),
                 StatusResponse.getDefaultInstance());
     }
 
     /// Waits until all voters list a member with its peer URL, and notes its id.
-    private void awaitPeerUrl(Node node) throws IOException {
+    private void awaitPeerUrl(DrilledMember node) throws IOException {
         String url = node.process.peerUrl().toString();
-        for (Node voter : voters()) {
+        for (DrilledMember voter : voters()) {
             await(voter + " knows the URL of " + node, () -> {
-                var found = list(voter).stream()
+                var found = listMembers(voter).stream()
                         .filter(listed -> listed.getPeerURLsList().contains(url)).findFirst();
                 found.ifPresent(listed -> node.id = listed.getID());
                 return found.isPresent();
@@ -356,24 +363,24 @@ final class DrilledCluster implements AutoCloseable {
         }
     }
 
-    private Node create(Program program) throws IOException {
-        var node = new Node(processes.add(program), program);
-        equipment.accept(node.process);
+    private DrilledMember create(ServerProgram program) throws IOException {
+        var node = new DrilledMember(processes.add(program), program);
+        memberSetup.accept(node.process);
         return node;
     }
 
-    private void forget(Node node) {
+    private void forget(DrilledMember node) {
         members.remove(node);
         processes.remove(node.process);
     }
 
     /// Starts a member with these flags, without waiting for it.
-    void launch(Node node, List<String> flags) throws IOException {
-        node.process.launch(flags, shortLogs ? node.program.shortLog() : List.of());
+    void launch(DrilledMember node, List<String> flags) throws IOException {
+        node.process.launch(flags, shortLogs ? node.program.shortLogFlags() : List.of());
         node.started = true;
     }
 
-    private void kill(Node node) {
+    private void kill(DrilledMember node) {
         if (node.started) {
             node.started = false;
             node.process.kill();

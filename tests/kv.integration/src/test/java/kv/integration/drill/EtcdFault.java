@@ -1,6 +1,6 @@
 package kv.integration.drill;
 
-import kv.harness.Program;
+import kv.harness.ServerProgram;
 
 /// Known bugs of etcd, which occur without kvd too. The drill avoids or tolerates each bug only
 /// with the versions that have it.
@@ -25,25 +25,25 @@ enum EtcdFault {
     /// then succeeds if its lease was granted afterwards.
     FAILED_WRITE_APPLIED_AT_RESTART("3.5.0");
 
-    private final String absentFrom;
+    private final String firstFixedVersion;
 
-    /// @param absentFrom the oldest of the drilled versions that does not have the fault
-    EtcdFault(String absentFrom) {
-        this.absentFrom = absentFrom;
+    /// @param firstFixedVersion the oldest of the drilled versions that does not have the fault
+    EtcdFault(String firstFixedVersion) {
+        this.firstFixedVersion = firstFixedVersion;
     }
 
-    boolean isIn(Program program) {
-        return program.before(absentFrom);
+    boolean affects(ServerProgram program) {
+        return program.isEtcdBefore(firstFixedVersion);
     }
 
     /// Whether a program is an etcd that checks fewer permissions than kvd, so that kvd refuses its
     /// first start beside it while authentication is on.
-    static boolean checksFewerRights(Program program) {
-        return !program.before("3.5.0") && program.before(firstWithAllChecks(program));
+    static boolean checksFewerRights(ServerProgram program) {
+        return !program.isEtcdBefore("3.5.0") && program.isEtcdBefore(firstWithAllChecks(program));
     }
 
     /// The patch level to which an etcd that checks fewer rights must be updated.
-    static String firstWithAllChecks(Program etcd) {
-        return etcd.before("3.6.0") ? "3.5.30" : "3.6.11";
+    static String firstWithAllChecks(ServerProgram etcd) {
+        return etcd.isEtcdBefore("3.6.0") ? "3.5.30" : "3.6.11";
     }
 }

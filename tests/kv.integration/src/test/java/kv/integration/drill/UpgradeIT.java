@@ -2,8 +2,8 @@ package kv.integration.drill;
 
 import java.io.IOException;
 import java.util.List;
-import kv.harness.Image;
-import kv.harness.Program;
+import kv.harness.LinkedImage;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,16 +20,17 @@ class UpgradeIT {
 
     @Test
     void membersAreUpgradedOneByOne() throws IOException {
-        Image image = Image.released();
-        Program released = Program.kvd(image);
-        String repeat = DrillIT.COMMAND + "UpgradeIT -Dkvd.released=" + image.home()
+        LinkedImage image = LinkedImage.released();
+        ServerProgram released = ServerProgram.kvd(image);
+        String repeat = DrillIT.MAVEN_COMMAND + "UpgradeIT -Dkvd.released=" + image.home()
                 + " -Dkvd.upgrade.seed=" + SEED;
-        Drill.run(new Drill.Programs(released, released, Program.KVD), SEED, repeat, drill -> {
-            drill.found(3);
-            drill.take(List.of(Step.SWITCH_USERS));
+        ClusterDrill.run(new ClusterDrill.Programs(released, released, ServerProgram.KVD), SEED,
+                repeat, drill -> {
+            drill.foundCluster(3);
+            drill.take(List.of(DrillStep.SWITCH_USERS));
             drill.beginMove();
-            List<Node> members = drill.cluster.members();
-            for (Node node : members) {
+            List<DrilledMember> members = drill.cluster.members();
+            for (DrilledMember node : members) {
                 drill.take("upgrade " + node.name(), _ -> upgrade(drill, node));
                 drill.take("an upgraded member leads", _ -> drill.cluster.moveLeader(node));
                 if (node != members.getLast()) {
@@ -37,13 +38,13 @@ class UpgradeIT {
                             _ -> drill.cluster.moveLeader(members.getLast()));
                 }
             }
-            drill.take(List.of(Step.KILL));
+            drill.take(List.of(DrillStep.KILL));
         });
     }
 
     /// Upgrades a member. Calls are sent while it is down, so that it must catch up from a member
     /// of either release.
-    private static void upgrade(Drill drill, Node node) throws IOException {
+    private static void upgrade(ClusterDrill drill, DrilledMember node) throws IOException {
         drill.cluster.stop(node, false);
         drill.cluster.awaitServing();
         drill.sendCalls();

@@ -1,7 +1,7 @@
 /// Seeded drills that move a cluster of real processes from etcd to kvd and back, and from one
-/// release of kvd to the next. Start with [DrillIT] and [Drill], then [Step] (operator actions and
-/// failures), [Calls] (what clients do) and [Agreement] (what must hold after each step).
-/// [EtcdFault] lists the faults of etcd itself that the drill avoids or tolerates.
+/// release of kvd to the next. Start with [DrillIT] and [ClusterDrill], then [DrillStep] (operator
+/// actions and failures), [DrillCalls] (what clients do) and [AgreementCheck] (what must hold after
+/// each step). [EtcdFault] lists the faults of etcd itself that the drill avoids or tolerates.
 ///
 /// The version of etcd and a seed select the steps:
 ///
@@ -21,5 +21,5 @@
 /// and keeps the directories and a log of all calls. Timing is not seeded, so a race may need
 /// several runs.
 ///
-/// [JoinDrillIT] takes the steps of [Joins], in which members add and replace themselves.
+/// [JoinDrillIT] takes the steps of [JoinSteps], in which members add and replace themselves.
 package kv.integration.drill;

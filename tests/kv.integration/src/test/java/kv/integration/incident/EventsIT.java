@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 class EventsIT {
 
     @AutoClose
-    private Running follower;
+    private RunningProcess eventsFollowProcess;
 
-    private static String kvsh(Member at, Object... words) throws IOException {
-        return Image.BUILT.kvsh().with("--endpoints", at.clientUrl()).run(words).out();
+    private static String kvsh(ProcessMember at, Object... words) throws IOException {
+        return LinkedImage.BUILT.kvsh().with("--endpoints", at.clientUrl()).run(words).out();
     }
 
-    private static void tellsOnce(Member at, String... sentences) throws IOException {
+    private static void awaitEventsOnce(ProcessMember at, String... sentences) throws IOException {
         Await.until("the events have " + List.of(sentences), () -> {
             String told = kvsh(at, "events");
             return Stream.of(sentences).allMatch(
@@ -39,21 +39,26 @@ class EventsIT {
 
     @Test
     void tellsOfAKilledLeaderAndOfStopsAlsoWithoutAQuorum(@TempDir Path folder) throws IOException {
-        try (Cluster cluster = Cluster.ofThree(folder, "--strict-reconfig-check=false")) {
+        try (ProcessCluster cluster =
+                ProcessCluster.ofThree(folder, "--strict-reconfig-check=false")) {
             cluster.start();
-            Member killed = cluster.leader();
-            List<Member> others = cluster.members().stream().filter(one -> one != killed).toList();
-            Member last = others.getFirst();
-            tellsOnce(last, killed.name() + " started");
-            follower = Image.BUILT.kvsh().start("--endpoints", last.clientUrl(), "events",
-                    "--follow");
-            follower.awaitLine(killed.name() + " started");
+            ProcessMember killed = cluster.leader();
+            List<ProcessMember> others =
+                    cluster.members().stream().filter(one -> one != killed).toList();
+            ProcessMember last = others.getFirst();
+            awaitEventsOnce(last, killed.name() + " started");
+            eventsFollowProcess =
+                    LinkedImage.BUILT.kvsh().start("--endpoints", last.clientUrl(), "events",
+                            "--follow");
+            eventsFollowProcess.awaitLine(killed.name() + " started");
             long before = last.status().getRaftTerm();
             killed.kill();
-            Await.until("another member leads", () -> others.stream().anyMatch(Member::leads)
+            Await.until("another member leads",
+                    () -> others.stream().anyMatch(ProcessMember::isLeader)
                     && last.status().getRaftTerm() > before);
             long term = last.status().getRaftTerm();
-            tellsOnce(last, "(term " + term + "), because", "lost contact with " + killed.name());
+            awaitEventsOnce(last, "(term " + term + "), because",
+                    "lost contact with " + killed.name());
             Await.until("the status has the time", () ->
                     kvsh(last, "status").contains(killed.name() + " has been down since 2"));
 
@@ -61,7 +66,7 @@ class EventsIT {
             killed.start();
             others.getLast().stop();
             others.getLast().start();
-            tellsOnce(last, "it had recorded no stop", "after an orderly stop", "was added");
+            awaitEventsOnce(last, "it had recorded no stop", "after an orderly stop", "was added");
 
             killed.kill();
             others.getLast().kill();
@@ -69,14 +74,15 @@ class EventsIT {
                     kvsh(last, "events", "--limit=3").contains(last.name() + " had no leader,"));
 
             killed.start();
-            tellsOnce(last, killed.name() + " could not reach " + others.getLast().name());
+            awaitEventsOnce(last, killed.name() + " could not reach " + others.getLast().name());
 
             last.kill();
-            follower.awaitLine("No member answers.");
+            eventsFollowProcess.awaitLine("No member answers.");
             last.start();
-            follower.await("both crashes and the third are printed once", () ->
-                    follower.log().split("it had recorded no stop").length == 4);
-            assertEquals(2, follower.log().split("was added").length, follower.log());
+            eventsFollowProcess.await("both crashes and the third are printed once", () ->
+                    eventsFollowProcess.log().split("it had recorded no stop").length == 4);
+            assertEquals(2, eventsFollowProcess.log().split("was added").length,
+                    eventsFollowProcess.log());
         }
     }
 }

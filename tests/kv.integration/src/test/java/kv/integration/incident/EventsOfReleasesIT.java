@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,18 +22,19 @@ class EventsOfReleasesIT {
 
     @Test
     void eachStartsOnTheFileOfTheOther(@TempDir Path folder) throws IOException {
-        List<Image> images = List.of(Image.released(), Image.BUILT, Image.released());
+        List<LinkedImage> images =
+                List.of(LinkedImage.released(), LinkedImage.BUILT, LinkedImage.released());
         Path data = folder.resolve("data");
-        try (Member member = Member.kvd(data).with("--backup-url",
+        try (ProcessMember member = ProcessMember.kvd(data).with("--backup-url",
                 Files.createDirectory(folder.resolve("backup")).toUri())) {
             for (int run = 0; run < images.size(); run++) {
-                member.become(Program.kvd(images.get(run)));
+                member.switchProgram(ServerProgram.kvd(images.get(run)));
                 member.start();
                 if (run == 1) {
                     Await.until("a kind is stored that 0.5.0 lacks", () -> Files
                             .readString(data.resolve("member/events.log")).contains("-written"));
                 }
-                for (Image client : images.subList(0, 2)) {
+                for (LinkedImage client : images.subList(0, 2)) {
                     String told =
                             client.kvsh().succeed("--endpoints", member.clientUrl(), "events");
                     assertEquals(run + 1, told.split("after an orderly stop").length, told);

@@ -8,46 +8,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Image;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
 
 /// Checks that the faults of a drill leave the expected events, by reading only the output of
 /// `kvsh events`. Used by one thread.
 final class ExpectedEvents {
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final List<Fault> faults = new ArrayList<>();
 
-    /// @param sequences lists of patterns for event sentences. Each pattern must match once, in the
-    ///     order of its list
-    /// @param possible patterns for correct event sentences that may or may not occur, depending on
-    ///     timing
+    /// @param requiredSequences lists of patterns for event sentences. Each pattern must match
+    ///     once, in the order of its list
+    /// @param allowedPatterns patterns for correct event sentences that may or may not occur,
+    ///     depending on timing
     private record Fault(
-            String name, Instant began, List<List<String>> sequences, List<String> possible) {
+            String name, Instant startTime, List<List<String>> requiredSequences,
+            List<String> allowedPatterns) {
     }
 
     private record Event(Instant time, String sentence) {
     }
 
-    ExpectedEvents(Cluster cluster) {
+    ExpectedEvents(ProcessCluster cluster) {
         this.cluster = cluster;
     }
 
     /// Begins the next fault: events from now on are attributed to it.
-    void begin(String name) {
+    void beginFault(String name) {
         Await.pause(1_000); // an event may have the time of a member's previous poll
         faults.add(new Fault(name, Instant.now(), new ArrayList<>(), new ArrayList<>()));
         Await.pause(500);
     }
 
     void allow(String... patterns) {
-        faults.getLast().possible().addAll(List.of(patterns));
+        faults.getLast().allowedPatterns().addAll(List.of(patterns));
     }
 
     /// Waits until the current fault has an event for each pattern. [#errors()] checks their order.
     void await(String... patterns) throws IOException {
-        faults.getLast().sequences().add(List.of(patterns));
+        faults.getLast().requiredSequences().add(List.of(patterns));
         try {
             Await.until(faults.getLast().name() + " has left " + List.of(patterns), () -> {
                 List<String> told = sentences(read(), faults.size() - 1);
@@ -72,8 +73,8 @@ final class ExpectedEvents {
 
     private static List<String> errors(Fault fault, List<String> told) {
         List<String> errors = new ArrayList<>();
-        List<String> known = new ArrayList<>(fault.possible());
-        for (List<String> sequence : fault.sequences()) {
+        List<String> known = new ArrayList<>(fault.allowedPatterns());
+        for (List<String> sequence : fault.requiredSequences()) {
             known.addAll(sequence);
             sequence.stream().filter(one -> count(told, one) != 1)
                     .forEach(one -> errors.add(count(told, one) + " times '" + one + "' in"));
@@ -93,9 +94,10 @@ final class ExpectedEvents {
     }
 
     private List<String> sentences(List<Event> all, int fault) {
-        Instant end = fault + 1 < faults.size() ? faults.get(fault + 1).began() : Instant.MAX;
+        Instant end = fault + 1 < faults.size() ? faults.get(fault + 1).startTime() : Instant.MAX;
         return all.stream().filter(event -> event.time().isBefore(end)
-                && !event.time().isBefore(faults.get(fault).began())).map(Event::sentence).toList();
+                && !event.time().isBefore(faults.get(fault).startTime())).map(Event::sentence)
+                        .toList();
     }
 
     String endpoints() {
@@ -104,7 +106,7 @@ final class ExpectedEvents {
     }
 
     private List<Event> read() throws IOException {
-        Outcome outcome = Image.BUILT.kvsh()
+        CommandResult outcome = LinkedImage.BUILT.kvsh()
                 .run("--endpoints", endpoints(), "events", "--limit=0", "-w", "json");
         return outcome.exitCode() != 0 ? List.of() : JsonParser.parseString(outcome.out())
                 .getAsJsonArray().asList().stream().map(JsonElement::getAsJsonObject)

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Cluster;
-import kv.harness.Member;
+import kv.harness.PemCertificate;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
 import org.junit.jupiter.api.AfterEach;
@@ -49,11 +49,11 @@ class IncidentsIT {
             Path.of(System.getProperty("kvd.root"), "tests/kv.integration/target/incidents");
 
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     @AutoClose
-    private Operator operator;
+    private OperatorTerminal operator;
     @AutoClose
-    private Application app;
+    private IncidentClient app;
     @AutoClose
     private Browser browser;
     private URI console;
@@ -61,10 +61,10 @@ class IncidentsIT {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        var certificate = Certificate.selfSigned(folder.resolve("member.pem"), "/CN=member");
-        cluster = Cluster.ofThree(folder, "--bcrypt-cost=4", "--auth-token-ttl=3600",
+        var certificate = PemCertificate.selfSigned(folder.resolve("member.pem"), "/CN=member");
+        cluster = ProcessCluster.ofThree(folder, "--bcrypt-cost=4", "--auth-token-ttl=3600",
                 "--election-timeout=2000", "--quota-backend-bytes=" + QUOTA_BYTES);
-        for (Member member : cluster.members()) {
+        for (ProcessMember member : cluster.members()) {
             member.withTls(certificate);
         }
         cluster.member(1).with("--listen-admin-urls=https://127.0.0.1:0");
@@ -72,15 +72,15 @@ class IncidentsIT {
         browser = new Browser();
         console = cluster.member(1).consoleUrl();
         // m1 is the last endpoint, because it never fails.
-        operator = new Operator(folder, "--cacert " + certificate.file() + " --endpoints "
+        operator = new OperatorTerminal(folder, "--cacert " + certificate.file() + " --endpoints "
                 + cluster.members().reversed().stream().map(member -> member.clientUrl().toString())
                         .collect(Collectors.joining(",")));
-        operator.repeat("status", HEALTHY);
-        operator.repeat("put /config/mode live", "OK");
+        operator.repeatUntil("status", HEALTHY);
+        operator.repeatUntil("put /config/mode live", "OK");
         operator.run("user add root:secret; user grant-role root root; user add app:secret;"
                 + " role add app; role grant-permission app readwrite / --prefix;"
                 + " user grant-role app app; auth enable", "Authentication Enabled");
-        app = new Application(cluster.member(1).rpc());
+        app = new IncidentClient(cluster.member(1).rpc());
         app.logIn();
         tab = browser.tab();
         logIn();
@@ -106,31 +106,33 @@ class IncidentsIT {
                 .filter(problem -> !problem.startsWith("Failed to load resource")).toList());
     }
 
-    private void overviewSays(String text) {
+    private void assertOverviewShows(String text) {
         tab.open(console);
         tab.shows("#verdict", text);
         tab.page().screenshot(new ScreenshotOptions().setPath(
                 SCREENSHOTS.resolve(text.replaceAll("\\W+", "-") + ".png")));
     }
 
-    private void follow(String link) {
+    private void followLink(String link) {
         tab.page().locator("#verdict").getByText(link).click();
     }
 
     private void awaitHealth() throws IOException {
-        operator.repeat("status", HEALTHY);
+        operator.repeatUntil("status", HEALTHY);
         tab.shows("#sentence", HEALTHY);
     }
 
     @Test
     @Order(1)
     void theLeaderHangs() throws IOException {
-        operator.repeat("move-leader m3; status", "m3 leads");
+        operator.repeatUntil("move-leader m3; status", "m3 leads");
         cluster.member(3).process().signal("STOP");
-        String status = operator.repeat("status", "Not reachable: m3. Reads and writes still work");
+        String status =
+                operator.repeatUntil("status", "Not reachable: m3. Reads and writes still work");
         assertTrue(status.matches("(?s).*\nm1 .*\nm2 .*\nm3 +unreachable.*It hangs.*"), status);
-        overviewSays("It hangs or is cut off. Check its machine and its log, then restart it.");
-        operator.repeat("put /config/hung m3", "OK");
+        assertOverviewShows(
+                "It hangs or is cut off. Check its machine and its log, then restart it.");
+        operator.repeatUntil("put /config/hung m3", "OK");
 
         cluster.member(3).process().signal("CONT"); // the next test restarts it
         awaitHealth();
@@ -139,17 +141,17 @@ class IncidentsIT {
     @Test
     @Order(2)
     void theQuorumIsLost() throws IOException {
-        operator.repeat("limit set user early --requests 5", "m1, m2, m3");
+        operator.repeatUntil("limit set user early --requests 5", "m1, m2, m3");
         cluster.member(2).kill();
         cluster.member(3).kill();
-        String status = operator.repeat("status", "There is no leader");
+        String status = operator.repeatUntil("status", "There is no leader");
         assertTrue(status.contains("Start at least 1 of them"), status);
         assertTrue(status.contains("--consistency s"), status);
         operator.run("get /config/mode --consistency s", "\nlive");
         operator.run("ls /config --consistency s", "mode");
         operator.run("limit set user late --requests 0", "m2");
-        overviewSays("Start at least 1 of them");
-        operator.repeat("events", "m1 lost contact with m2");
+        assertOverviewShows("Start at least 1 of them");
+        operator.repeatUntil("events", "m1 lost contact with m2");
         tab.open(console.resolve("/keys#/config/mode"));
         tab.shows("#value", "live");
         assertTrue(tab.page().locator("#stale").isVisible());
@@ -160,27 +162,27 @@ class IncidentsIT {
         visitor.page().close();
 
         cluster.start();
-        final String limits = operator.repeat("limit list", "m1,m2,m3");
-        overviewSays("Your login is not known at m");
+        final String limits = operator.repeatUntil("limit list", "m1,m2,m3");
+        assertOverviewShows("Your login is not known at m");
         tab.page().context().clearCookies();
         logIn();
-        overviewSays(HEALTHY);
+        assertOverviewShows(HEALTHY);
         awaitHealth();
         assertTrue(limits.matches("(?s).*early[^\n]*m1,m2,m3.*late[^\n]*m1(?!,).*"), limits);
-        operator.repeat("limit lift --all; limit list", "No limits at m1, m2, m3");
+        operator.repeatUntil("limit lift --all; limit list", "No limits at m1, m2, m3");
     }
 
     @Test
     @Order(3)
     void theSpaceIsUsedUp() throws IOException {
         useUpTheSpace();
-        String step = operator.nextStep("alarm NOSPACE");
+        String step = operator.suggestedCommand("alarm NOSPACE");
         operator.run("du --history", "Most of it is history.");
         operator.run(step, "The alarm NOSPACE is cleared.");
         assertTrue(app.putLarge("/cache/page"));
 
         useUpTheSpace();
-        overviewSays("alarm NOSPACE");
+        assertOverviewShows("alarm NOSPACE");
         tab.click("Reclaim the space");
         tab.click("Confirm");
         tab.shows("#done", "The alarm NOSPACE is cleared.");
@@ -199,9 +201,9 @@ class IncidentsIT {
             assertTrue(app.putLarge("/report/" + part));
         }
         app.flood("/report/");
-        String limit = operator.nextStep("A client floods the cluster: user app");
-        overviewSays("A client floods the cluster: user app");
-        follow("See and limit the client that floods");
+        String limit = operator.suggestedCommand("A client floods the cluster: user app");
+        assertOverviewShows("A client floods the cluster: user app");
+        followLink("See and limit the client that floods");
         tab.click("Limit it");
         tab.click("Set the limit");
         tab.shows("#limits", "at m1, m2, m3");
@@ -212,7 +214,7 @@ class IncidentsIT {
 
         operator.run(limit, "m1, m2, m3");
         Await.until("the limit refuses", () -> app.isLimited("/report/"));
-        app.calmDown();
+        app.stopFlood();
         operator.run("status", "Limited: user app");
         operator.run("limit lift user app", "m1, m2, m3");
     }
@@ -221,9 +223,9 @@ class IncidentsIT {
     @Order(5)
     void aPrefixIsDeleted() throws IOException {
         app.fillAndDelete("/orders/", 30);
-        overviewSays("has deleted 30 keys (/orders/*");
+        assertOverviewShows("has deleted 30 keys (/orders/*");
         tab.shows("#deletion", "app from 127.0.0.1");
-        follow("Preview the undo");
+        followLink("Preview the undo");
         tab.shows("#sums", "30 restored");
         tab.click("Revert 30 keys");
         tab.click("Confirm");
@@ -232,25 +234,25 @@ class IncidentsIT {
         assertFalse(operator.run("status", "m3").contains("/orders/"));
 
         app.fillAndDelete("/users/", 1000);
-        String undo = operator.nextStep("has deleted 1000 keys (/users/*");
+        String undo = operator.suggestedCommand("has deleted 1000 keys (/users/*");
         operator.run("log /users/ --deletions", "app from 127.0.0.1");
         String rest = revertUntilItsMemberIsKilled(undo);
-        overviewSays("Still missing");
-        operator.repeat(rest, "already back");
+        assertOverviewShows("Still missing");
+        operator.repeatUntil(rest, "already back");
         assertEquals(1000, app.count("/users/"));
     }
 
     /// Kills the member during an undo, and returns the command that kvsh prints for the remaining
     /// keys.
     private String revertUntilItsMemberIsKilled(String undo) throws IOException {
-        operator.begin(undo + " --max-txn-ops 1 --endpoints "
+        operator.enterLine(undo + " --max-txn-ops 1 --endpoints "
                 + cluster.member(3).clientUrl());
         Await.until("the first keys are back", () -> {
-            operator.agree();
+            operator.confirmIfAsked();
             return app.count("/users/") > 1;
         });
         cluster.member(3).kill();
-        String screen = operator.end();
+        String screen = operator.awaitLineEnd();
         Matcher rest = Pattern.compile("To continue: (.*)").matcher(screen);
         assertTrue(rest.find(), screen);
         return rest.group(1);

@@ -10,12 +10,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,13 +41,13 @@ class TimelineDrillIT {
     @TempDir
     private Path folder;
     @AutoClose
-    private Cluster cluster;
+    private ProcessCluster cluster;
     private ExpectedEvents events;
 
     @Test
     void tellsEachFaultOnceAndNothingElse() throws Throwable {
         Path backup = Files.createDirectory(folder.resolve("backup"));
-        cluster = Cluster.ofThree(folder, "--election-timeout=2000", "--backup-url",
+        cluster = ProcessCluster.ofThree(folder, "--election-timeout=2000", "--backup-url",
                 backup.toUri()).start();
         events = new ExpectedEvents(cluster);
         Await.pause(LATE_EVENTS_MS);
@@ -68,13 +68,13 @@ class TimelineDrillIT {
 
     @Test
     void tellsOnceThatDataDifferedAlsoAfterTheReplacement() throws IOException {
-        cluster = Cluster.ofThree(folder, "--compact-hash-check-time=1s");
-        Member wrong = cluster.member(1).restore(snapshot("bad"));
+        cluster = ProcessCluster.ofThree(folder, "--compact-hash-check-time=1s");
+        ProcessMember wrong = cluster.member(1).restore(snapshot("bad"));
         Path good = snapshot("good");
         cluster.member(2).restore(good);
         cluster.member(3).restore(good);
         events = new ExpectedEvents(cluster.start());
-        events.begin("different data");
+        events.beginFault("different data");
         events.allow(ELECTED + ".*", "m1 (was stopped|started).*", "The cluster version.*");
         kvsh("compaction", "--physical", cluster.member(2).rpc().put("other", ""));
         events.await("A majority contradicted the data of m1.");
@@ -92,11 +92,12 @@ class TimelineDrillIT {
 
     @Test
     void tellsOfDifferentDataWithoutAMajority() throws IOException {
-        cluster = new Cluster(folder, "--compact-hash-check-time=1s").add(2, Program.KVD);
+        cluster = new ProcessCluster(folder, "--compact-hash-check-time=1s")
+                .add(2, ServerProgram.KVD);
         cluster.member(1).restore(snapshot("one"));
         cluster.member(2).restore(snapshot("two"));
         events = new ExpectedEvents(cluster.start());
-        events.begin("a dispute");
+        events.beginFault("a dispute");
         events.allow("The cluster version.*", ".* was removed.*", ELECTED + ".*");
         kvsh("compaction", "--physical", cluster.member(1).rpc().put("other", ""));
         String dispute = "The data of m1 .*, m2 .* differed, without a majority.";
@@ -108,7 +109,7 @@ class TimelineDrillIT {
 
     private Path snapshot(String value) throws IOException {
         Path file = folder.resolve(value + ".db");
-        try (Member source = Member.kvd(folder.resolve(value)).start()) {
+        try (ProcessMember source = ProcessMember.kvd(folder.resolve(value)).start()) {
             source.rpc().put("key", value);
             source.etcdctl().succeed("snapshot", "save", file);
         }
@@ -116,47 +117,48 @@ class TimelineDrillIT {
     }
 
     private void kvsh(Object... words) throws IOException {
-        Image.BUILT.kvsh().with("--endpoints", events.endpoints()).succeed(words);
+        LinkedImage.BUILT.kvsh().with("--endpoints", events.endpoints()).succeed(words);
     }
 
-    private List<Member> followers() throws IOException {
-        Member leader = cluster.leader();
+    private List<ProcessMember> followers() throws IOException {
+        ProcessMember leader = cluster.leader();
         return cluster.members().stream().filter(one -> one != leader).toList();
     }
 
-    private static String lost(Member member) {
+    private static String lostContactPattern(ProcessMember member) {
         return "m. and m. lost contact with " + member.name() + ".";
     }
 
-    private static String crashed(Member member) {
+    private static String startAfterCrashPattern(ProcessMember member) {
         return member.name() + " started with .* it had recorded no stop.";
     }
 
-    private static String back(Member member) {
+    private static String reachedAgainPattern(ProcessMember member) {
         return "m. and m. reached " + member.name() + " again, after .*";
     }
 
-    private void killAndStart(Member member) throws IOException {
+    private void killAndStart(ProcessMember member) throws IOException {
         member.kill();
-        events.await(lost(member));
+        events.await(lostContactPattern(member));
         member.start();
-        events.await(lost(member), crashed(member), back(member));
+        events.await(lostContactPattern(member), startAfterCrashPattern(member),
+                reachedAgainPattern(member));
     }
 
     private void killFollower() throws IOException {
-        events.begin("a killed follower");
+        events.beginFault("a killed follower");
         killAndStart(followers().getFirst());
     }
 
     private void killLeader() throws IOException {
-        events.begin("a killed leader");
-        Member leader = cluster.leader();
+        events.beginFault("a killed leader");
+        ProcessMember leader = cluster.leader();
         killAndStart(leader);
         events.await(ELECTED + ", because the process of " + leader.name() + " had ended; .*",
-                crashed(leader));
+                startAfterCrashPattern(leader));
     }
 
-    private void restart(Member member, String... between) throws IOException {
+    private void restart(ProcessMember member, String... between) throws IOException {
         member.stop();
         Await.pause(2_000); // long enough for the others to lose contact
         member.start();
@@ -168,22 +170,23 @@ class TimelineDrillIT {
     }
 
     private void restartFollower() throws IOException {
-        events.begin("an orderly restart of a follower");
+        events.beginFault("an orderly restart of a follower");
         restart(followers().getLast());
     }
 
     private void restartLeader() throws IOException {
-        events.begin("an orderly restart of the leader");
-        Member leader = cluster.leader();
+        events.beginFault("an orderly restart of the leader");
+        ProcessMember leader = cluster.leader();
         restart(leader, ELECTED + ": " + leader.name() + " handed over before it stopped.");
     }
 
     private void freezeLeader() throws IOException {
-        events.begin("a frozen leader");
-        Member leader = cluster.leader();
-        List<Member> others = followers();
+        events.beginFault("a frozen leader");
+        ProcessMember leader = cluster.leader();
+        List<ProcessMember> others = followers();
         leader.process().signal("STOP");
-        Await.until("another member leads", () -> others.stream().anyMatch(Member::leads));
+        Await.until("another member leads",
+                () -> others.stream().anyMatch(ProcessMember::isLeader));
         Await.pause(1_000);
         leader.process().signal("CONT");
         // The links time out only if the election takes long.
@@ -194,41 +197,43 @@ class TimelineDrillIT {
     }
 
     private void killBothFollowers() throws IOException {
-        events.begin("two killed followers");
+        events.beginFault("two killed followers");
         String leader = cluster.leader().name();
-        List<Member> others = followers();
-        others.forEach(Member::kill);
+        List<ProcessMember> others = followers();
+        others.forEach(ProcessMember::kill);
         events.await(leader + " had no leader, .*");
         others.getFirst().start();
-        events.await(crashed(others.getFirst()), ELECTED + "( after its start)?\\.",
+        events.await(startAfterCrashPattern(others.getFirst()), ELECTED + "( after its start)?\\.",
                 leader + " had a leader again, .*");
         // A connection that has waited for a slow start can time out after another has succeeded.
         events.allow(others.getFirst().name() + " lost contact with m..");
         others.getLast().start();
-        for (Member member : others) {
-            events.await(leader + " lost contact with " + member.name() + ".", crashed(member),
+        for (ProcessMember member : others) {
+            events.await(leader + " lost contact with " + member.name() + ".",
+                    startAfterCrashPattern(member),
                     ".*" + leader + ".* reached " + member.name() + " again, .*");
         }
     }
 
     private void correctClock() throws IOException {
-        events.begin("a wrong clock that is corrected");
-        List<Member> others = followers();
-        Member wrong = others.getFirst();
-        Command step = Command.of(ExternalProgram.require("python3", "python3"), STEP_CLOCK,
-                wrong.process().pid());
+        events.beginFault("a wrong clock that is corrected");
+        List<ProcessMember> others = followers();
+        ProcessMember wrong = others.getFirst();
+        ExternalCommand step =
+                ExternalCommand.of(ExternalProgram.require("python3", "python3"), STEP_CLOCK,
+                        wrong.process().pid());
         step.succeed(600);
         events.await("The clock of " + wrong.name() + " was set forward by 10 min.");
         killAndStart(others.getLast());
         step.succeed(0);
-        events.await(back(others.getLast()),
+        events.await(reachedAgainPattern(others.getLast()),
                 "The clock of " + wrong.name() + " was set back by 10 min.");
     }
 
     private void failBackup(Path backup) throws IOException {
-        events.begin("a backup that fails under one leader and works under the next");
-        Member leader = cluster.leader();
-        Member next = followers().getFirst();
+        events.beginFault("a backup that fails under one leader and works under the next");
+        ProcessMember leader = cluster.leader();
+        ProcessMember next = followers().getFirst();
         Path away = Files.move(backup, folder.resolve("away"));
         leader.rpc().put("unsaved", "");
         String fails = "The backup began to fail at " + leader.name() + "; .*";
@@ -243,8 +248,8 @@ class TimelineDrillIT {
     /// checked in a separate timeline.
     private void removeLeader() throws IOException {
         events = new ExpectedEvents(cluster);
-        events.begin("a removed leader");
-        Member leader = cluster.leader();
+        events.beginFault("a removed leader");
+        ProcessMember leader = cluster.leader();
         kvsh("member", "remove", leader.name());
         events.await(leader.name() + " .* was removed from the cluster.",
                 ELECTED + "(, because m. had been removed|: m. handed over)\\.");

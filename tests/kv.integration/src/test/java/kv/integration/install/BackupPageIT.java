@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,15 +33,15 @@ class BackupPageIT {
     Path temp;
 
     private PageCommands page;
-    private Command etcdctl;
+    private ExternalCommand etcdctl;
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
-        try (Cluster cluster = new Cluster(temp).add(2, Program.KVD);
+        try (ProcessCluster cluster = new ProcessCluster(temp).add(2, ServerProgram.KVD);
                 PageCommands commands = new PageCommands("docs/backup.md", temp)) {
             commands.with("docs/recovery.md", KEYS, CLUSTER);
-            Member member = cluster.member(1);
-            Member copy = cluster.member(2);
+            ProcessMember member = cluster.member(1);
+            ProcessMember copy = cluster.member(2);
             page = commands.set("DIR", member.directory()).set("ETCD_BACKUP_MAX_LAG", "1s")
                     .set("FLAGS", "--name m1 --data-dir " + member.directory()
                             + " --listen-client-urls " + member.clientUrl()
@@ -57,7 +57,7 @@ class BackupPageIT {
                     .replace("2026-01-31T08:00:00.412Z", "…")
                     .replace("2026-01-31T09:41:07.130Z", "…");
             etcdctl = member.etcdctl();
-            final Running server = page.start("Backup").awaitReady();
+            final RunningProcess server = page.start("Backup").awaitReady();
             loseKeys(member);
             page.run("List and verify");
             page.run("List and verify");
@@ -85,7 +85,7 @@ class BackupPageIT {
         }
     }
 
-    private void loseKeys(Member member) throws IOException {
+    private void loseKeys(ProcessMember member) throws IOException {
         awaitBackup(member);
         etcdctl.succeed("put", "/app/a", "1");
         etcdctl.succeed("put", "/app/b", "2");
@@ -100,10 +100,10 @@ class BackupPageIT {
 
     /// Rehearses a restore. The restored copy must have the deleted keys, and must change neither
     /// the cluster nor the backup.
-    private void rehearse(Member member) throws IOException {
+    private void rehearse(ProcessMember member) throws IOException {
         final long revision = member.revision();
         page.run(REHEARSAL);
-        Running copy = page.start(REHEARSAL).awaitReady();
+        RunningProcess copy = page.start(REHEARSAL).awaitReady();
         page.run(REHEARSAL);
         page.requireAllRun(REHEARSAL);
         copy.kill();
@@ -115,14 +115,14 @@ class BackupPageIT {
 
     private void bringKeysBack() throws IOException {
         page.run(KEYS);
-        Running copy = page.start(KEYS).awaitReady();
+        RunningProcess copy = page.start(KEYS).awaitReady();
         page.run(KEYS);
         page.run(KEYS);
         copy.kill();
         assertKeys();
     }
 
-    private static void awaitBackup(Member member) throws IOException {
+    private static void awaitBackup(ProcessMember member) throws IOException {
         long revision = member.revision();
         Await.until("the backup has revision " + revision,
                 () -> member.metric("kvd_backup_revision") >= revision);

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,8 @@ class FirstHourPageIT {
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
-        try (var ports = new Ports(); var commands = new PageCommands("docs/first-hour.md", temp)) {
+        try (var ports = new ReservedPorts();
+                var commands = new PageCommands("docs/first-hour.md", temp)) {
             // The roles depend on the election and the sizes on the engine, so any text may match.
             page = commands.replace("follower", "…").replace("leader", "…")
                     .replace("m3 leads", "… leads").replace("28 kB", "…")
@@ -47,7 +48,7 @@ class FirstHourPageIT {
             for (int shown : SHOWN_PORTS) {
                 page.replace(":" + shown, ":" + ports.reserve());
             }
-            Running demo = startDemo(ports.all());
+            RunningProcess demo = startDemo(ports.all());
             List<ProcessHandle> members;
             try {
                 killTheLeader(demo, writeKeys(demo));
@@ -72,25 +73,26 @@ class FirstHourPageIT {
     @Test
     void theDemoKeepsAFolderThatItHasNotCreated() throws IOException {
         Path folder = Files.createDirectory(temp.resolve(DATA));
-        assertEquals(1, Command.of(Image.BUILT.resolve("bin/kvd-demo")).in(temp).run().exitCode());
+        assertEquals(1, ExternalCommand.of(LinkedImage.BUILT.resolve("bin/kvd-demo"))
+                .inDirectory(temp).run().exitCode());
         assertTrue(Files.exists(folder));
     }
 
-    private Running startDemo(List<Integer> ports) throws IOException {
-        Command.of("mkfifo", "keyboard").in(temp).succeed();
-        return Command.script("exec \"$1\" <>keyboard").in(temp)
-                .set("KVD_DEMO_PORTS",
+    private RunningProcess startDemo(List<Integer> ports) throws IOException {
+        ExternalCommand.of("mkfifo", "keyboard").inDirectory(temp).succeed();
+        return ExternalCommand.script("exec \"$1\" <>keyboard").inDirectory(temp)
+                .withEnv("KVD_DEMO_PORTS",
                         ports.stream().map(String::valueOf).collect(Collectors.joining(" ")))
-                .set("ETCD_NAME", "real") // a member that saw this would refuse its flag --name
-                .start(Image.BUILT.resolve("bin/" + page.take(START)));
+                .withEnv("ETCD_NAME", "real") // a member that saw this would refuse its flag --name
+                .start(LinkedImage.BUILT.resolve("bin/" + page.take(START)));
     }
 
     /// @return the name of the leader
-    private String writeKeys(Running demo) throws IOException {
+    private String writeKeys(RunningProcess demo) throws IOException {
         String export = page.take(START);
         demo.awaitLine("For kvsh: " + export);
         String console = find("Consoles: (\\S+)", demo.log());
-        demo.await("the console responds", () -> Command.of("curl", "-sL", "--noproxy", "*")
+        demo.await("the console responds", () -> ExternalCommand.of("curl", "-sL", "--noproxy", "*")
                 .run(console).output().contains("<html"));
         page.set("ETCDCTL_ENDPOINTS", find("=(.*)", export));
         String leader = find("(m.) leads", page.repeat(START));
@@ -99,12 +101,12 @@ class FirstHourPageIT {
         return leader;
     }
 
-    private void killTheLeader(Running demo, String leader) throws IOException {
+    private void killTheLeader(RunningProcess demo, String leader) throws IOException {
         page.replace("/m3/", "/" + leader + "/").replace(": m3", ": " + leader).run(KILL);
         demo.awaitLine(leader + " has ended. Press Enter");
         page.repeat(KILL);
         page.repeat(KILL);
-        Command.script("echo 1<>keyboard").in(temp).succeed();
+        ExternalCommand.script("echo 1<>keyboard").inDirectory(temp).succeed();
         page.repeat(KILL);
     }
 

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import kv.harness.Command;
-import kv.harness.Image;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the man pages and completions of the image.
 class ManualIT {
 
-    private static final Path SHARE = Image.BUILT.resolve("share");
+    private static final Path SHARE = LinkedImage.BUILT.resolve("share");
 
     /// A bash script that calls the completion function as bash does: with the words up to the
     /// cursor.
@@ -49,7 +49,7 @@ class ManualIT {
     void bashCompletes(String typed, String expected) throws Exception {
         List<String> words = Arrays.stream(typed.split(" "))
                 .map(word -> word.equals("?") ? "" : word).toList();
-        String out = Command.of("bash", "-c", COMPLETE, "bash").run(
+        String out = ExternalCommand.of("bash", "-c", COMPLETE, "bash").run(
                 SHARE.resolve("bash-completion/completions/" + words.getFirst()), words).output();
         assertEquals(expected == null ? "" : expected, out.strip());
     }

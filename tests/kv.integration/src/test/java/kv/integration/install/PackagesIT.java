@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Image;
+import kv.harness.LinkedImage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class PackagesIT {
         run("sh", "-c", "mkdir -p \"$2/lib\" && cd \"$1\""
                 + " && cp -R bin conf docs legal plugins share LICENSE release \"$2\""
                 + " && cp lib/*.sh \"$2/lib\"",
-                "sh", Image.BUILT.home(), image);
+                "sh", LinkedImage.BUILT.home(), image);
         Files.writeString(directory.resolve("bom.json"), """
                 {
                   "components" : [
@@ -81,7 +81,7 @@ class PackagesIT {
         Path root = directory.resolve("manual-of-package");
         run("dpkg-deb", "--extract", debian, root);
         List<Path> pages = files(JLINK.resolveSibling("docs"));
-        for (Path home : List.of(Image.BUILT.home(), unpacked, root.resolve("usr/lib/kvd"))) {
+        for (Path home : List.of(LinkedImage.BUILT.home(), unpacked, root.resolve("usr/lib/kvd"))) {
             Path docs = home.resolve("docs");
             assertEquals(pages.stream().map(page -> docs.resolve(page.getFileName())).toList(),
                     files(docs));
@@ -94,13 +94,13 @@ class PackagesIT {
     @Test
     void theUpgradeInTheManualCannotOverwriteARelease() throws Exception {
         Path opt = Files.createDirectory(directory.resolve("opt"));
-        Command upgrade = Command.of("sh", "-c", Files
+        ExternalCommand upgrade = ExternalCommand.of("sh", "-c", Files
                 .readAllLines(JLINK.resolveSibling("docs/upgrades.md")).stream()
                 .filter(line -> line.startsWith("mkdir /opt/kvd-NEW")).findFirst().orElseThrow()
                 .replace("kvd-NEW-*.tar.gz", tarball.toString()).replace("/opt", opt.toString()));
         upgrade.succeed();
         Path running = Files.writeString(opt.resolve("kvd/bin/kvd"), "in use");
-        assertEquals(1, upgrade.start().awaitEnd());
+        assertEquals(1, upgrade.start().awaitExit());
         assertEquals("in use", Files.readString(running));
     }
 
@@ -166,6 +166,6 @@ class PackagesIT {
     }
 
     private static String run(Object... command) throws IOException {
-        return Command.of(command).succeed();
+        return ExternalCommand.of(command).succeed();
     }
 }

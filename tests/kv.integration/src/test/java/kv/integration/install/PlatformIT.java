@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kv.harness.Command;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,14 +37,14 @@ class PlatformIT {
                 + ".so libnetty_tcnative_linux_" + epoll + ".so";
 
         assertEquals(platform + "\nlibrocksdbjni-" + rocksdb + netty + "\n",
-                select(system, architecture, linker).succeeded());
+                select(system, architecture, linker).requireSuccess());
     }
 
     @ParameterizedTest
     @CsvSource({"Windows 11, amd64, use WSL", "Linux, riscv64, not on linux-riscv64"})
     void refusesOtherPlatformsByName(String system, String architecture, String text)
             throws IOException {
-        Outcome result = select(system, architecture, "ld.so");
+        CommandResult result = select(system, architecture, "ld.so");
 
         assertEquals(1, result.exitCode());
         assertTrue(result.output().endsWith(text + "\n"), result.output());
@@ -59,7 +59,7 @@ class PlatformIT {
         script("bin/kvd", (server.startsWith("exec") ? "echo start-up plan\n" : "") + server);
         script("bin/kvsh", shell);
 
-        Outcome result = Command.of("sh", BUILD.resolve("check.sh"), directory).run();
+        CommandResult result = ExternalCommand.of("sh", BUILD.resolve("check.sh"), directory).run();
 
         assertEquals(1, result.exitCode());
         assertTrue(result.output().contains(text), result.output());
@@ -71,9 +71,9 @@ class PlatformIT {
                 .getFirst();
         script(url.substring(url.indexOf("org/apache/maven")), "not Maven");
 
-        Outcome result = Command.of(ROOT.resolve("mvnw")).set("MVNW_REPOURL", "file:" + directory)
-                .set("MAVEN_USER_HOME", directory)
-                .set("JAVA_HOME", System.getProperty("java.home")).run();
+        CommandResult result = ExternalCommand.of(ROOT.resolve("mvnw"))
+                .withEnv("MVNW_REPOURL", "file:" + directory).withEnv("MAVEN_USER_HOME", directory)
+                .withEnv("JAVA_HOME", System.getProperty("java.home")).run();
 
         assertEquals(1, result.exitCode());
         assertTrue(result.output().contains("its SHA-256 sum is"), result.output());
@@ -82,12 +82,14 @@ class PlatformIT {
         }
     }
 
-    private Outcome select(String system, String architecture, String linker) throws IOException {
+    private CommandResult select(String system, String architecture, String linker)
+            throws IOException {
         Path java = script("java", """
                 # /lib/%s
                 echo '    os.arch = %s' >&2
                 echo '    os.name = %s' >&2""".formatted(linker, architecture, system));
-        return Command.script(". \"$1\"; p=$(platform_of \"$2\"); echo $p; native_libraries $p")
+        return ExternalCommand.script(
+                ". \"$1\"; p=$(platform_of \"$2\"); echo $p; native_libraries $p")
                 .run(BUILD.resolve("platform.sh"), java);
     }
 

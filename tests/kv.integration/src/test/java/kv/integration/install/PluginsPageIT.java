@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Running;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
 import kv.integration.program.OutsideMaven;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
@@ -31,8 +31,8 @@ class PluginsPageIT {
     void everyCommandDoesWhatThePageSays() throws IOException {
         page = new PageCommands("docs/plugins.md", Files.createDirectory(temp.resolve("empty")));
         try (PageCommands _ = page;
-                Cluster cluster = Cluster.ofThree(temp)) {
-            Member first = cluster.member(1);
+                ProcessCluster cluster = ProcessCluster.ofThree(temp)) {
+            ProcessMember first = cluster.member(1);
             OutsideMaven.install(temp.resolve("maven")).forEach(page::set);
             page.set("KVD", System.getProperty("kvd.root"))
                     .set("ETCDCTL_ENDPOINTS", first.clientUrl())
@@ -54,7 +54,7 @@ class PluginsPageIT {
 
     private void followTheEngine() throws IOException {
         run(ENGINE, 3);
-        Running server = page.start(ENGINE).awaitReady();
+        RunningProcess server = page.start(ENGINE).awaitReady();
         run(ENGINE, 2);
         server.stop();
         run(ENGINE, 1);
@@ -65,14 +65,14 @@ class PluginsPageIT {
 
     private void followTheProtocol() throws IOException {
         run(PROTOCOL, 2);
-        Running server = page.start(PROTOCOL).awaitReady();
+        RunningProcess server = page.start(PROTOCOL).awaitReady();
         run(PROTOCOL, 2);
         server.stop();
     }
 
     private void followTheTransport() throws IOException {
         run(TRANSPORT, 3);
-        for (Running member :
+        for (RunningProcess member :
                 List.of(page.start(TRANSPORT), page.start(TRANSPORT), page.start(TRANSPORT))) {
             member.awaitReady();
         }

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.harness.Command;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 import kv.integration.program.OutsideMaven;
 import kv.integration.program.ThreadLimit;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProgramsIT {
 
     private static final Path PROGRAMS = Path.of(System.getProperty("kvd.root"), "tests/programs");
-    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(4);
     private static final String JAVA =
             "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ";
     private static final String LIBRARIES =
@@ -104,12 +104,15 @@ class ProgramsIT {
     void aMemberWithoutThreadsClosesItselfAndTellsTheProgram() throws IOException {
         copy("embedded", "");
         sh("mvn -q" + LIBRARIES);
-        Command java = Command.of("sh", "-c", "exec " + JAVA + "-cp 'lib/*' Threads.java");
-        try (Running program = ThreadLimit.limitable(java).in(project).set(environment).start()) {
+        ExternalCommand java =
+                ExternalCommand.of("sh", "-c", "exec " + JAVA + "-cp 'lib/*' Threads.java");
+        try (RunningProcess program =
+                ThreadLimit.limitable(java).inDirectory(project).withEnv(environment).start()) {
             String url = program.awaitLine("client URL: ").replaceFirst(".*URL: ", "").strip();
-            ThreadLimit.forbid(program);
-            Command.of("curl", "-s", "-m", "9", "-d", "{}", url + "/v3/maintenance/hashkv").run();
-            assertEquals(0, program.awaitEnd());
+            ThreadLimit.forbidNewThreads(program);
+            ExternalCommand.of("curl", "-s", "-m", "9", "-d", "{}",
+                    url + "/v3/maintenance/hashkv").run();
+            assertEquals(0, program.awaitExit());
             assertTrue(program.log().contains("stopped: java.lang.OutOfMemoryError: unable to"));
         }
     }
@@ -117,7 +120,7 @@ class ProgramsIT {
     private String runEmbedded(String mavenOption) throws IOException {
         copy("embedded", "");
         sh("mvn -q " + mavenOption + LIBRARIES);
-        try (var ports = new Ports()) {
+        try (var ports = new ReservedPorts()) {
             return sh(JAVA + "-cp 'lib/*' Main.java https://127.0.0.1:" + ports.reserve()
                     + " https://127.0.0.1:" + ports.reserve());
         }
@@ -150,9 +153,10 @@ class ProgramsIT {
     }
 
     private String sh(String command) throws IOException {
-        Running process = Command.of("sh", "-c", command).in(project).set(environment).start();
+        RunningProcess process = ExternalCommand.of("sh", "-c", command).inDirectory(project)
+                .withEnv(environment).start();
         try {
-            int code = process.awaitEnd(LIMIT);
+            int code = process.awaitExit(COMMAND_TIMEOUT);
             assertEquals(0, code, command + "\n" + process.log());
             return process.log();
         } finally {

@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,22 +42,22 @@ class RecoveryPageIT {
     Path temp;
 
     private PageCommands page;
-    private Command etcdctl;
+    private ExternalCommand etcdctl;
     private Path directory;
-    private Running server;
+    private RunningProcess server;
     /// The output of `member list` in the original cluster, whose member id derives from its token.
-    private String members;
+    private String originalMemberList;
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
         directory = temp.resolve("m1");
-        try (Cluster cluster = new Cluster(temp);
+        try (ProcessCluster cluster = new ProcessCluster(temp);
                 PageCommands commands = new PageCommands("docs/recovery.md", temp)) {
             commands.with("docs/maintenance.md", CHANGE)
                     .without("After a compaction", "Restore from the backup")
                     .without("A member is down or hangs", "Lost quorum", "No space",
                             "A client floods", "Keys were deleted", "Members differ");
-            Member member = cluster.add(Program.KVD);
+            ProcessMember member = cluster.add(ServerProgram.KVD);
             page = commands.set("DIR", directory).set("ETCDCTL_ENDPOINTS", member.clientUrl())
                     .set("FLAGS", "--name m1 --data-dir " + directory + " --listen-client-urls "
                             + member.clientUrl() + " --advertise-client-urls " + member.clientUrl()
@@ -68,34 +68,34 @@ class RecoveryPageIT {
             etcdctl = member.etcdctl();
             member.start();
             put("first");
-            members = etcdctl.succeed("member", "list");
+            originalMemberList = etcdctl.succeed("member", "list");
             member.stop();
             member.start();
             put("second");
             put("third");
             member.kill();
 
-            damagedLog();
-            damagedEngine();
+            recoverFromDamagedLog();
+            recoverFromDamagedEngine();
             assertTrue(page.replace("http://10.0.0.1:2379", member.clientUrl()).run(TRUST)
                     .contains("\"contradicted\":false"));
-            lostQuorum();
+            recoverFromLostQuorum();
             restore(member.clientUrl());
             page.requireAllRun();
         }
     }
 
-    private void damagedLog() throws IOException {
+    private void recoverFromDamagedLog() throws IOException {
         page.run("A member does not start");
         Path log = directory.resolve("member/wal/0000000000000000-0000000000000000.wal");
         replace(log, "second", "SECOND");
         page.run(LOG, 1);
         page.run(LOG);
-        Member.etcd(temp.resolve("etcd")).restore(temp.resolve("rescued.db")).close();
+        ProcessMember.etcd(temp.resolve("etcd")).restore(temp.resolve("rescued.db")).close();
         replace(log, "SECOND", "second");
     }
 
-    private void damagedEngine() throws IOException {
+    private void recoverFromDamagedEngine() throws IOException {
         try (Stream<Path> files = Files.list(directory.resolve("member/rocksdb"))) {
             for (Path table : files.filter(file -> file.toString().endsWith(".sst")).toList()) {
                 Files.writeString(table, "damage", StandardOpenOption.WRITE);
@@ -107,7 +107,7 @@ class RecoveryPageIT {
         assertKeys("first", "second", "third");
     }
 
-    private void lostQuorum() throws IOException {
+    private void recoverFromLostQuorum() throws IOException {
         put("fourth");
         // Each member has another URL, because a member id is derived from the URL and the current
         // time in seconds.
@@ -126,7 +126,7 @@ class RecoveryPageIT {
     private void restore(URI endpoint) throws IOException {
         etcdctl.succeed("user", "add", "root:secret");
         etcdctl.succeed("auth", "enable");
-        Image.BUILT.kvd().succeed("snapshot", "save", temp.resolve("backup.db"),
+        LinkedImage.BUILT.kvd().succeed("snapshot", "save", temp.resolve("backup.db"),
                 "--endpoints", endpoint, "--user", "root:secret");
         server.stop();
         page.run("Disk full");
@@ -136,7 +136,8 @@ class RecoveryPageIT {
         }
         start(RESTORE);
         assertTrue(Files.notExists(original));
-        assertNotEquals(members, etcdctl.succeed("--user", "root:secret", "member", "list"));
+        assertNotEquals(originalMemberList,
+                etcdctl.succeed("--user", "root:secret", "member", "list"));
         etcdctl.succeed("--user", "root:secret", "auth", "disable");
         put("fifth");
         server.stop();

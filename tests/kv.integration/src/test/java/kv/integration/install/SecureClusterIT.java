@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kv.harness.Await;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Outcome;
-import kv.harness.Running;
-import kv.integration.program.OwnNetwork;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.RunningProcess;
+import kv.integration.program.IsolatedNetwork;
 import kv.integration.program.PageCommands;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
@@ -39,12 +39,12 @@ class SecureClusterIT {
     private static final Map<Integer, String> AUTHORITIES =
             Map.of(2379, "authorities/ca.pem", 2380, "authorities/peer-ca.pem");
 
-    private final List<Running> members = new ArrayList<>();
+    private final List<RunningProcess> members = new ArrayList<>();
     private Path folder;
-    private String start;
+    private String startCommand;
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void everyCommandDoesWhatThePageSays(@TempDir Path temp) throws IOException {
         folder = temp;
         // On one machine all members connect from one address, which their certificates must have.
@@ -57,7 +57,7 @@ class SecureClusterIT {
             for (int i = 1; i <= 4; i++) {
                 page.replace("=10.0.0." + i, "=10.0.0." + i + ",10.0.0.9");
             }
-            found(page);
+            foundCluster(page);
             addUser(page);
             page.run(LATER);
             install("m4").awaitReady();
@@ -67,32 +67,32 @@ class SecureClusterIT {
             page.requireAllRun(FOUNDING);
             page.requireAllRun(LATER);
         } finally {
-            members.forEach(Running::kill);
+            members.forEach(RunningProcess::kill);
         }
     }
 
-    private Command shell(String line) {
-        return Command.script(line).in(folder)
-                .set("PATH", Image.BUILT.resolve("bin") + ":" + System.getenv("PATH"));
+    private ExternalCommand shell(String line) {
+        return ExternalCommand.script(line).inDirectory(folder)
+                .withEnv("PATH", LinkedImage.BUILT.resolve("bin") + ":" + System.getenv("PATH"));
     }
 
-    private Command admin(String line) {
+    private ExternalCommand admin(String line) {
         return shell("exec kvd-cluster/admin/run " + line);
     }
 
-    private Running install(String name) throws IOException {
+    private RunningProcess install(String name) throws IOException {
         shell("mkdir -p etc; cp -r kvd-cluster/members/$1 etc").succeed(name);
-        members.add(shell("exec " + start.replace("/etc/kvd/m1", "etc/" + name)).start());
+        members.add(shell("exec " + startCommand.replace("/etc/kvd/m1", "etc/" + name)).start());
         return members.getLast();
     }
 
-    private void found(PageCommands page) throws IOException {
+    private void foundCluster(PageCommands page) throws IOException {
         page.run(FOUNDING);
-        start = page.take(FOUNDING);
+        startCommand = page.take(FOUNDING);
         for (String name : List.of("m1", "m2", "m3")) {
             install(name);
         }
-        for (Running member : members) {
+        for (RunningProcess member : members) {
             member.awaitReady();
         }
         members.removeFirst().stop(); // a start with a quorum finds that there are no users
@@ -110,9 +110,10 @@ class SecureClusterIT {
         }
     }
 
-    private Outcome curl(String authority, String place, String... own) throws IOException {
-        return Command.of("curl", "--noproxy", "*", "-so", "/dev/null", "-w", "%{http_code}",
-                "--cacert", authority, "https://" + place).in(folder.resolve("kvd-cluster"))
+    private CommandResult curl(String authority, String place, String... own) throws IOException {
+        return ExternalCommand.of("curl", "--noproxy", "*", "-so", "/dev/null", "-w",
+                "%{http_code}", "--cacert", authority, "https://" + place)
+                        .inDirectory(folder.resolve("kvd-cluster"))
                 .run(List.of(own));
     }
 
@@ -144,7 +145,7 @@ class SecureClusterIT {
     }
 
     private void renewUnderWrites(PageCommands page) throws IOException {
-        try (Running writer = shell("until [ -e done ]; do kvd-cluster/users/app/run etcdctl"
+        try (RunningProcess writer = shell("until [ -e done ]; do kvd-cluster/users/app/run etcdctl"
                 + " --command-timeout 1m --dial-timeout 1m put app/n 1; done").start()) {
             writer.awaitLine("OK");
             page.run(LATER);
@@ -156,9 +157,9 @@ class SecureClusterIT {
                 awaitServed(i, 2390, "server.pem");
             }
             Files.createFile(folder.resolve("done"));
-            assertEquals(0, writer.awaitEnd(), writer::log);
+            assertEquals(0, writer.awaitExit(), writer::log);
         }
-        assertTrue(members.stream().allMatch(Running::runs));
+        assertTrue(members.stream().allMatch(RunningProcess::isAlive));
         admin("kvsh endpoint health").succeed();
     }
 
@@ -166,7 +167,8 @@ class SecureClusterIT {
         String renewed =
                 Files.readString(folder.resolve("kvd-cluster/members/m" + member + "/" + file));
         Await.until("port " + port + " of m" + member + " has its new certificate", () ->
-                Command.of("openssl", "s_client", "-connect", "10.0.0." + member + ":" + port)
+                ExternalCommand.of("openssl", "s_client", "-connect",
+                        "10.0.0." + member + ":" + port)
                         .run().out().contains(renewed));
     }
 }

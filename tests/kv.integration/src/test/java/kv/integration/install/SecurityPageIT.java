@@ -3,8 +3,8 @@ package kv.integration.install;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import kv.harness.Command;
-import kv.harness.Ports;
+import kv.harness.ExternalCommand;
+import kv.harness.ReservedPorts;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class SecurityPageIT {
 
     @Test
     void everyCommandDoesWhatThePageSays(@TempDir Path temp) throws IOException {
-        try (Ports ports = new Ports();
+        try (ReservedPorts ports = new ReservedPorts();
                 PageCommands page = new PageCommands("docs/security.md", temp)) {
             String client = ports.reserveUrl().getAuthority();
             URI console = ports.reserveUrl();
@@ -36,7 +36,7 @@ class SecurityPageIT {
             run(page, 7);
             page.run(SET_UP, 1);
             page.requireAllRun(SET_UP);
-            Command.of("curl", "--fail", "--cacert", temp.resolve("ca.pem"), "--json",
+            ExternalCommand.of("curl", "--fail", "--cacert", temp.resolve("ca.pem"), "--json",
                     "{\"name\":\"root\",\"password\":\"secret\"}")
                     .succeed("https://" + console.getAuthority() + "/api/v1/login");
         }

@@ -1,11 +1,11 @@
 package kv.integration.memory;
 
-import static kv.integration.memory.Filling.LARGE_LEASE;
-import static kv.integration.memory.Filling.LARGE_VALUES;
-import static kv.integration.memory.Filling.LASTING_LEASE;
-import static kv.integration.memory.Filling.MAX_OPERATIONS;
-import static kv.integration.memory.Filling.MEGABYTE;
-import static kv.integration.memory.Filling.text;
+import static kv.integration.memory.StoreFiller.LARGE_LEASE_ID;
+import static kv.integration.memory.StoreFiller.LARGE_VALUE_COUNT;
+import static kv.integration.memory.StoreFiller.LASTING_LEASE_ID;
+import static kv.integration.memory.StoreFiller.MAX_OPERATIONS;
+import static kv.integration.memory.StoreFiller.MEGABYTE;
+import static kv.integration.memory.StoreFiller.text;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
@@ -68,90 +68,94 @@ final class CostliestCalls {
     static final String USER = "user";
 
     private static final String NOBODY = "";
-    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-    private static final int LARGEST_BYTES = 1_500_000;
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
+    private static final int MAX_VALUE_BYTES = 1_500_000;
     /// Payload of each client in a crowd: large enough that the crowd exceeds a small heap, and
     /// small enough for the member's disk.
-    private static final int CROWD_BYTES = 250_000;
-    private static final String PADDING = "x".repeat(LARGEST_BYTES);
+    private static final int CROWD_REQUEST_BYTES = 250_000;
+    private static final String PADDING = "x".repeat(MAX_VALUE_BYTES);
     private static final ByteString VALUE = text(PADDING);
-    private static final int WATCHERS = 100;
-    private static final int RENEWALS = 100;
+    private static final int WATCHER_COUNT = 100;
+    private static final int RENEWAL_COUNT = 100;
 
-    private final Facts facts;
+    private final ClusterFacts facts;
 
     /// What the requests need to know about the cluster.
-    interface Facts {
+    interface ClusterFacts {
 
         long revision();
 
-        long leader();
+        long leaderId();
 
         /// The id of the learner that is not yet started, or an arbitrary id if there is no
         /// learner.
-        long learner();
+        long learnerId();
 
         String learnerUrl();
 
         /// The key of the leader of an election.
-        LeaderKey elected(ByteString election);
+        LeaderKey electionLeaderKey(ByteString election);
     }
 
-    CostliestCalls(Facts facts) {
+    CostliestCalls(ClusterFacts facts) {
         this.facts = facts;
     }
 
-    List<Row> all() {
-        return Stream.of(List.of(enable()), reads(), upkeep(), removals(), writes(), elections(),
-                members(), users(), List.of(disable(), deletion())).flatMap(List::stream).toList();
+    List<CallSpec> all() {
+        return Stream.of(List.of(authEnable()), reads(), maintenance(), removals(), writes(),
+                elections(), members(), users(), List.of(authDisable(), deleteAll()))
+                        .flatMap(List::stream).toList();
     }
 
-    Row enable() {
-        return empty("Auth/AuthEnable", ROOT);
+    CallSpec authEnable() {
+        return emptyCall("Auth/AuthEnable", ROOT);
     }
 
-    Row disable() {
-        return empty("Auth/AuthDisable", ROOT);
+    CallSpec authDisable() {
+        return emptyCall("Auth/AuthDisable", ROOT);
     }
 
-    List<Row> reads() {
+    List<CallSpec> reads() {
         return List.of(
-                row("Auth/Authenticate", NOBODY, client ->
+                etcdCall("Auth/Authenticate", NOBODY, client ->
                         AuthenticateRequest.newBuilder().setName(USER).setPassword(USER)),
-                row("KV/Range", USER, client -> everything()).takingLong(),
-                row("KV/Range", USER, client -> prefix("large/")
-                        .setSortTarget(RangeRequest.SortTarget.VALUE)).takingLong(),
-                row("KV/Range", USER, client -> everything().setKeysOnly(true).setLimit(10_000)
-                        .setSortTarget(RangeRequest.SortTarget.MOD)).takingLong(),
-                row("KV/Range", USER, client -> prefix("long/").setKeysOnly(true)).takingLong(),
-                row("KV/Range", USER, client -> large(client)).takingLong(),
-                row("KV/RangeStream", USER, client -> everything().setLimit(-1)).takingLong(),
-                row("KV/Txn", USER, CostliestCalls::readingTxn).takingLong(),
-                row("Lease/LeaseTimeToLive", USER, client -> LeaseTimeToLiveRequest.newBuilder()
-                        .setID(LARGE_LEASE).setKeys(true)).takingLong(),
-                empty("Lease/LeaseLeases", ROOT),
-                stream("Lease/LeaseKeepAlive", client -> Collections.nCopies(RENEWALS,
-                        LeaseKeepAliveRequest.newBuilder().setID(LASTING_LEASE).build())),
-                history().leftAfter(8).takingLong(),
-                stream("Watch/Watch", CostliestCalls::watchers).leftAfter(WATCHERS));
+                etcdCall("KV/Range", USER, client -> everything()).asSlow(),
+                etcdCall("KV/Range", USER, client -> prefix("large/")
+                        .setSortTarget(RangeRequest.SortTarget.VALUE)).asSlow(),
+                etcdCall("KV/Range", USER, client -> everything().setKeysOnly(true).setLimit(10_000)
+                        .setSortTarget(RangeRequest.SortTarget.MOD)).asSlow(),
+                etcdCall("KV/Range", USER, client -> prefix("long/").setKeysOnly(true)).asSlow(),
+                etcdCall("KV/Range", USER, client -> largeValueRange(client)).asSlow(),
+                etcdCall("KV/RangeStream", USER, client -> everything().setLimit(-1)).asSlow(),
+                etcdCall("KV/Txn", USER, CostliestCalls::readingTxn).asSlow(),
+                etcdCall("Lease/LeaseTimeToLive", USER,
+                        client -> LeaseTimeToLiveRequest.newBuilder()
+                        .setID(LARGE_LEASE_ID).setKeys(true)).asSlow(),
+                emptyCall("Lease/LeaseLeases", ROOT),
+                streamCall("Lease/LeaseKeepAlive", client -> Collections.nCopies(RENEWAL_COUNT,
+                        LeaseKeepAliveRequest.newBuilder().setID(LASTING_LEASE_ID).build())),
+                historyWatch().cancelledAfter(8).asSlow(),
+                streamCall("Watch/Watch", CostliestCalls::watchers).cancelledAfter(WATCHER_COUNT));
     }
 
     /// A watcher of all changes since the first one.
-    Row history() {
-        return row("Watch/Watch", USER, client -> WatchRequest.newBuilder().setCreateRequest(
-                WatchCreateRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setPrevKv(true)
-                        .setStartRevision(1)));
+    CallSpec historyWatch() {
+        return etcdCall("Watch/Watch", USER, client -> WatchRequest.newBuilder().setCreateRequest(
+                WatchCreateRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS)
+                        .setPrevKv(true).setStartRevision(1)));
     }
 
     /// A watcher of all changes from now on.
-    Row audience() {
-        return row("Watch/Watch", NOBODY, client -> WatchRequest.newBuilder().setCreateRequest(
-                WatchCreateRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setPrevKv(true)));
+    CallSpec liveWatch() {
+        return etcdCall("Watch/Watch", NOBODY, client -> WatchRequest.newBuilder().setCreateRequest(
+                WatchCreateRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS)
+                        .setPrevKv(true)));
     }
 
     private static List<Message> watchers(int client) {
-        int keyBytes = client == 0 ? MEGABYTE : CROWD_BYTES / WATCHERS;
-        return IntStream.range(0, WATCHERS).<Message>mapToObj(watcher -> WatchRequest.newBuilder()
+        int keyBytes = client == 0 ? MEGABYTE : CROWD_REQUEST_BYTES / WATCHER_COUNT;
+        return IntStream.range(0, WATCHER_COUNT)
+                .<Message>mapToObj(watcher -> WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(text(watcher + "/").concat(VALUE.substring(0, keyBytes))))
                 .build()).toList();
@@ -160,56 +164,58 @@ final class CostliestCalls {
     private static TxnRequest.Builder readingTxn(int client) {
         TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(nothingExists());
         for (int i = 0; i < (client == 0 ? MAX_OPERATIONS : 3); i++) {
-            txn.addFailure(RequestOp.newBuilder().setRequestRange(large(client + i)));
+            txn.addFailure(RequestOp.newBuilder().setRequestRange(largeValueRange(client + i)));
         }
         return txn;
     }
 
     private static Compare.Builder nothingExists() {
-        return Compare.newBuilder().setKey(ALL).setRangeEnd(ALL)
+        return Compare.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS)
                 .setTarget(Compare.CompareTarget.CREATE).setCreateRevision(0);
     }
 
-    List<Row> upkeep() {
+    List<CallSpec> maintenance() {
         return List.of(
-                empty("Maintenance/Status", ROOT),
-                row("Maintenance/Alarm", ROOT, client -> AlarmRequest.newBuilder()),
-                empty("Maintenance/Snapshot", ROOT).takingLong(),
-                empty("Maintenance/Hash", ROOT).takingLong(),
-                empty("Maintenance/HashKV", ROOT).takingLong(),
-                empty("Maintenance/Defragment", ROOT).takingLong(),
-                row("Maintenance/MoveLeader", ROOT, client -> MoveLeaderRequest.newBuilder()
-                        .setTargetID(facts.leader())).orRefused("not leader"),
-                row("Maintenance/Downgrade", ROOT,
+                emptyCall("Maintenance/Status", ROOT),
+                etcdCall("Maintenance/Alarm", ROOT, client -> AlarmRequest.newBuilder()),
+                emptyCall("Maintenance/Snapshot", ROOT).asSlow(),
+                emptyCall("Maintenance/Hash", ROOT).asSlow(),
+                emptyCall("Maintenance/HashKV", ROOT).asSlow(),
+                emptyCall("Maintenance/Defragment", ROOT).asSlow(),
+                etcdCall("Maintenance/MoveLeader", ROOT, client -> MoveLeaderRequest.newBuilder()
+                        .setTargetID(facts.leaderId())).allowingErrors("not leader"),
+                etcdCall("Maintenance/Downgrade", ROOT,
                         client -> DowngradeRequest.newBuilder().setVersion("3.6")),
-                Row.of("grpc.health.v1.Health/Check", NOBODY, client -> Empty.newBuilder()),
-                Row.of("grpc.health.v1.Health/List", NOBODY, client -> Empty.newBuilder()),
-                Row.of("grpc.health.v1.Health/Watch", NOBODY, client -> Empty.newBuilder())
-                        .leftAfter(1));
+                CallSpec.of("grpc.health.v1.Health/Check", NOBODY, client -> Empty.newBuilder()),
+                CallSpec.of("grpc.health.v1.Health/List", NOBODY, client -> Empty.newBuilder()),
+                CallSpec.of("grpc.health.v1.Health/Watch", NOBODY, client -> Empty.newBuilder())
+                        .cancelledAfter(1));
     }
 
     /// The calls that free space in a full store.
-    List<Row> removals() {
+    List<CallSpec> removals() {
         return List.of(
-                row("Lease/LeaseRevoke", USER, client -> LeaseRevokeRequest.newBuilder()
-                        .setID(LARGE_LEASE)).orRefused("lease not found"),
-                row("KV/DeleteRange", USER, client -> DeleteRangeRequest.newBuilder()
+                etcdCall("Lease/LeaseRevoke", USER, client -> LeaseRevokeRequest.newBuilder()
+                        .setID(LARGE_LEASE_ID)).allowingErrors("lease not found"),
+                etcdCall("KV/DeleteRange", USER, client -> DeleteRangeRequest.newBuilder()
                         .setKey(text("wide/")).setRangeEnd(text("wide0"))),
                 compaction());
     }
 
-    Row compaction() {
-        return row("KV/Compact", ROOT, client -> CompactionRequest.newBuilder()
-                .setRevision(facts.revision()).setPhysical(true)).orRefused("has been compacted");
+    CallSpec compaction() {
+        return etcdCall("KV/Compact", ROOT, client -> CompactionRequest.newBuilder()
+                .setRevision(facts.revision()).setPhysical(true))
+                .allowingErrors("has been compacted");
     }
 
-    List<Row> writes() {
+    List<CallSpec> writes() {
         return List.of(
-                row("KV/Put", USER, client -> PutRequest.newBuilder().setKey(large(client).getKey())
-                        .setValue(VALUE.substring(0, client == 0 ? LARGEST_BYTES : MEGABYTE))
+                etcdCall("KV/Put", USER,
+                        client -> PutRequest.newBuilder().setKey(largeValueRange(client).getKey())
+                        .setValue(VALUE.substring(0, client == 0 ? MAX_VALUE_BYTES : MEGABYTE))
                         .setPrevKv(true)),
-                row("KV/Txn", USER, CostliestCalls::writingTxn),
-                row("Lease/LeaseGrant", USER,
+                etcdCall("KV/Txn", USER, CostliestCalls::writingTxn),
+                etcdCall("Lease/LeaseGrant", USER,
                         client -> LeaseGrantRequest.newBuilder().setTTL(1)));
     }
 
@@ -218,105 +224,111 @@ final class CostliestCalls {
         TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(nothingExists());
         for (int i = 0; i < (client == 0 ? MAX_OPERATIONS : 1); i++) {
             txn.addFailure(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
-                    .setKey(large(client + i).getKey()).setIgnoreValue(true)
+                    .setKey(largeValueRange(client + i).getKey()).setIgnoreValue(true)
                     .setPrevKv(client > 0)));
         }
         return txn;
     }
 
-    List<Row> elections() {
+    List<CallSpec> elections() {
         String service = "v3electionpb.Election/";
         String lost = "election: (no|not) leader";
         IntFunction<Message.Builder> leader =
                 client -> LeaderRequest.newBuilder().setName(election(client));
         return List.of(
-                Row.of(service + "Campaign", USER, client -> CampaignRequest.newBuilder()
-                        .setName(election(client)).setLease(LASTING_LEASE).setValue(value(client))),
-                Row.of(service + "Leader", USER, leader).orRefused(lost),
-                Row.of(service + "Observe", USER,
-                        client -> LeaderRequest.newBuilder().setName(election(0))).leftAfter(1),
-                Row.of(service + "Proclaim", USER, client -> ProclaimRequest.newBuilder()
-                        .setLeader(facts.elected(election(0))).setValue(value(client))),
-                Row.of(service + "Resign", USER, client -> ResignRequest.newBuilder()
-                        .setLeader(facts.elected(election(0)))),
-                Row.of("v3lockpb.Lock/Lock", USER, client -> LockRequest.newBuilder()
-                        .setName(lock(client)).setLease(LASTING_LEASE)),
-                Row.of("v3lockpb.Lock/Unlock", USER, client -> UnlockRequest.newBuilder()
-                        .setKey(lock(client).concat(text("/" + LASTING_LEASE)))));
+                CallSpec.of(service + "Campaign", USER, client -> CampaignRequest.newBuilder()
+                        .setName(election(client)).setLease(LASTING_LEASE_ID)
+                        .setValue(value(client))),
+                CallSpec.of(service + "Leader", USER, leader).allowingErrors(lost),
+                CallSpec.of(service + "Observe", USER,
+                        client -> LeaderRequest.newBuilder().setName(election(0)))
+                                .cancelledAfter(1),
+                CallSpec.of(service + "Proclaim", USER, client -> ProclaimRequest.newBuilder()
+                        .setLeader(facts.electionLeaderKey(election(0))).setValue(value(client))),
+                CallSpec.of(service + "Resign", USER, client -> ResignRequest.newBuilder()
+                        .setLeader(facts.electionLeaderKey(election(0)))),
+                CallSpec.of("v3lockpb.Lock/Lock", USER, client -> LockRequest.newBuilder()
+                        .setName(lock(client)).setLease(LASTING_LEASE_ID)),
+                CallSpec.of("v3lockpb.Lock/Unlock", USER, client -> UnlockRequest.newBuilder()
+                        .setKey(lock(client).concat(text("/" + LASTING_LEASE_ID)))));
     }
 
-    List<Row> members() {
+    List<CallSpec> members() {
         String taken = "already exist|too many learner|unhealthy cluster";
         String absent = "member not found";
         return List.of(
-                row("Cluster/MemberAdd", ROOT, client -> MemberAddRequest.newBuilder()
-                        .setIsLearner(true).addPeerURLs(facts.learnerUrl())).orRefused(taken),
-                row("Cluster/MemberUpdate", ROOT, client -> MemberUpdateRequest.newBuilder()
-                        .setID(facts.learner()).addPeerURLs(facts.learnerUrl()))
-                        .orRefused(taken + "|" + absent).takingLong(),
-                row("Cluster/MemberList", ROOT,
+                etcdCall("Cluster/MemberAdd", ROOT, client -> MemberAddRequest.newBuilder()
+                        .setIsLearner(true).addPeerURLs(facts.learnerUrl())).allowingErrors(taken),
+                etcdCall("Cluster/MemberUpdate", ROOT, client -> MemberUpdateRequest.newBuilder()
+                        .setID(facts.learnerId()).addPeerURLs(facts.learnerUrl()))
+                        .allowingErrors(taken + "|" + absent).asSlow(),
+                etcdCall("Cluster/MemberList", ROOT,
                         client -> MemberListRequest.newBuilder().setLinearizable(true)),
-                row("Cluster/MemberPromote", ROOT, client -> MemberPromoteRequest.newBuilder()
-                        .setID(facts.learner())).orRefused("can only promote|" + absent),
-                row("Cluster/MemberRemove", ROOT, client -> MemberRemoveRequest.newBuilder()
-                        .setID(facts.learner())).orRefused(absent).takingLong());
+                etcdCall("Cluster/MemberPromote", ROOT, client -> MemberPromoteRequest.newBuilder()
+                        .setID(facts.learnerId())).allowingErrors("can only promote|" + absent),
+                etcdCall("Cluster/MemberRemove", ROOT, client -> MemberRemoveRequest.newBuilder()
+                        .setID(facts.learnerId())).allowingErrors(absent).asSlow());
     }
 
     /// Calls on users and roles with long names. A user or role that was refused for lack of memory
     /// is missing in later calls.
-    List<Row> users() {
+    List<CallSpec> users() {
         return Stream.of(
-                row("Auth/RoleAdd", ROOT,
+                etcdCall("Auth/RoleAdd", ROOT,
                         client -> AuthRoleAddRequest.newBuilder().setName(name(client))),
-                row("Auth/UserAdd", ROOT, client -> AuthUserAddRequest.newBuilder()
+                etcdCall("Auth/UserAdd", ROOT, client -> AuthUserAddRequest.newBuilder()
                         .setName(name(client)).setPassword(USER)),
-                row("Auth/RoleGrantPermission", ROOT, client -> AuthRoleGrantPermissionRequest
+                etcdCall("Auth/RoleGrantPermission", ROOT, client -> AuthRoleGrantPermissionRequest
                         .newBuilder().setName(USER).setPerm(Permission.newBuilder()
                                 .setKey(text(name(client))))),
-                row("Auth/UserGrantRole", ROOT, client -> AuthUserGrantRoleRequest.newBuilder()
+                etcdCall("Auth/UserGrantRole", ROOT, client -> AuthUserGrantRoleRequest.newBuilder()
                         .setUser(USER).setRole(name(client))),
-                row("Auth/UserChangePassword", ROOT, client -> AuthUserChangePasswordRequest
+                etcdCall("Auth/UserChangePassword", ROOT, client -> AuthUserChangePasswordRequest
                         .newBuilder().setName(name(client)).setPassword(ROOT)),
-                empty("Auth/AuthStatus", ROOT),
-                empty("Auth/UserList", ROOT).takingLong(),
-                empty("Auth/RoleList", ROOT).takingLong(),
-                row("Auth/UserGet", ROOT,
-                        client -> AuthUserGetRequest.newBuilder().setName(USER)).takingLong(),
-                row("Auth/RoleGet", ROOT,
-                        client -> AuthRoleGetRequest.newBuilder().setRole(USER)).takingLong(),
-                row("Auth/UserRevokeRole", ROOT, client -> AuthUserRevokeRoleRequest.newBuilder()
+                emptyCall("Auth/AuthStatus", ROOT),
+                emptyCall("Auth/UserList", ROOT).asSlow(),
+                emptyCall("Auth/RoleList", ROOT).asSlow(),
+                etcdCall("Auth/UserGet", ROOT,
+                        client -> AuthUserGetRequest.newBuilder().setName(USER)).asSlow(),
+                etcdCall("Auth/RoleGet", ROOT,
+                        client -> AuthRoleGetRequest.newBuilder().setRole(USER)).asSlow(),
+                etcdCall("Auth/UserRevokeRole", ROOT,
+                        client -> AuthUserRevokeRoleRequest.newBuilder()
                         .setName(USER).setRole(name(client))),
-                row("Auth/RoleRevokePermission", ROOT, client -> AuthRoleRevokePermissionRequest
+                etcdCall("Auth/RoleRevokePermission", ROOT,
+                        client -> AuthRoleRevokePermissionRequest
                         .newBuilder().setRole(USER).setKey(text(name(client)))),
-                row("Auth/UserDelete", ROOT,
+                etcdCall("Auth/UserDelete", ROOT,
                         client -> AuthUserDeleteRequest.newBuilder().setName(name(client))),
-                row("Auth/RoleDelete", ROOT,
+                etcdCall("Auth/RoleDelete", ROOT,
                         client -> AuthRoleDeleteRequest.newBuilder().setRole(name(client))))
-                .map(row -> row.orRefused("name not found|not granted|revision of auth store"))
+                .map(row -> row.allowingErrors("name not found|not granted|revision of auth store"))
                 .toList();
     }
 
     /// The call that deletes all keys and returns their previous values.
-    Row deletion() {
-        return row("KV/DeleteRange", NOBODY, client ->
-                DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setPrevKv(true));
+    CallSpec deleteAll() {
+        return etcdCall("KV/DeleteRange", NOBODY, client ->
+                DeleteRangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS)
+                        .setPrevKv(true));
     }
 
-    private static Row row(String method, String user, IntFunction<Message.Builder> request) {
-        return Row.of("etcdserverpb." + method, user, request);
+    private static CallSpec etcdCall(String method, String user,
+            IntFunction<Message.Builder> request) {
+        return CallSpec.of("etcdserverpb." + method, user, request);
     }
 
     /// The call of a method whose request has no field that makes it more expensive.
-    private static Row empty(String method, String user) {
-        return row(method, user, client -> Empty.newBuilder());
+    private static CallSpec emptyCall(String method, String user) {
+        return etcdCall(method, user, client -> Empty.newBuilder());
     }
 
-    private static Row stream(String method, IntFunction<List<Message>> requests) {
-        return new Row("etcdserverpb." + method, USER, requests, Integer.MAX_VALUE, false, "");
+    private static CallSpec streamCall(String method, IntFunction<List<Message>> requests) {
+        return new CallSpec("etcdserverpb." + method, USER, requests, Integer.MAX_VALUE, false, "");
     }
 
     private static RangeRequest.Builder everything() {
-        return RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL);
+        return RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
     }
 
     private static RangeRequest.Builder prefix(String folder) {
@@ -324,8 +336,8 @@ final class CostliestCalls {
                 .setRangeEnd(text(folder.replace('/', '0')));
     }
 
-    private static RangeRequest.Builder large(int number) {
-        return RangeRequest.newBuilder().setKey(text("large/" + number % LARGE_VALUES));
+    private static RangeRequest.Builder largeValueRange(int number) {
+        return RangeRequest.newBuilder().setKey(text("large/" + number % LARGE_VALUE_COUNT));
     }
 
     private static ByteString election(int client) {
@@ -333,7 +345,7 @@ final class CostliestCalls {
     }
 
     private static ByteString value(int client) {
-        return VALUE.substring(0, client == 0 ? MEGABYTE : CROWD_BYTES);
+        return VALUE.substring(0, client == 0 ? MEGABYTE : CROWD_REQUEST_BYTES);
     }
 
     /// A long lock name, shorter than a value because a lock's transaction contains the name
@@ -343,6 +355,6 @@ final class CostliestCalls {
     }
 
     private static String name(int client) {
-        return client + PADDING.substring(0, client == 0 ? MEGABYTE : CROWD_BYTES);
+        return client + PADDING.substring(0, client == 0 ? MEGABYTE : CROWD_REQUEST_BYTES);
     }
 }

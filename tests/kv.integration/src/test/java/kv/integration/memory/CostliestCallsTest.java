@@ -13,7 +13,7 @@ class CostliestCallsTest {
     void everyMethodHasARow() {
         List<String> served = Methods.ALL.stream().map(Method::fullName).sorted().toList();
         assertEquals(served, new CostliestCalls(null).all().stream()
-                .map(Row::method).distinct().sorted().toList(),
+                .map(CallSpec::method).distinct().sorted().toList(),
                 "add the most expensive form of a new method to CostliestCalls");
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,32 +38,33 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MemoryIT {
 
-    private static final long MEGABYTES = Long.getLong("kvd.memory.limit", 256);
-    private static final int PROCESSORS = Integer.getInteger("kvd.memory.processors", 64);
-    private static final int CLIENTS = Integer.getInteger("kvd.memory.clients", 10);
+    private static final long LIMIT_MEGABYTES = Long.getLong("kvd.memory.limit", 256);
+    private static final int PROCESSOR_COUNT = Integer.getInteger("kvd.memory.processors", 64);
+    private static final int CLIENT_COUNT = Integer.getInteger("kvd.memory.clients", 10);
     private static final long SEED = Long.getLong("kvd.memory.seed", 1);
-    private static final int MEMBERS = Integer.getInteger("kvd.memory.members", 3);
-    private static final int WIDE_BYTES = Integer.getInteger("kvd.memory.wide", 16000);
+    private static final int MEMBER_COUNT = Integer.getInteger("kvd.memory.members", 3);
+    private static final int MAX_RANDOM_KEY_BYTES = Integer.getInteger("kvd.memory.wide", 16000);
     private static final Pattern METHODS =
             Pattern.compile(System.getProperty("kvd.memory.methods", "KV/(Put|Txn)"));
     private static final List<String> WRAPPER =
             Arrays.stream(System.getProperty("kvd.memory.wrapper", "").split(" "))
                     .filter(word -> !word.isEmpty()).toList();
-    private static final int AUDIENCE = 10;
+    private static final int LIVE_WATCHER_COUNT = 10;
     /// More entries than the members keep for one that is down.
     private static final int MISSED_ENTRIES = 500;
 
     private final List<String> faults = new ArrayList<>();
-    private SmallCluster cluster;
+    private LowMemoryCluster cluster;
     private CostliestCalls calls;
-    private Crowd crowd;
+    private ClientCrowd crowd;
     private PeakMemory peak;
-    private long stepNs = System.nanoTime();
+    private long stepStartNs = System.nanoTime();
 
     @Test
     void noCallAndNoEntryEndsAMember(@TempDir Path directory) throws IOException {
-        try (var members = new SmallCluster(directory, MEMBERS, MEGABYTES, PROCESSORS, WRAPPER);
-                var clients = new Crowd(members.first().clientUrl(), CLIENTS);
+        try (var members = new LowMemoryCluster(directory, MEMBER_COUNT, LIMIT_MEGABYTES,
+                PROCESSOR_COUNT, WRAPPER);
+                var clients = new ClientCrowd(members.first().clientUrl(), CLIENT_COUNT);
                 var samples = new PeakMemory(members.members())) {
             cluster = members;
             calls = new CostliestCalls(members);
@@ -75,91 +76,93 @@ class MemoryIT {
                 cluster.requireAlive();
             }
             System.out.printf("peak memory: %d of %d MiB, %d processors, seed %d%n",
-                    peak.overallBytes() >> 20, MEGABYTES, PROCESSORS, SEED);
+                    peak.overallBytes() >> 20, LIMIT_MEGABYTES, PROCESSOR_COUNT, SEED);
             assertEquals(List.of(), faults);
-            assertTrue(peak.overallBytes() <= (MEGABYTES << 20) / 10 * 9, "peak memory");
+            assertTrue(peak.overallBytes() <= (LIMIT_MEGABYTES << 20) / 10 * 9, "peak memory");
         }
     }
 
     private void run() throws IOException {
-        elect(cluster.members().get(Math.floorMod(SEED, Math.min(2, MEMBERS))));
-        var filling = new Filling(cluster.first().rpc(), SEED, WIDE_BYTES, 4 * (MEGABYTES << 20));
+        makeLeader(cluster.members().get(Math.floorMod(SEED, Math.min(2, MEMBER_COUNT))));
+        var filling = new StoreFiller(cluster.first().rpc(), SEED, MAX_RANDOM_KEY_BYTES,
+                4 * (LIMIT_MEGABYTES << 20));
         filling.prepare();
         cluster.addUsers();
-        fill(filling, Filling.LARGE_LEASE);
-        cluster.enableUsers();
-        sendSelected(List.of(calls.enable()), calls.reads(), calls.upkeep());
+        fill(filling, StoreFiller.LARGE_LEASE_ID);
+        cluster.enableAuth();
+        sendSelected(List.of(calls.authEnable()), calls.reads(), calls.maintenance());
 
         removeWhileOneLags();
-        awaitRoom();
+        awaitFreeSpace();
         sendSelected(calls.writes(), calls.elections(), calls.members(), calls.users());
-        cluster.disableUsers();
-        sendSelected(List.of(calls.disable()));
+        cluster.disableAuth();
+        sendSelected(List.of(calls.authDisable()));
 
-        fill(filling, Filling.LASTING_LEASE);
-        if (MEMBERS > 1) {
+        fill(filling, StoreFiller.LASTING_LEASE_ID);
+        if (MEMBER_COUNT > 1) {
             installSnapshot(cluster.members().getLast());
         }
         killAll();
-        List<Call> audience = crowd.begin(calls.audience(), "", AUDIENCE);
-        send(calls.deletion());
+        List<DiscardingCall> audience = crowd.startCalls(calls.liveWatch(), "", LIVE_WATCHER_COUNT);
+        send(calls.deleteAll());
         requireSameData();
         send(calls.compaction());
-        audience.forEach(Call::leave);
-        awaitRoom();
+        audience.forEach(DiscardingCall::cancelCall);
+        awaitFreeSpace();
         // Hashes depend on the compaction. A member that has the revision of this put has also
         // applied the compaction.
-        cluster.change("KV/Put", PutRequest.newBuilder().setKey(Filling.text("last")));
+        cluster.sendAsRoot("KV/Put", PutRequest.newBuilder().setKey(StoreFiller.text("last")));
         requireSameData();
         report("agree", "");
     }
 
-    private void elect(Member wanted) throws IOException {
-        for (Member member : cluster.members()) {
-            if (member != wanted && member.leads()) {
+    private void makeLeader(ProcessMember wanted) throws IOException {
+        for (ProcessMember member : cluster.members()) {
+            if (member != wanted && member.isLeader()) {
                 member.transferLeadershipTo(wanted);
             }
         }
         report("start", "");
     }
 
-    private void fill(Filling filling, long lease) throws IOException {
-        Status refusal = filling.untilRefused(lease);
-        assertTrue(Refusals.isLimit(refusal), "the filling has ended with " + refusal);
+    private void fill(StoreFiller filling, long lease) throws IOException {
+        Status refusal = filling.fillUntilRefused(lease);
+        assertTrue(OverloadErrors.isOverCapacity(refusal), "the filling has ended with " + refusal);
         report("fill", "%.0f keys; %s".formatted(
-                cluster.first().metric("etcd_debugging_mvcc_keys_total"), Refusals.text(refusal)));
+                cluster.first().metric("etcd_debugging_mvcc_keys_total"),
+                OverloadErrors.text(refusal)));
     }
 
     private void removeWhileOneLags() throws IOException {
-        Member lagging = cluster.members().getLast();
-        if (MEMBERS > 1) {
+        ProcessMember lagging = cluster.members().getLast();
+        if (MEMBER_COUNT > 1) {
             lagging.process().signal("STOP");
         }
-        for (Row row : calls.removals()) {
+        for (CallSpec row : calls.removals()) {
             send(row);
         }
         lagging.process().signal("CONT");
     }
 
     /// Waits until the members accept writes again after the removals have freed space.
-    private void awaitRoom() throws IOException {
-        Row write = calls.writes().getLast();
+    private void awaitFreeSpace() throws IOException {
+        CallSpec write = calls.writes().getLast();
         Await.until("the cluster grows again", () -> {
-            cluster.disarm();
-            return crowd.alone(write, cluster.prepare(write)).isOk();
+            cluster.disarmAlarms();
+            return crowd.callAlone(write, cluster.prepare(write)).isOk();
         });
         report("catch up", "");
     }
 
-    private void installSnapshot(Member member) throws IOException {
+    private void installSnapshot(ProcessMember member) throws IOException {
         member.kill();
         // The leader keeps its log for a member until that member has been silent for a whole round
         // of checks.
-        Await.pause(3L * SmallCluster.ELECTION_MS);
+        Await.pause(3L * LowMemoryCluster.ELECTION_TIMEOUT_MS);
         outgrowStoredData();
         for (int i = 0; i < MISSED_ENTRIES; i++) {
-            cluster.change("KV/DeleteRange",
-                    DeleteRangeRequest.newBuilder().setKey(Filling.text("hot/" + i)));
+            cluster.sendAsRoot("KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder().setKey(StoreFiller.text("hot/" + i)));
         }
         cluster.start();
         requireSameData();
@@ -173,14 +176,15 @@ class MemoryIT {
     private void outgrowStoredData() throws IOException {
         double storedBytes = cluster.first().metric("etcd_mvcc_db_total_size_in_bytes");
         var absent =
-                DeleteRangeRequest.newBuilder().setKey(Filling.text("-".repeat(Filling.MEGABYTE)));
-        for (long logged = 0; logged < storedBytes; logged += Filling.MEGABYTE) {
-            cluster.change("KV/DeleteRange", absent);
+                DeleteRangeRequest.newBuilder()
+                        .setKey(StoreFiller.text("-".repeat(StoreFiller.MEGABYTE)));
+        for (long logged = 0; logged < storedBytes; logged += StoreFiller.MEGABYTE) {
+            cluster.sendAsRoot("KV/DeleteRange", absent);
         }
     }
 
     private void killAll() throws IOException {
-        cluster.members().forEach(Member::kill);
+        cluster.members().forEach(ProcessMember::kill);
         cluster.start();
         crowd.connectNow();
         requireSameData();
@@ -188,18 +192,18 @@ class MemoryIT {
     }
 
     private void requireSameData() throws IOException {
-        cluster.prepare(calls.deletion());
+        cluster.prepare(calls.deleteAll());
         long revision = cluster.revision();
         int hash = cluster.first().hashKv(revision);
-        for (Member member : cluster.members().subList(1, MEMBERS)) {
+        for (ProcessMember member : cluster.members().subList(1, MEMBER_COUNT)) {
             assertEquals(hash, member.hashKv(revision), "the data of " + member.name());
         }
     }
 
     @SafeVarargs
-    private void sendSelected(List<Row>... groups) throws IOException {
-        for (List<Row> rows : groups) {
-            for (Row row : rows) {
+    private void sendSelected(List<CallSpec>... groups) throws IOException {
+        for (List<CallSpec> rows : groups) {
+            for (CallSpec row : rows) {
                 if (METHODS.matcher(row.method()).find()) {
                     send(row);
                 }
@@ -207,23 +211,23 @@ class MemoryIT {
         }
     }
 
-    private void send(Row row) throws IOException {
+    private void send(CallSpec row) throws IOException {
         String token = cluster.prepare(row);
-        Status alone = crowd.alone(row, token);
+        Status alone = crowd.callAlone(row, token);
         Map<String, Integer> ends = new TreeMap<>();
-        for (Status end : crowd.together(row, token)) {
-            ends.merge(judge(row, end, Refusals.isBusy(end)), 1, Integer::sum);
+        for (Status end : crowd.callTogether(row, token)) {
+            ends.merge(checkStatus(row, end, OverloadErrors.isBusy(end)), 1, Integer::sum);
         }
-        report(row.method(), judge(row, alone, false) + "; crowd " + ends);
+        report(row.method(), checkStatus(row, alone, false) + "; crowd " + ends);
     }
 
     /// Records a fault unless a call's status is allowed, and returns a description of the status.
-    private String judge(Row row, Status end, boolean excused) {
-        String text = end.isOk() ? "answered" : Refusals.text(end);
-        boolean foreseen = !row.refusal().isEmpty()
-                && Pattern.compile(row.refusal()).matcher(text).find();
+    private String checkStatus(CallSpec row, Status end, boolean excused) {
+        String text = end.isOk() ? "answered" : OverloadErrors.text(end);
+        boolean foreseen = !row.allowedErrorPattern().isEmpty()
+                && Pattern.compile(row.allowedErrorPattern()).matcher(text).find();
         String fault = row.method() + ": " + end;
-        if (!end.isOk() && !excused && !foreseen && !Refusals.isLimit(end)
+        if (!end.isOk() && !excused && !foreseen && !OverloadErrors.isOverCapacity(end)
                 && !faults.contains(fault)) {
             faults.add(fault);
         }
@@ -233,8 +237,8 @@ class MemoryIT {
     private void report(String step, String outcome) throws IOException {
         long nowNs = System.nanoTime();
         System.out.printf("%-42s %5.1f s %5d MiB  %s%n",
-                step, (nowNs - stepNs) / 1e9, peak.takeRecentBytes() >> 20, outcome);
-        stepNs = nowNs;
+                step, (nowNs - stepStartNs) / 1e9, peak.takeRecentBytes() >> 20, outcome);
+        stepStartNs = nowNs;
         cluster.requireAlive();
     }
 }

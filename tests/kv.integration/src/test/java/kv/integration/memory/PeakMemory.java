@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 
 /// Samples the memory of running members that the kernel cannot reclaim. Thread-safe.
 final class PeakMemory implements AutoCloseable {
@@ -19,19 +19,19 @@ final class PeakMemory implements AutoCloseable {
     private static final long SAMPLE_MS = 20;
 
     private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
-    private final AtomicLong recent = new AtomicLong();
-    private final AtomicLong overall = new AtomicLong();
+    private final AtomicLong recentPeakBytes = new AtomicLong();
+    private final AtomicLong overallPeakBytes = new AtomicLong();
 
     /// @param members members that have been started
-    PeakMemory(List<Member> members) {
+    PeakMemory(List<ProcessMember> members) {
         sampler.scheduleWithFixedDelay(
                 () -> members.forEach(this::sample), 0, SAMPLE_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void sample(Member member) {
+    private void sample(ProcessMember member) {
         long bytes = anonymousBytes(member.process().pid());
-        recent.accumulateAndGet(bytes, Math::max);
-        overall.accumulateAndGet(bytes, Math::max);
+        recentPeakBytes.accumulateAndGet(bytes, Math::max);
+        overallPeakBytes.accumulateAndGet(bytes, Math::max);
     }
 
     private static long anonymousBytes(long pid) {
@@ -46,12 +46,12 @@ final class PeakMemory implements AutoCloseable {
 
     /// The peak memory of any one member since the last call of this method.
     long takeRecentBytes() {
-        return recent.getAndSet(0);
+        return recentPeakBytes.getAndSet(0);
     }
 
     /// The peak memory of any one member since the sampling began.
     long overallBytes() {
-        return overall.get();
+        return overallPeakBytes.get();
     }
 
     @Override

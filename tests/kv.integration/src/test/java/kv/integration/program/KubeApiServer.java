@@ -5,10 +5,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Certificate;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Running;
+import kv.harness.PemCertificate;
+import kv.harness.RunningProcess;
 
 /// A kube-apiserver on loopback, with Kubernetes' default roles. Tests that use it have the tag
 /// `kubernetes`.
@@ -24,8 +24,8 @@ public final class KubeApiServer implements AutoCloseable {
             """;
 
     private final Path directory;
-    private final Command kubectl;
-    private final Running process;
+    private final ExternalCommand kubectl;
+    private final RunningProcess process;
 
     /// Starts the server without waiting for it.
     ///
@@ -40,22 +40,24 @@ public final class KubeApiServer implements AutoCloseable {
         this.directory = directory;
         Path program = ExternalProgram.require(
                 "kube-apiserver", "kubernetes-server, which Debian lacks: conda-forge");
-        kubectl = Command.of(ExternalProgram.require("kubectl", "kubernetes-client, 1.24 or later"))
-                .unset(".*").set("HOME", directory).set("KUBECONFIG", config());
-        Certificate own = Certificate.authority(authority(), Certificate.Algorithm.RSA)
+        kubectl = ExternalCommand.of(
+                ExternalProgram.require("kubectl", "kubernetes-client, 1.24 or later"))
+                .withoutEnv(".*").withEnv("HOME", directory).withEnv("KUBECONFIG", config());
+        PemCertificate own = PemCertificate.authority(authority(), PemCertificate.Algorithm.RSA)
                 .issue("server.crt", "/CN=server", "IP:127.0.0.1");
         Files.writeString(config(), CONFIG.formatted(url));
         Files.writeString(directory.resolve("users.csv"), "admin,admin,1,system:masters\n");
-        process = Command.of(program, "--etcd-servers=" + store, "--secure-port=" + url.getPort(),
+        process = ExternalCommand.of(program, "--etcd-servers=" + store,
+                "--secure-port=" + url.getPort(),
                         "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
                         "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.0.0.0/24",
-                        "--tls-cert-file=" + own.file(), "--tls-private-key-file=" + own.key(),
+                        "--tls-cert-file=" + own.file(), "--tls-private-key-file=" + own.keyFile(),
                         "--token-auth-file=users.csv", "--authorization-mode=RBAC",
                         "--service-account-issuer=" + issuer,
                         "--service-account-jwks-uri=" + issuer + "/openid/v1/jwks",
-                        "--service-account-key-file=" + own.key(),
-                        "--service-account-signing-key-file=" + own.key(), List.of(flags))
-                .in(directory).unset(".*").start();
+                        "--service-account-key-file=" + own.keyFile(),
+                        "--service-account-signing-key-file=" + own.keyFile(), List.of(flags))
+                .inDirectory(directory).withoutEnv(".*").start();
     }
 
     /// Waits until the default roles and namespaces exist.
@@ -77,7 +79,7 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     /// kubectl as the administrator.
-    public Command kubectl() {
+    public ExternalCommand kubectl() {
         return kubectl;
     }
 

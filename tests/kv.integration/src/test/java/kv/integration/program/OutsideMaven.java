@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kv.harness.Image;
+import kv.harness.LinkedImage;
 
 /// A command `mvn` for projects outside this repository, which finds the artifacts of the running
 /// build as if `mvn install` had installed them.
@@ -22,7 +22,8 @@ import kv.harness.Image;
 public final class OutsideMaven {
 
     private static final Path ROOT = Path.of(System.getProperty("kvd.root"));
-    private static final Path LOCAL = ROOT.resolve("tests/kv.integration/target/repository");
+    private static final Path LOCAL_REPOSITORY =
+            ROOT.resolve("tests/kv.integration/target/repository");
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
     private static final Pattern ARTIFACT =
             Pattern.compile("</parent>.*?<artifactId>(.+?)</artifactId>", Pattern.DOTALL);
@@ -57,7 +58,7 @@ public final class OutsideMaven {
     /// @return the variables with which a shell finds this command, the programs of the image, and
     ///     the JDK of the tests
     public static Map<String, String> install(Path folder) throws IOException {
-        installBuild(LOCAL.resolve("kvd"));
+        installBuild(LOCAL_REPOSITORY.resolve("kvd"));
         Path bin = Files.createDirectories(folder.resolve("bin"));
         Path settings = Files.writeString(folder.resolve("settings.xml"), SETTINGS.formatted(
                 REPOSITORY.formatted(Path.of(System.getProperty("kvd.repository")).toUri())));
@@ -65,12 +66,12 @@ public final class OutsideMaven {
                 #!/bin/sh
                 exec flock '%3$s' '%1$s/bin/mvn' -B -ntp -gs '%2$s' '-Dmaven.repo.local=%3$s' \\
                     -DargLine=-XX:TieredStopAtLevel=1 "$@"
-                """.formatted(System.getProperty("kvd.maven"), settings, LOCAL));
+                """.formatted(System.getProperty("kvd.maven"), settings, LOCAL_REPOSITORY));
         Files.setPosixFilePermissions(bin.resolve("mvn"),
                 PosixFilePermissions.fromString("rwx------"));
         return Map.of(
                 "PATH", String.join(File.pathSeparator, bin.toString(),
-                        Image.BUILT.resolve("bin").toString(), System.getenv("PATH")),
+                        LinkedImage.BUILT.resolve("bin").toString(), System.getenv("PATH")),
                 "JAVA_HOME", System.getProperty("java.home"),
                 // The user's options may name a proxy.
                 "MAVEN_OPTS", System.getenv().getOrDefault("MAVEN_OPTS", "")
@@ -79,7 +80,7 @@ public final class OutsideMaven {
 
     /// The version of the running build.
     public static String version() throws IOException {
-        return first(VERSION, Files.readString(ROOT.resolve("pom.xml")));
+        return firstGroup(VERSION, Files.readString(ROOT.resolve("pom.xml")));
     }
 
     private static void installBuild(Path group) throws IOException {
@@ -88,7 +89,7 @@ public final class OutsideMaven {
         installModule(ROOT, "kvd", version, group);
         for (MatchResult module : MODULE.matcher(parent).results().toList()) {
             Path source = ROOT.resolve(module.group(1));
-            String artifact = first(ARTIFACT, Files.readString(source.resolve("pom.xml")));
+            String artifact = firstGroup(ARTIFACT, Files.readString(source.resolve("pom.xml")));
             installModule(source, artifact, version, group);
         }
     }
@@ -97,25 +98,25 @@ public final class OutsideMaven {
             throws IOException {
         Path installed = Files.createDirectories(group.resolve(artifact).resolve(version));
         String name = artifact + "-" + version;
-        update(source.resolve("pom.xml"), installed.resolve(name + ".pom"));
+        replaceAtomically(source.resolve("pom.xml"), installed.resolve(name + ".pom"));
         Path target = source.resolve("target");
         if (Files.isDirectory(target)) {
             try (DirectoryStream<Path> jars = Files.newDirectoryStream(target, name + "*.jar")) {
                 for (Path jar : jars) {
-                    update(jar, installed.resolve(jar.getFileName()));
+                    replaceAtomically(jar, installed.resolve(jar.getFileName()));
                 }
             }
         }
     }
 
     /// Replaces a file in one step, because another test may be reading it.
-    private static void update(Path built, Path installed) throws IOException {
+    private static void replaceAtomically(Path built, Path installed) throws IOException {
         Path copy = Files.createTempFile(installed.getParent(), "copy", "");
         Files.copy(built, copy, StandardCopyOption.REPLACE_EXISTING);
         Files.move(copy, installed, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static String first(Pattern pattern, String pom) {
+    private static String firstGroup(Pattern pattern, String pom) {
         Matcher matcher = pattern.matcher(pom);
         if (!matcher.find()) {
             throw new IllegalArgumentException("a POM does not match " + pattern);

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.harness.Await;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.RunningProcess;
 
 /// Runs the commands of a page of the manual with `sh`, one after the other.
 ///
@@ -29,14 +29,15 @@ import kv.harness.Running;
 /// must occur in its output, where a number matches any number and `…` stands for any text.
 public final class PageCommands implements AutoCloseable {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Pattern FREE = Pattern.compile("\\b[0-9a-f]*[0-9][0-9a-f]*\\b| *… *| +");
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+    private static final Pattern VARIABLE_TEXT =
+            Pattern.compile("\\b[0-9a-f]*[0-9][0-9a-f]*\\b| *… *| +");
 
     private final Path folder;
     private final Map<String, Deque<Step>> sections = new LinkedHashMap<>();
     private final Map<String, String> environment = new HashMap<>();
     private final Map<String, String> replacements = new LinkedHashMap<>();
-    private final List<Running> started = new ArrayList<>();
+    private final List<RunningProcess> started = new ArrayList<>();
 
     private record Step(String line, List<String> output) {
     }
@@ -46,7 +47,7 @@ public final class PageCommands implements AutoCloseable {
     public PageCommands(String page, Path folder) throws IOException {
         this.folder = folder;
         environment.put("PATH",
-                Image.BUILT.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+                LinkedImage.BUILT.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         sections.putAll(read(page));
     }
 
@@ -114,12 +115,12 @@ public final class PageCommands implements AutoCloseable {
     /// Runs the next command under a heading, which must end with this exit code.
     public String run(String heading, int exitCode) throws IOException {
         Step command = next(heading);
-        Running process = launch(command.line());
-        int code = process.awaitEnd(LIMIT);
+        RunningProcess process = launch(command.line());
+        int code = process.awaitExit(COMMAND_TIMEOUT);
         String output = process.log();
         assertEquals(exitCode, code, command.line() + "\n" + output);
         for (String line : command.output()) {
-            assertTrue(pattern(actual(line)).matcher(output).find(),
+            assertTrue(pattern(applyReplacements(line)).matcher(output).find(),
                     command.line() + " does not print " + line + "\n" + output);
         }
         return output;
@@ -130,9 +131,10 @@ public final class PageCommands implements AutoCloseable {
         Step command = next(heading);
         try {
             Await.until(command.line() + " prints " + command.output(), () -> {
-                Running process = launch(command.line());
-                return process.awaitEnd(LIMIT) == 0 && command.output().stream()
-                        .allMatch(line -> pattern(actual(line)).matcher(process.log()).find());
+                RunningProcess process = launch(command.line());
+                return process.awaitExit(COMMAND_TIMEOUT) == 0 && command.output().stream()
+                        .allMatch(line -> pattern(applyReplacements(line)).matcher(process.log())
+                                .find());
             });
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "; it printed\n" + started.getLast().log(), e);
@@ -141,14 +143,14 @@ public final class PageCommands implements AutoCloseable {
     }
 
     /// Starts the next command under a heading, a server, without waiting for it.
-    public Running start(String heading) throws IOException {
+    public RunningProcess start(String heading) throws IOException {
         return launch("exec " + next(heading).line());
     }
 
     /// Returns the next command under a heading without running it, for a test that runs it
     /// elsewhere.
     public String take(String heading) {
-        return actual(next(heading).line());
+        return applyReplacements(next(heading).line());
     }
 
     private Step next(String heading) {
@@ -157,12 +159,13 @@ public final class PageCommands implements AutoCloseable {
         return command;
     }
 
-    private Running launch(String line) throws IOException {
-        started.add(Command.of("sh", "-c", actual(line)).in(folder).set(environment).start());
+    private RunningProcess launch(String line) throws IOException {
+        started.add(ExternalCommand.of("sh", "-c", applyReplacements(line)).inDirectory(folder)
+                .withEnv(environment).start());
         return started.getLast();
     }
 
-    private String actual(String text) {
+    private String applyReplacements(String text) {
         String result = text;
         for (Map.Entry<String, String> replacement : replacements.entrySet()) {
             result = result.replace(replacement.getKey(), replacement.getValue());
@@ -171,7 +174,7 @@ public final class PageCommands implements AutoCloseable {
     }
 
     private static Pattern pattern(String line) {
-        return Pattern.compile("\\Q" + FREE.matcher(line).replaceAll(free ->
+        return Pattern.compile("\\Q" + VARIABLE_TEXT.matcher(line).replaceAll(free ->
                 Matcher.quoteReplacement("\\E" + (free.group().isBlank() ? " +"
                         : free.group().contains("…") ? ".*" : "[0-9a-f]+") + "\\Q")) + "\\E");
     }
@@ -190,6 +193,6 @@ public final class PageCommands implements AutoCloseable {
     /// Kills the commands that still run.
     @Override
     public void close() {
-        started.forEach(Running::kill);
+        started.forEach(RunningProcess::kill);
     }
 }

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Ports;
-import kv.harness.Running;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
 
 /// SeaweedFS as an S3 server on one address, with one bucket and one pair of keys. Tests that use
 /// it have the tag `s3`.
@@ -24,11 +24,11 @@ public final class S3Server implements AutoCloseable {
     private static final String ACCESS_KEY = "test-access-key";
     private static final String SECRET_KEY = "test-secret-key";
 
-    private final Ports ports = new Ports();
+    private final ReservedPorts ports = new ReservedPorts();
     private final int port = ports.reserve();
     private final int filerPort = ports.reserve();
     private final String address;
-    private final Running process;
+    private final RunningProcess process;
 
     /// Starts the server on loopback, without waiting for it.
     ///
@@ -37,7 +37,7 @@ public final class S3Server implements AutoCloseable {
         this(directory, "127.0.0.1");
     }
 
-    /// Starts the server on an address of a test's [OwnNetwork].
+    /// Starts the server on an address of a test's [IsolatedNetwork].
     public S3Server(Path directory, String address) throws IOException {
         this.address = address;
         Path weed = ExternalProgram.require("weed", "seaweedfs, which Debian lacks: conda-forge");
@@ -46,7 +46,7 @@ public final class S3Server implements AutoCloseable {
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
                   "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
                 """.formatted(ACCESS_KEY, SECRET_KEY));
-        Command command = Command.of(weed, "server", "-dir=.",
+        ExternalCommand command = ExternalCommand.of(weed, "server", "-dir=.",
                 "-ip=" + address, "-ip.bind=" + address, "-master.telemetry=false",
                 "-master.peers=none", "-master.volumeSizeLimitMB=64", "-volume.max=32",
                 "-volume.minFreeSpace=0", "-filer.port=" + filerPort,
@@ -58,8 +58,8 @@ public final class S3Server implements AutoCloseable {
         }
         // Clear the environment and `HOME`, from which SeaweedFS would read settings and
         // credentials.
-        process = command.in(directory).unset(".*").set("HOME", directory).set("TMPDIR", directory)
-                .set("AWS_EC2_METADATA_DISABLED", true).start();
+        process = command.inDirectory(directory).withoutEnv(".*").withEnv("HOME", directory)
+                .withEnv("TMPDIR", directory).withEnv("AWS_EC2_METADATA_DISABLED", true).start();
     }
 
     /// Waits until the bucket exists and stores objects.

@@ -3,16 +3,16 @@ package kv.integration.program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Running;
+import kv.harness.RunningProcess;
 
 /// A small file system that tests can fill: a tmpfs in a mount namespace. Only commands that
 /// [#enter(Command)] it see it. Used by one thread.
 public final class SmallDisk implements AutoCloseable {
 
     private final Path directory;
-    private final Running holder;
+    private final RunningProcess holder;
 
     /// Creates the file system.
     ///
@@ -20,27 +20,28 @@ public final class SmallDisk implements AutoCloseable {
     /// @param size such as `100m`
     public SmallDisk(Path directory, String size) throws IOException {
         this.directory = Files.createDirectories(directory);
-        holder = Command.script("mount -t tmpfs -o size=$2 kvd \"$1\"; echo mounted; exec cat")
-                .through(ExternalProgram.require("unshare", "util-linux"), "-rm")
+        holder = ExternalCommand.script(
+                "mount -t tmpfs -o size=$2 kvd \"$1\"; echo mounted; exec cat")
+                .wrappedBy(ExternalProgram.require("unshare", "util-linux"), "-rm")
                 .start(directory, size);
         holder.awaitLine("mounted");
     }
 
     /// Makes a command run in the mount namespace.
-    public Command enter(Command command) {
-        return command.through(ExternalProgram.require("nsenter", "util-linux"),
+    public ExternalCommand enter(ExternalCommand command) {
+        return command.wrappedBy(ExternalProgram.require("nsenter", "util-linux"),
                 "-t", holder.pid(), "-U", "-m", "--preserve-credentials");
     }
 
     /// Shrinks the file system until almost no space is free.
     public void fill() throws IOException {
-        String used = enter(Command.of("df", "-k", "--output=used")).succeed(directory);
+        String used = enter(ExternalCommand.of("df", "-k", "--output=used")).succeed(directory);
         resize(Long.parseLong(used.lines().toList().getLast().strip()) + 64 + "k");
     }
 
     /// Changes the size.
     public void resize(String size) throws IOException {
-        enter(Command.of("mount", "-o", "remount,size=" + size)).succeed(directory);
+        enter(ExternalCommand.of("mount", "-o", "remount,size=" + size)).succeed(directory);
     }
 
     @Override

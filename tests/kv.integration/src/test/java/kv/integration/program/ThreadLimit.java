@@ -2,9 +2,9 @@ package kv.integration.program;
 
 import java.io.IOException;
 import java.util.List;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Running;
+import kv.harness.RunningProcess;
 
 /// Forbids a running process to start threads, as a used-up limit of pids does. Stateless.
 ///
@@ -20,26 +20,26 @@ public final class ThreadLimit {
     }
 
     /// Changes a command so that its process can be limited.
-    public static Command limitable(Command command) {
+    public static ExternalCommand limitable(ExternalCommand command) {
         return !System.getProperty("user.name").equals("root") ? command
-                : command.through(ExternalProgram.require("setpriv", "util-linux"), OTHER_USER);
+                : command.wrappedBy(ExternalProgram.require("setpriv", "util-linux"), OTHER_USER);
     }
 
     /// Sets the limit, so that the process can start no further thread.
-    public static void forbid(Running process) throws IOException {
+    public static void forbidNewThreads(RunningProcess process) throws IOException {
         prlimit(process).succeed("--nproc=1:");
     }
 
     /// Lifts the limit, unless the process has ended.
-    public static void permit(Running process) throws IOException {
+    public static void permitNewThreads(RunningProcess process) throws IOException {
         String hard = prlimit(process).run("--nproc", "--noheadings", "--output=HARD").output();
         if (!prlimit(process).run("--nproc=" + hard.strip() + ":").output().isEmpty()) {
-            process.awaitEnd();
+            process.awaitExit();
         }
     }
 
-    private static Command prlimit(Running process) {
-        return limitable(Command.of(
+    private static ExternalCommand prlimit(RunningProcess process) {
+        return limitable(ExternalCommand.of(
                 ExternalProgram.require("prlimit", "util-linux"), "--pid", process.pid()));
     }
 }

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.harness.Command;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
 import kv.harness.HostedMember;
-import kv.harness.Image;
-import kv.harness.Outcome;
-import kv.harness.Ports;
-import kv.harness.Program;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,14 +22,15 @@ class GatewayIT {
 
     @Test
     void forwardsClientsToALiveEndpoint(@TempDir Path directory) throws IOException {
-        try (Ports dead = new Ports();
+        try (ReservedPorts dead = new ReservedPorts();
                 HostedMember server = HostedMember.start(directory);
-                Running gateway = Image.BUILT.kvd().start(
+                RunningProcess gateway = LinkedImage.BUILT.kvd().start(
                         "gateway", "start", "--listen-addr", "127.0.0.1:0", "--endpoints",
                         "127.0.0.1:" + dead.reserve() + "," + server.clientUrl())) {
-            Command through = Program.etcdctl(gateway.awaitUrl("ready to proxy client requests"));
-            assertEquals(new Outcome(0, "OK\n", ""), through.run("put", "a", "b"));
-            assertEquals(new Outcome(0, "a\nb\n", ""), through.run("get", "a"));
+            ExternalCommand through =
+                    ServerProgram.etcdctl(gateway.awaitUrl("ready to proxy client requests"));
+            assertEquals(new CommandResult(0, "OK\n", ""), through.run("put", "a", "b"));
+            assertEquals(new CommandResult(0, "a\nb\n", ""), through.run("get", "a"));
             assertEquals(TERMINATED, gateway.stop());
         }
     }

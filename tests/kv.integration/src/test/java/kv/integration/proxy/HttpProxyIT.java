@@ -13,9 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,12 +41,13 @@ class HttpProxyIT {
     /// The server is a member of the full cluster, and also its discovery service.
     @Test
     void replacesAMemberWhoseDiscoveryClusterIsFull(@TempDir Path directory) throws IOException {
-        try (Member server = Member.kvd(directory.resolve("m")).start("--enable-v2")) {
+        try (ProcessMember server =
+                ProcessMember.kvd(directory.resolve("m")).start("--enable-v2")) {
             URI token = server.clientUrl().resolve("/v2/keys/discovery/token");
             put(URI.create(token + "/_config/size"), "1");
             put(URI.create(token + "/1234"), "m=" + server.peerUrl());
             Path data = directory.resolve("p");
-            try (Running proxy = Image.BUILT.kvd().start(
+            try (RunningProcess proxy = LinkedImage.BUILT.kvd().start(
                     "--name", "p", "--data-dir", data,
                     "--discovery", token, "--discovery-fallback", "proxy",
                     "--listen-client-urls", "http://127.0.0.1:0",

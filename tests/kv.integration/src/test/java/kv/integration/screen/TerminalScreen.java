@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import kv.harness.Await;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 
 /// A program in a tmux terminal. Tests type keys and read the screen.
@@ -19,9 +19,9 @@ public final class TerminalScreen implements AutoCloseable {
     /// Keys are repeated rarely: a slow program would get several Tabs and open its menu.
     private static final int TURNS_PER_QUESTION = 100;
 
-    private final Command tmux;
+    private final ExternalCommand tmux;
 
-    private TerminalScreen(Command tmux) {
+    private TerminalScreen(ExternalCommand tmux) {
         this.tmux = tmux;
     }
 
@@ -29,7 +29,7 @@ public final class TerminalScreen implements AutoCloseable {
     ///
     /// @param home home directory of the command; also contains the tmux socket
     public static TerminalScreen start(Path home, String command) throws IOException {
-        var screen = new TerminalScreen(Command.of(ExternalProgram.require("tmux", "tmux"),
+        var screen = new TerminalScreen(ExternalCommand.of(ExternalProgram.require("tmux", "tmux"),
                 "-u", "-S", home.resolve("tmux"), "-f", "/dev/null"));
         screen.tmux("new-session", "-d", "-x", "100", "-y", "45", "trap : INT; env HOME=" + home
                 + " " + command + "; echo left with code $?; cat");

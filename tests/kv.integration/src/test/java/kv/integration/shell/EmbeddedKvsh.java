@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
 import kv.plugin.protocol.grpc.GrpcClientProvider;
 import kv.shell.command.CommandTree;
 import kv.shell.command.Kvsh;
@@ -52,7 +52,8 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
     }
 
     /// Runs a command. Each character of the result's `out` is one byte.
-    Outcome run(List<String> arguments, Map<String, String> environment, String standardInput) {
+    CommandResult run(List<String> arguments, Map<String, String> environment,
+            String standardInput) {
         defaults.clear();
         // The machine may be busy.
         defaults.putAll(Map.of("command-timeout", "1m", "dial-timeout", "1m"));
@@ -62,20 +63,20 @@ final class EmbeddedKvsh implements UserInput, AutoCloseable {
 
     /// Runs the only command of this instance, with the defaults of kvsh. It saves the time to
     /// build the other commands.
-    Outcome runOnly(List<String> arguments, String standardInput) {
+    CommandResult runOnly(List<String> arguments, String standardInput) {
         return run(CommandTree.forArguments(connection, streams, defaults,
                 arguments.toArray(String[]::new)).orElseGet(this::commands),
                 arguments, standardInput);
     }
 
-    private Outcome run(CommandLine tree, List<String> arguments, String standardInput) {
+    private CommandResult run(CommandLine tree, List<String> arguments, String standardInput) {
         input = standardInput;
         lines = input.lines().iterator();
         out.reset();
         err.reset();
         connection.logInAs(Optional.empty());
         int code = tree.execute(arguments.toArray(String[]::new));
-        return new Outcome(code, out.toString(StandardCharsets.ISO_8859_1),
+        return new CommandResult(code, out.toString(StandardCharsets.ISO_8859_1),
                 err.toString(StandardCharsets.UTF_8));
     }
 

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.HostedMember;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class EndpointFormsIT {
 
-    private static final Path RECORD = TroubleRecord.FOLDER.resolve("endpoints.tsv");
+    private static final Path RECORD = ExpectedResults.FOLDER.resolve("endpoints.tsv");
     private static final List<String> HOSTS =
             List.of("127.0.0.1", "localhost", "", "0.0.0.0", "[127.0.0.1]", "[::ffff:127.0.0.1]");
     private static final List<String> SHAPES = List.of("HOST:PORT", "http://HOST:PORT",
@@ -54,11 +54,12 @@ class EndpointFormsIT {
     @Test
     @Tag("newer-etcd")
     void etcdctlDoesWhatIsRecorded() throws IOException {
-        Program etcd = Program.givenEtcd().orElse(null);
+        ServerProgram etcd = ServerProgram.givenEtcd().orElse(null);
         assumeTrue(etcd != null, "needs -Dkvd.etcd=PATH");
-        Command etcdctl = Command.of(etcd.path().resolveSibling("etcdctl"), "--command-timeout=2s")
-                .unset("ETCDCTL_.*|(?i).*_proxy");
-        try (Member member = Member.of(etcd, folder).start()) {
+        ExternalCommand etcdctl =
+                ExternalCommand.of(etcd.path().resolveSibling("etcdctl"), "--command-timeout=2s")
+                        .withoutEnv("ETCDCTL_.*|(?i).*_proxy");
+        try (ProcessMember member = ProcessMember.of(etcd, folder).start()) {
             List<String> lines =
                     outcomes(member.clientUrl(), words -> etcdctl.run(words).exitCode());
             if (Boolean.getBoolean("kvd.rewrite")) {

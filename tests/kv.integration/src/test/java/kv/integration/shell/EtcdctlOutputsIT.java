@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kv.harness.CommandResult;
 import kv.harness.HostedMember;
-import kv.harness.Outcome;
 import kv.integration.shell.RecordedCommand.Mask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +43,8 @@ class EtcdctlOutputsIT {
             Map<String, String> variables = new HashMap<>(Map.of("EP", endpoint, "EP1", endpoint,
                     "PEERADDR1", endpoint, "DIR", directory.toString()));
             for (RecordedCommand command : read(scene, RecordedCommand.class)) {
-                Outcome actual = command.comparable(command.run(kvsh, variables), masks);
-                Outcome expected = command.comparable(command.expected(variables), masks);
+                CommandResult actual = command.comparable(command.run(kvsh, variables), masks);
+                CommandResult expected = command.comparable(command.expected(variables), masks);
                 String allowed = intended.stream().filter(line -> line.contains(command.id()))
                         .map(line -> line.split("\t")[0]).findFirst().orElse("nothing");
                 if (!difference(expected, actual).equals(allowed)) {
@@ -56,7 +56,7 @@ class EtcdctlOutputsIT {
         assertEquals("", String.join("\n", wrong));
     }
 
-    private static String difference(Outcome expected, Outcome actual) {
+    private static String difference(CommandResult expected, CommandResult actual) {
         if (expected.exitCode() != actual.exitCode() || !expected.out().equals(actual.out())) {
             return "result";
         }

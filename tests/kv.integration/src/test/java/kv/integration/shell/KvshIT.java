@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Outcome;
-import kv.harness.Ports;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
 import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,44 +28,45 @@ class KvshIT {
     private static Path directory;
 
     @AutoClose
-    private static Member server;
+    private static ProcessMember server;
 
     @BeforeAll
     static void startServer() throws IOException {
-        server = Member.kvd(directory.resolve("data"));
+        server = ProcessMember.kvd(directory.resolve("data"));
         server.start("--listen-client-urls",
                 server.clientUrl() + ",unix://" + directory.resolve("socket"));
     }
 
     @Test
     void putsAndGetsLikeEtcdctl() throws Exception {
-        assertEquals(new Outcome(0, "OK\n", ""), kvsh("", "put", "one", "1"));
-        assertEquals(new Outcome(0, "one\n1\n", ""), kvsh("", "get", "one"));
-        assertEquals(new Outcome(0, "OK\n", ""), kvsh("from\nstdin", "put", "two"));
-        assertEquals(new Outcome(0, "from\nstdin\n", ""),
+        assertEquals(new CommandResult(0, "OK\n", ""), kvsh("", "put", "one", "1"));
+        assertEquals(new CommandResult(0, "one\n1\n", ""), kvsh("", "get", "one"));
+        assertEquals(new CommandResult(0, "OK\n", ""), kvsh("from\nstdin", "put", "two"));
+        assertEquals(new CommandResult(0, "from\nstdin\n", ""),
                 kvsh("", "get", "two", "--print-value-only"));
-        assertEquals(new Outcome(0, "1\n", ""), kvsh("", "del", "two"));
+        assertEquals(new CommandResult(0, "1\n", ""), kvsh("", "del", "two"));
     }
 
     @Test
     void readsTransactionsFromStandardInput() throws Exception {
         kvsh("", "put", "t", "1");
-        assertEquals(new Outcome(0, "SUCCESS\n\nOK\n\nu\n2\n", ""),
+        assertEquals(new CommandResult(0, "SUCCESS\n\nOK\n\nu\n2\n", ""),
                 kvsh("value(\"t\") = \"1\"\n\nput u 2\nget u\n\nput v 3\n\n", "txn"));
     }
 
     @Test
     void hasTheExitCodesOfEtcdctl() throws Exception {
-        assertEquals(new Outcome(128, "",
+        assertEquals(new CommandResult(128, "",
                         "Error: get command needs one argument as key and an optional argument as"
                                 + " range_end\n"), kvsh("", "get"));
         assertEquals(4, kvsh("", "get", "one", "-w", "bogus").exitCode());
         assertEquals(3, kvsh("garbage\n", "txn").exitCode());
-        assertEquals(new Outcome(1, "", "Error: etcdserver: key not found\n"),
+        assertEquals(new CommandResult(1, "", "Error: etcdserver: key not found\n"),
                 kvsh("", "put", "nowhere", "--ignore-value"));
-        assertEquals(new Outcome(128, "", "Error: lock takes a lock name argument and an optional"
+        assertEquals(
+                new CommandResult(128, "", "Error: lock takes a lock name argument and an optional"
                 + " command to execute\n"), kvsh("", "lock"));
-        assertEquals(new Outcome(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
+        assertEquals(new CommandResult(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
                 + "Run 'kvsh --help' for usage.\n"), kvsh("", "xyzzy"));
     }
 
@@ -83,7 +84,7 @@ class KvshIT {
         assertEquals("lease " + id + " keepalived with TTL(600)\n",
                 kvsh("", "lease", "keep-alive", "--once", id).out());
         assertEquals("lease " + id + " revoked\n", kvsh("", "lease", "revoke", id).out());
-        assertEquals(new Outcome(0, "lease " + id + " expired or revoked.\n", ""),
+        assertEquals(new CommandResult(0, "lease " + id + " expired or revoked.\n", ""),
                 kvsh("", "lease", "keep-alive", id));
         assertEquals(2, kvsh("", "lease", "keep-alive", "--once", id).exitCode());
     }
@@ -91,7 +92,7 @@ class KvshIT {
     @Test
     void runsACommandForEachEventAndExitsWithItsError() throws Exception {
         kvsh("", "put", "watched", "one two");
-        Outcome ended = kvsh("", "watch", "watched", "--rev", "1", "--", "sh", "-c",
+        CommandResult ended = kvsh("", "watch", "watched", "--rev", "1", "--", "sh", "-c",
                 "echo $ETCD_WATCH_EVENT_TYPE $ETCD_WATCH_KEY $ETCD_WATCH_VALUE; exit 3");
 
         assertEquals(1, ended.exitCode(), ended.toString());
@@ -107,7 +108,7 @@ class KvshIT {
         kvsh("", "-c", "put counted 1; put counted 2");
         String created = kvsh("", "get", "counted", "-w", "fields").out()
                 .replaceFirst("(?s).*\"CreateRevision\" : (\\d+).*", "$1");
-        Outcome ended = kvsh("", "watch", "counted", "--rev", "1", "--", "sh", "-c",
+        CommandResult ended = kvsh("", "watch", "counted", "--rev", "1", "--", "sh", "-c",
                 "echo at $ETCD_WATCH_REVISION; exit 3");
 
         assertTrue(ended.out().endsWith("at " + created + "\n"), ended.out());
@@ -116,10 +117,11 @@ class KvshIT {
     @Test
     void reportsAMissingServerInOneLine() throws Exception {
         // A port that is bound, but where nothing listens.
-        try (Ports unused = new Ports()) {
+        try (ReservedPorts unused = new ReservedPorts()) {
             String address = "127.0.0.1:" + unused.reserve();
 
-            assertEquals(new Outcome(1, "", "Error: no server responds at " + address + ": start"
+            assertEquals(
+                    new CommandResult(1, "", "Error: no server responds at " + address + ": start"
                     + " one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
                     at(address).run("get", "one"));
         }
@@ -127,7 +129,7 @@ class KvshIT {
 
     @Test
     void reachesAUnixSocket() throws Exception {
-        assertEquals(new Outcome(0, "OK\n", ""),
+        assertEquals(new CommandResult(0, "OK\n", ""),
                 at("unix://" + directory.resolve("socket")).run("put", "s", "1"));
     }
 
@@ -141,7 +143,7 @@ class KvshIT {
     @Test
     void escapesControlCharactersOnATerminalEvenIfTheInputIsNone() throws Exception {
         assertEquals("OK\n", kvsh("\u001b[2J", "put", "screen").out());
-        try (var screen = TerminalScreen.start(directory, Image.BUILT.resolve("bin/kvsh")
+        try (var screen = TerminalScreen.start(directory, LinkedImage.BUILT.resolve("bin/kvsh")
                 + " --endpoints " + endpoint() + " get screen </dev/null")) {
             screen.awaitEnd("left with code 0");
             assertEquals("screen\n\\x1b[2J\nleft with code 0", screen.text());
@@ -152,7 +154,7 @@ class KvshIT {
     void everyCommandHasHelp() throws Exception {
         List<String> commands = List.of("put", "get", "del", "txn", "watch", "compaction",
                 "status", "member", "endpoint", "lease", "defrag", "alarm", "version");
-        Outcome ended = kvsh(String.join(" --help\n", commands) + " --help\n");
+        CommandResult ended = kvsh(String.join(" --help\n", commands) + " --help\n");
         assertEquals(0, ended.exitCode());
         for (String command : commands) {
             assertTrue(ended.out().contains("Usage: kvsh " + command + " "), ended.out());
@@ -162,7 +164,7 @@ class KvshIT {
     @Test
     void worksOnFoldersOfKeys() throws Exception {
         Path file = directory.resolve("app.jsonl");
-        Outcome ended = kvsh("""
+        CommandResult ended = kvsh("""
                 put /app/a/host 'db1
                 db2'
                 put /app/a/port 5432
@@ -258,11 +260,11 @@ class KvshIT {
         return server.clientUrl().getAuthority();
     }
 
-    private static Outcome kvsh(String input, Object... arguments) throws IOException {
-        return at(endpoint()).reading(input).run(arguments);
+    private static CommandResult kvsh(String input, Object... arguments) throws IOException {
+        return at(endpoint()).withInput(input).run(arguments);
     }
 
-    private static Command at(String endpoint) {
-        return Image.BUILT.kvsh().with("--endpoints", endpoint);
+    private static ExternalCommand at(String endpoint) {
+        return LinkedImage.BUILT.kvsh().with("--endpoints", endpoint);
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
 
 /// A command of etcdctl and its recorded result.
 ///
@@ -38,8 +38,8 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
     }
 
     /// Runs the command, and adds the variables that its output defines.
-    Outcome run(EmbeddedKvsh kvsh, Map<String, String> variables) {
-        Outcome ended = kvsh.run(Stream.concat(Stream.of("--endpoints=${EP}"), args.stream())
+    CommandResult run(EmbeddedKvsh kvsh, Map<String, String> variables) {
+        CommandResult ended = kvsh.run(Stream.concat(Stream.of("--endpoints=${EP}"), args.stream())
                         .map(word -> expanded(word, variables)).toList(),
                 env == null ? Map.of() : env, stdin == null ? "" : expanded(stdin, variables));
         if (capture != null) {
@@ -51,12 +51,12 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
     }
 
     /// The result of etcdctl, in the form of [EmbeddedKvsh].
-    Outcome expected(Map<String, String> variables) {
+    CommandResult expected(Map<String, String> variables) {
         byte[] bytes = stdout instanceof JsonObject binary
                 ? Base64.getDecoder().decode(binary.get("b64").getAsString())
                 : expanded(stdout.getAsString(), variables).getBytes(StandardCharsets.UTF_8);
         // The recorded version repeats the term in a status, and later ones do not.
-        return new Outcome(exit, new String(bytes, StandardCharsets.ISO_8859_1)
+        return new CommandResult(exit, new String(bytes, StandardCharsets.ISO_8859_1)
                 .replaceAll("\"RaftTerm\" : \\d+\n(?=\"RaftAppliedIndex\")", ""),
                 expanded(stderr, variables));
     }
@@ -68,12 +68,12 @@ record RecordedCommand(String id, List<String> args, Map<String, String> env, St
 
     /// Returns what must be equal. Of errors, that is the first line: etcdctl goes on with the
     /// usage, kvsh with the next step.
-    Outcome comparable(Outcome ended, List<Mask> masks) throws IOException {
+    CommandResult comparable(CommandResult ended, List<Mask> masks) throws IOException {
         if ("exit".equals(compare)) {
-            return new Outcome(ended.exitCode(), ended.out().isEmpty() ? "" : "some", "");
+            return new CommandResult(ended.exitCode(), ended.out().isEmpty() ? "" : "some", "");
         }
         String out = masked(text(ended.out()), masks);
-        return new Outcome(ended.exitCode(), "unordered".equals(compare)
+        return new CommandResult(ended.exitCode(), "unordered".equals(compare)
                         ? out.lines().sorted().collect(Collectors.joining("\n")) : out,
                 masked(ended.err().lines().findFirst().orElse(""), masks));
     }

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,20 +25,20 @@ class SmallJobIT {
 
     @Test
     void savesASnapshotThatIsLargerThanItsMemory(@TempDir Path folder) throws IOException {
-        try (Member member = Member.kvd(folder.resolve("m")).start()) {
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("m")).start()) {
             byte[] value = new byte[1 << 20];
             for (int i = 0; i < 100; i++) {
                 new Random(i).nextBytes(value);
                 member.rpc().put("k" + i, value);
             }
-            Running job = Image.BUILT.kvsh().start(
+            RunningProcess job = LinkedImage.BUILT.kvsh().start(
                     "--endpoints", member.clientUrl(), "snapshot", "save", folder.resolve("db"));
             long mostKb = 0;
-            while (job.runs()) {
+            while (job.isAlive()) {
                 mostKb = Math.max(mostKb, anonymousKb(job.pid()));
                 Await.pause(20);
             }
-            assertEquals(0, job.awaitEnd());
+            assertEquals(0, job.awaitExit());
             assertTrue(mostKb > 0 && mostKb < MAX_ANONYMOUS_KB, mostKb + " KB");
         }
     }

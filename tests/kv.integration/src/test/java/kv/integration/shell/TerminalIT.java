@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import kv.harness.HostedMember;
-import kv.harness.Image;
+import kv.harness.LinkedImage;
 import kv.integration.screen.TerminalScreen;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -48,7 +48,7 @@ class TerminalIT {
 
     private void start(String variables) throws IOException {
         screen = TerminalScreen.start(home, "KVSH_ENVIRONMENT=demo NO_COLOR= PAGER= " + variables
-                + " " + Image.BUILT.resolve("bin/kvsh") + " --endpoints " + endpoint
+                + " " + LinkedImage.BUILT.resolve("bin/kvsh") + " --endpoints " + endpoint
                 + " --command-timeout 1m --dial-timeout 1m");
     }
 

@@ -17,26 +17,26 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import kv.harness.Await;
-import kv.harness.Program;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lets each [Use] of a command meet each [Trouble], and expects what etcdctl 3.7.1 did with etcd
-/// 3.7.1: whether it ends, its exit code, and the keys and files that it leaves.
+/// Lets each [CommandUse] of a command meet each [CommandFault], and expects what etcdctl 3.7.1 did
+/// with etcd 3.7.1: whether it ends, its exit code, and the keys and files that it leaves.
 ///
 /// `-Dkvd.troubles=PATTERN` runs all commands with the faults that match, and `-Dkvd.uses` selects
 /// commands. Without these properties, a short round runs.
 @Tag("long")
 class TroubleIT {
 
-    private static final Map<Trouble, String> SHORT_ROUND = Map.of(
-            Trouble.SIGTERM, "lock, .*|elect|export",
-            Trouble.SIGHUP, "lock, program",
-            Trouble.RESTART, "lock.*|elect.*|watch|make-mirror|monitor",
-            Trouble.ALARM_NO_RIGHTS, "endpoint .*|lock|snapshot save",
-            Trouble.TIMEOUT, "get.*|snapshot save|lease keep-alive, once|slow|audit|limit .*");
-    private static final int AT_A_TIME = 3;
+    private static final Map<CommandFault, String> SHORT_ROUND = Map.of(
+            CommandFault.SIGTERM, "lock, .*|elect|export",
+            CommandFault.SIGHUP, "lock, program",
+            CommandFault.RESTART, "lock.*|elect.*|watch|make-mirror|monitor",
+            CommandFault.ALARM_NO_RIGHTS, "endpoint .*|lock|snapshot save",
+            CommandFault.TIMEOUT, "get.*|snapshot save|lease keep-alive, once|slow|audit|limit .*");
+    private static final int PARALLEL_ROUNDS = 3;
 
     @TempDir
     private Path folder;
@@ -44,11 +44,11 @@ class TroubleIT {
     /// Runs the commands under one fault, and returns lines of results.
     @FunctionalInterface
     interface Round {
-        List<String> run(Trouble trouble) throws IOException;
+        List<String> run(CommandFault trouble) throws IOException;
     }
 
     /// Runs rounds in parallel, since they mostly wait, and returns their lines in order.
-    static List<String> forEach(List<Trouble> troubles, int parallel, Round round) {
+    static List<String> runRounds(List<CommandFault> troubles, int parallel, Round round) {
         try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
             return troubles.stream().map(trouble -> CompletableFuture.supplyAsync(() -> {
                 try {
@@ -64,16 +64,16 @@ class TroubleIT {
     void everyCommandIsInTheMatrix() {
         try (var kvsh = new EmbeddedKvsh()) {
             assertEquals(kvsh.names().sorted().toList(),
-                    Use.ALL.stream().map(Use::command).distinct().sorted().toList());
+                    CommandUse.ALL.stream().map(CommandUse::command).distinct().sorted().toList());
         }
     }
 
     @Test
     void everyCellHasAResultAndEveryDifferenceIsInTheManual() throws IOException {
-        TroubleRecord record = TroubleRecord.read();
-        Set<TroubleRecord.Row> unused = new HashSet<>(record.rules());
-        for (Trouble trouble : Trouble.values()) {
-            for (Use use : Use.ALL) {
+        ExpectedResults record = ExpectedResults.read();
+        Set<ExpectedResults.Row> unused = new HashSet<>(record.kvshRules());
+        for (CommandFault trouble : CommandFault.values()) {
+            for (CommandUse use : CommandUse.ALL) {
                 assertTrue(record.expected(trouble, use).matches("(ends|then|goes) .*"),
                         trouble + ", " + use.name());
                 record.rule(trouble, use).ifPresent(unused::remove);
@@ -82,28 +82,31 @@ class TroubleIT {
         assertEquals(Set.of(), unused);
         String manual = Files.readString(Path.of(System.getProperty("kvd.root"),
                 "docs/differences.md")).replaceAll("\\s+", " ");
-        record.rules().forEach(rule -> assertTrue(manual.contains(rule.reason()), rule.reason()));
+        record.kvshRules()
+                .forEach(rule -> assertTrue(manual.contains(rule.reason()), rule.reason()));
     }
 
     @Test
     void kvshDoesWhatEtcdctlDoes() throws IOException {
-        TroubleRecord record = TroubleRecord.read();
-        List<Trouble> troubles =
-                Stream.of(Trouble.values()).filter(trouble -> !uses(trouble).isEmpty()).toList();
+        ExpectedResults record = ExpectedResults.read();
+        List<CommandFault> troubles =
+                Stream.of(CommandFault.values()).filter(trouble -> !uses(trouble).isEmpty())
+                        .toList();
         assertEquals("", String.join("\n",
-                forEach(troubles, AT_A_TIME, trouble -> wrongCells(trouble, record))));
+                runRounds(troubles, PARALLEL_ROUNDS, trouble -> wrongCells(trouble, record))));
     }
 
-    private static List<Use> uses(Trouble trouble) {
+    private static List<CommandUse> uses(CommandFault trouble) {
         String troubles = System.getProperty("kvd.troubles");
         String names = troubles == null ? SHORT_ROUND.getOrDefault(trouble, "")
                 : trouble.name().matches(troubles) ? System.getProperty("kvd.uses", ".*") : "";
-        return Use.ALL.stream().filter(use -> use.name().matches(names)).toList();
+        return CommandUse.ALL.stream().filter(use -> use.name().matches(names)).toList();
     }
 
-    private List<String> wrongCells(Trouble trouble, TroubleRecord record) throws IOException {
+    private List<String> wrongCells(CommandFault trouble, ExpectedResults record)
+            throws IOException {
         List<String> wrong = new ArrayList<>();
-        try (var round = new TroubleRound(trouble, Program.KVD, folder)) {
+        try (var round = new CommandFaultRound(trouble, ServerProgram.KVD, folder)) {
             round.run(uses(trouble), runs -> awaitEnds(runs, trouble, record))
                     .forEach((use, result) -> {
                         String expected = record.expected(trouble, use);
@@ -114,19 +117,20 @@ class TroubleIT {
                         if (!actual.equals(expected)) {
                             wrong.add(trouble + "\t" + use.name() + "\t" + result + "\tinstead of "
                                     + expected + "\t"
-                                    + round.printed(use).lines().limit(2).toList());
+                                    + round.output(use).lines().limit(2).toList());
                         }
                     });
         }
         return wrong;
     }
 
-    private static void awaitEnds(Map<Use, Attempt> runs, Trouble trouble, TroubleRecord record) {
-        List<Attempt> ending = runs.keySet().stream()
+    private static void awaitEnds(Map<CommandUse, CommandRun> runs, CommandFault trouble,
+            ExpectedResults record) {
+        List<CommandRun> ending = runs.keySet().stream()
                 .filter(use -> record.expected(trouble, use).startsWith("ends"))
                 .map(runs::get).toList();
         try {
-            Await.until("the commands end", () -> ending.stream().allMatch(Attempt::ended));
+            Await.until("the commands end", () -> ending.stream().allMatch(CommandRun::hasEnded));
         } catch (IOException _) {
             // The results show which commands have not ended.
         }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import kv.harness.CommandResult;
 import kv.harness.HostedMember;
-import kv.harness.Outcome;
 import kv.shell.command.Kvsh.Source;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,13 +40,13 @@ class UndoIT {
         endpoint = server.clientUrl().toString();
     }
 
-    private Outcome run(EmbeddedKvsh kvsh, String line, String answer) {
+    private CommandResult run(EmbeddedKvsh kvsh, String line, String answer) {
         return kvsh.run(List.of(line.strip().split(" ")),
                 Map.of("ETCDCTL_ENDPOINTS", endpoint), answer);
     }
 
     private String ok(String line) {
-        Outcome ended = run(script, line, "");
+        CommandResult ended = run(script, line, "");
         assertEquals(0, ended.exitCode(), ended::toString);
         return ended.out();
     }
@@ -66,7 +66,7 @@ class UndoIT {
         put("/undo/a 1");
         long before = put("/undo/b 1");
         String undo = "revert /undo/ --prefix @" + before + " @" + (before + 1);
-        assertEquals(new Outcome(0, "2\n", "To undo: " + undo + "\n"),
+        assertEquals(new CommandResult(0, "2\n", "To undo: " + undo + "\n"),
                 run(shell, "del /undo/ --prefix", "yes"));
         put("/undo/b 2");
         assertMatches((before + 1) + " +deleted 2 keys, first /undo/a" + TIME.stripTrailing()
@@ -75,10 +75,10 @@ class UndoIT {
                 ok("audit --limit 1"));
         assertMatches("(?s).*\n127.0.0.1 .*\n/undo/ .*", ok("top --clients"));
 
-        Outcome declined = run(shell, undo, "no");
+        CommandResult declined = run(shell, undo, "no");
         assertTrue(declined.err().contains("Keys: 1 restored, 1 changed later (preview"));
         assertEquals("", ok("get /undo/a"));
-        Outcome accepted = run(shell, undo, "yes");
+        CommandResult accepted = run(shell, undo, "yes");
         assertEquals(1, accepted.exitCode());
         assertEquals("changed later  /undo/b\nKeys: 1 restored, 1 changed later\n", accepted.out());
         assertEquals("/undo/a\n1\n/undo/b\n2\n", ok("get /undo/ --prefix"));
@@ -104,7 +104,7 @@ class UndoIT {
         long good = put("/script/a good");
         long bad = put("/script/a bad");
 
-        Outcome refused = run(script, "revert /script/ @" + good, "");
+        CommandResult refused = run(script, "revert /script/ @" + good, "");
         assertTrue(refused.err().endsWith("revert /script/ @" + good + " @" + bad + "\n"));
         assertEquals("set back       /script/a\nKeys: 1 set back (dry run, nothing was changed)\n",
                 ok("revert /script/ --dry-run @" + good));

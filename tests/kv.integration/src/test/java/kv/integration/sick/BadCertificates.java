@@ -7,32 +7,33 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Certificate;
-import kv.harness.Cluster;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Image;
-import kv.harness.Member;
+import kv.harness.LinkedImage;
+import kv.harness.PemCertificate;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import kv.integration.program.PeerCertificates;
 
 /// New connections between members fail because of bad certificates, while the old ones stay open.
 /// kvd must report the fault meanwhile, and still pass its probes.
-final class BadCertificates implements Sickness {
+final class BadCertificates implements GrayFailure {
 
     /// How long the certificates stay bad. A member checks its connections every 30 seconds, and a
     /// lease lasts ten seconds.
-    private static final Duration FAULT = Duration.ofSeconds(50);
+    private static final Duration FAULT_DURATION = Duration.ofSeconds(50);
     private static final Duration SHORT_LIFE = Duration.ofSeconds(3);
-    private static final long TURN_MS = 5_000;
-    private static final String FAULTS = "kvd_network_peer_connection_faults(?=.direction=\"%s)";
+    private static final long ROLLOUT_PAUSE_MS = 5_000;
+    private static final String FAULT_METRIC_PATTERN =
+            "kvd_network_peer_connection_faults(?=.direction=\"%s)";
 
-    private final boolean newAuthority;
-    private final int[] numbers;
+    private final boolean usesNewAuthority;
+    private final int[] memberNumbers;
     private PeerCertificates certificates;
 
-    private BadCertificates(boolean newAuthority, int... numbers) {
-        this.newAuthority = newAuthority;
-        this.numbers = numbers.clone();
+    private BadCertificates(boolean usesNewAuthority, int... memberNumbers) {
+        this.usesNewAuthority = usesNewAuthority;
+        this.memberNumbers = memberNumbers.clone();
     }
 
     /// The certificates of the members with these numbers expire.
@@ -46,61 +47,61 @@ final class BadCertificates implements Sickness {
     }
 
     @Override
-    public void prepare(Cluster cluster, List<Member> sick) throws IOException {
+    public void prepare(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
         certificates = new PeerCertificates(cluster);
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
-        Certificate second = certificates.newAuthority("second");
-        for (int number : numbers) {
-            if (newAuthority) {
-                certificates.issue(cluster.member(number), second, PeerCertificates.LASTING);
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        PemCertificate second = certificates.newAuthority("second");
+        for (int number : memberNumbers) {
+            if (usesNewAuthority) {
+                certificates.issue(cluster.member(number), second, PeerCertificates.LONG_VALIDITY);
             } else {
                 certificates.renew(cluster.member(number), SHORT_LIFE);
             }
         }
-        Await.pause(FAULT.toMillis());
-        Member first = cluster.member(numbers[0]);
+        Await.pause(FAULT_DURATION.toMillis());
+        ProcessMember first = cluster.member(memberNumbers[0]);
         if (first.program().isKvd()) {
             requireReports(first);
         }
-        for (Member member : cluster.members()) {
-            if (newAuthority) {
-                certificates.issue(member, second, PeerCertificates.LASTING);
-                Await.pause(TURN_MS);
+        for (ProcessMember member : cluster.members()) {
+            if (usesNewAuthority) {
+                certificates.issue(member, second, PeerCertificates.LONG_VALIDITY);
+                Await.pause(ROLLOUT_PAUSE_MS);
             } else {
-                certificates.renew(member, PeerCertificates.LASTING);
+                certificates.renew(member, PeerCertificates.LONG_VALIDITY);
             }
         }
     }
 
-    private void requireReports(Member member) throws IOException {
+    private void requireReports(ProcessMember member) throws IOException {
         for (String direction : List.of("outgoing", "incoming")) {
-            assertEquals(2, member.metric(FAULTS.formatted(direction)), direction);
+            assertEquals(2, member.metric(FAULT_METRIC_PATTERN.formatted(direction)), direction);
         }
-        String reason = newAuthority ? "cannot be verified" : "expired";
+        String reason = usesNewAuthority ? "cannot be verified" : "expired";
         String name = member.name();
         assertTrue(member.log().matches("(?s).*cannot accept new connections from peer \\w+: the"
                 + " certificate of CN=" + name + "[^\n]*" + reason + ".*"), member::log);
-        Command kvsh = Image.BUILT.kvsh().with("--endpoints", member.clientUrl());
+        ExternalCommand kvsh = LinkedImage.BUILT.kvsh().with("--endpoints", member.clientUrl());
         String status = kvsh.succeed("status");
         assertTrue(status.contains("cannot open new connections to " + name + ": the certificate")
                 && !status.contains("Healthy"), status);
         String events = kvsh.succeed("events");
         assertTrue(events.contains(name + " could open no new connections to m2: "), events);
         for (String probe : List.of("/livez", "/readyz", "/health")) {
-            Command.of(ExternalProgram.require("curl", "curl"), "-sf")
+            ExternalCommand.of(ExternalProgram.require("curl", "curl"), "-sf")
                     .succeed(member.clientUrl().resolve(probe));
         }
     }
 
     @Override
-    public void recovered(Cluster cluster) throws IOException {
-        for (Member member : cluster.members()) {
+    public void onRecovery(ProcessCluster cluster) throws IOException {
+        for (ProcessMember member : cluster.members()) {
             if (member.program().isKvd()) {
                 Await.until("new connections work again",
-                        () -> member.metric(FAULTS.formatted("outgoing")) == 0);
+                        () -> member.metric(FAULT_METRIC_PATTERN.formatted("outgoing")) == 0);
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Decides whether kvd has done worse than etcd in a fault scenario. Elections, leases, watches and
-/// exits need no comparison, because the [Aim] allows none that could be avoided. Stateless.
+/// exits need no comparison, because the [CostLimit] allows none that could be avoided. Stateless.
 final class EtcdComparison {
 
     /// Write pauses that differ by at most this time count as equal, because several clusters share
@@ -27,12 +27,14 @@ final class EtcdComparison {
 
     /// The names of the figures in which kvd is worse than etcd. Where etcd fails writes, kvd may
     /// additionally fail as many writes as the clients start during the allowance.
-    static List<String> worse(Condition condition, Cost.Writes kvd, Cost.Writes etcd) {
+    static List<String> worseAspects(FaultScenario condition, FaultCost.Writes kvd,
+            FaultCost.Writes etcd) {
         Duration allowance = LARGER_ALLOWANCES.getOrDefault(condition.name(), USUAL_ALLOWANCE);
-        long moreFailures = etcd.failed() == 0
-                ? 0 : condition.place().countedClients() * Client.writesIn(allowance);
+        long moreFailures = etcd.failedCount() == 0
+                ? 0 : condition.placement().measuredClientCount()
+                * TrialClient.writeCountIn(allowance);
         List<String> worse = new ArrayList<>();
-        if (kvd.failed() > etcd.failed() + moreFailures) {
+        if (kvd.failedCount() > etcd.failedCount() + moreFailures) {
             worse.add("failed writes");
         }
         if (kvd.longestPause().compareTo(etcd.longestPause().plus(allowance)) > 0) {

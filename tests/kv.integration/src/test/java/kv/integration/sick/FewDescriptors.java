@@ -10,44 +10,47 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kv.harness.Cluster;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 
 /// The faulty members may open few files, and a client leaks more connections than that to each.
-final class FewDescriptors implements Sickness {
+final class FewDescriptors implements GrayFailure {
 
-    private static final int LIMIT = 512;
-    private static final int LEAKS = 600;
+    private static final int MAX_OPEN_FILES = 512;
+    private static final int LEAKED_CONNECTION_COUNT = 600;
 
     private final List<SocketChannel> leaked = new ArrayList<>();
 
     @Override
-    public void prepare(Cluster cluster, List<Member> sick) {
+    public void prepare(ProcessCluster cluster, List<ProcessMember> sick) {
         Path prlimit = ExternalProgram.require("prlimit", "util-linux");
         sick.forEach(member ->
-                member.launchedBy(command -> command.through(prlimit, "--nofile=" + LIMIT)));
+                member.launchedBy(command ->
+                        command.wrappedBy(prlimit, "--nofile=" + MAX_OPEN_FILES)));
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
-        for (Member member : sick) {
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        for (ProcessMember member : sick) {
             Path limits = Path.of("/proc/" + member.process().pid(), "limits");
             assertTrue(Files.readString(limits).matches(
-                    "(?s).*Max open files +\\d+ +" + LIMIT + " .*"), "no effect: no limit");
+                    "(?s).*Max open files +\\d+ +" + MAX_OPEN_FILES + " .*"),
+                    "no effect: no limit");
             leak(member.clientUrl());
         }
-        Ballast.write(cluster.member(2), true);
+        LargeWrites.write(cluster.member(2), true);
         int answered = 0;
         for (SocketChannel connection : leaked) {
             answered += isAnswered(connection) ? 1 : 0;
         }
-        assertTrue(answered > sick.size() * LIMIT, "no effect: " + answered + " connections");
+        assertTrue(answered > sick.size() * MAX_OPEN_FILES,
+                "no effect: " + answered + " connections");
         close();
     }
 
     private void leak(URI url) throws IOException {
-        for (int i = 0; i < LEAKS; i++) {
+        for (int i = 0; i < LEAKED_CONNECTION_COUNT; i++) {
             SocketChannel connection = SocketChannel.open();
             leaked.add(connection);
             connection.configureBlocking(false);

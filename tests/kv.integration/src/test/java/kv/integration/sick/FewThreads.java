@@ -11,40 +11,40 @@ import java.util.List;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import kv.integration.program.ThreadLimit;
 
 /// For five seconds the faulty member can start no thread, and gets a kind of call that it has not
 /// served before.
-final class FewThreads implements Sickness {
+final class FewThreads implements GrayFailure {
 
-    private static final long LACK_MS = 5_000;
-    private static final int LACKS_THREADS = 3;
+    private static final long THREAD_LIMIT_MS = 5_000;
+    private static final int NO_THREADS_EXIT_CODE = 3;
 
     @Override
-    public void prepare(Cluster cluster, List<Member> sick) {
+    public void prepare(ProcessCluster cluster, List<ProcessMember> sick) {
         sick.getFirst().launchedBy(ThreadLimit::limitable);
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
-        Member member = sick.getFirst();
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        ProcessMember member = sick.getFirst();
         Path limits = Path.of("/proc/" + member.process().pid(), "limits");
-        ThreadLimit.forbid(member.process());
-        try (var rpc = new Rpc(member.clientUrl(), 2)) {
+        ThreadLimit.forbidNewThreads(member.process());
+        try (var rpc = new RpcClient(member.clientUrl(), 2)) {
             assertTrue(Files.readString(limits).matches("(?s).*Max processes +1 .*"), "no effect");
             rpc.unary("etcdserverpb.Maintenance/HashKV", HashKVRequest.getDefaultInstance(),
                     HashKVResponse.getDefaultInstance());
         } catch (StatusRuntimeException | IOException _) {
             // The member may fail the call, or end.
         }
-        Await.pause(LACK_MS);
-        ThreadLimit.permit(member.process());
-        Await.pause(LENGTH.toMillis() - LACK_MS);
-        if (member.program().isKvd() && !member.runs()) {
-            assertEquals(LACKS_THREADS, member.process().awaitEnd());
+        Await.pause(THREAD_LIMIT_MS);
+        ThreadLimit.permitNewThreads(member.process());
+        Await.pause(DURATION.toMillis() - THREAD_LIMIT_MS);
+        if (member.program().isKvd() && !member.isRunning()) {
+            assertEquals(NO_THREADS_EXIT_CODE, member.process().awaitExit());
         }
     }
 }

@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kv.harness.Cluster;
-import kv.harness.Command;
-import kv.harness.Member;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 import kv.integration.program.SmallDisk;
 
 /// The disks of the faulty members have little free space, while about 6 MB are written.
-final class FullDisks implements Sickness {
+final class FullDisks implements GrayFailure {
 
     private static final String SIZE = "1g";
 
-    private final Map<Member, SmallDisk> disks = new LinkedHashMap<>();
+    private final Map<ProcessMember, SmallDisk> disks = new LinkedHashMap<>();
     private final long freeKb;
 
     FullDisks(long freeKb) {
@@ -25,8 +25,8 @@ final class FullDisks implements Sickness {
     }
 
     @Override
-    public void prepare(Cluster cluster, List<Member> sick) throws IOException {
-        for (Member member : sick) {
+    public void prepare(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        for (ProcessMember member : sick) {
             var disk = new SmallDisk(member.directory(), SIZE);
             disks.put(member, disk);
             member.with("--data-dir", data(member)).launchedBy(disk::enter);
@@ -34,24 +34,26 @@ final class FullDisks implements Sickness {
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
-        for (Member member : sick) {
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        for (ProcessMember member : sick) {
             disks.get(member).resize(kilobytes(member, "used") + freeKb + "k");
             long free = kilobytes(member, "avail");
             assertTrue(free <= freeKb + 1024, "no effect: " + free + " KB are free");
         }
-        assertTrue(Ballast.write(cluster.member(2), true) > 0, "no effect: nothing was written");
+        assertTrue(LargeWrites.write(cluster.member(2), true) > 0,
+                "no effect: nothing was written");
         for (SmallDisk disk : disks.values()) {
             disk.resize(SIZE);
         }
     }
 
-    private long kilobytes(Member member, String column) throws IOException {
-        return Long.parseLong(disks.get(member).enter(Command.of("df", "-k", "--output=" + column))
+    private long kilobytes(ProcessMember member, String column) throws IOException {
+        return Long.parseLong(
+                disks.get(member).enter(ExternalCommand.of("df", "-k", "--output=" + column))
                 .succeed(data(member).resolve("member/wal")).lines().toList().getLast().strip());
     }
 
-    private static Path data(Member member) {
+    private static Path data(ProcessMember member) {
         return member.directory().resolve("data");
     }
 

@@ -50,24 +50,24 @@ class RowTest {
 
     @Test
     void aFailedRowIsMeasuredAgainUnlessALeaseOrAMemberIsLost() {
-        Cost sound = cost(0, 300, 0);
-        Cost slow = cost(0, 900, 0);
+        FaultCost sound = cost(0, 300, 0);
+        FaultCost slow = cost(0, 900, 0);
         String name = "Syncs of 0.3 s at a follower";
-        assertTrue(row(name, slow, sound).mayLackProcessors());
-        assertFalse(row(name, sound, sound).mayLackProcessors());
-        assertFalse(row(name, new Cost(slow.writes(), slow.elections(), 1, 0, 0), sound)
-                .mayLackProcessors());
-        assertFalse(row(name, new Cost(slow.writes(), slow.elections(), 0, 0, 1), sound)
-                .mayLackProcessors());
+        assertTrue(row(name, slow, sound).mayBeCpuContention());
+        assertFalse(row(name, sound, sound).mayBeCpuContention());
+        assertFalse(row(name, new FaultCost(slow.writes(), slow.elections(), 1, 0, 0), sound)
+                .mayBeCpuContention());
+        assertFalse(row(name, new FaultCost(slow.writes(), slow.elections(), 0, 0, 1), sound)
+                .mayBeCpuContention());
     }
 
     @Test
     void aTrialThatFailsIsRepeatedOnlyAfterAnElectionBeforeItsCondition() {
-        Condition any = SickPartsIT.conditions().getFirst();
-        assertTrue(new Row(any, Optional.empty(), Optional.empty(),
-                List.of("kvd: " + Trial.EARLY_ELECTION)).mayLackProcessors());
-        assertFalse(new Row(any, Optional.empty(), Optional.empty(),
-                List.of("kvd: exit code 3")).mayLackProcessors());
+        FaultScenario any = SickPartsIT.scenarios().getFirst();
+        assertTrue(new ScenarioResult(any, Optional.empty(), Optional.empty(),
+                List.of("kvd: " + ScenarioTrial.EARLY_ELECTION)).mayBeCpuContention());
+        assertFalse(new ScenarioResult(any, Optional.empty(), Optional.empty(),
+                List.of("kvd: exit code 3")).mayBeCpuContention());
     }
 
     @Test
@@ -78,22 +78,22 @@ class RowTest {
                 .collect(Collectors.toMap(row -> row.group(1),
                         row -> Duration.parse("PT" + row.group(2) + "S")));
         assertEquals(EtcdComparison.LARGER_ALLOWANCES, listed);
-        assertTrue(SickPartsIT.conditions().stream().map(Condition::name).toList()
+        assertTrue(SickPartsIT.scenarios().stream().map(FaultScenario::name).toList()
                 .containsAll(listed.keySet()), "an allowance names no condition");
     }
 
-    private static List<String> faults(String name, Cost kvd, Cost etcd) {
-        return row(name, kvd, etcd).faults();
+    private static List<String> faults(String name, FaultCost kvd, FaultCost etcd) {
+        return row(name, kvd, etcd).failureReasons();
     }
 
-    private static Row row(String name, Cost kvd, Cost etcd) {
-        Condition condition = SickPartsIT.conditions().stream()
+    private static ScenarioResult row(String name, FaultCost kvd, FaultCost etcd) {
+        FaultScenario condition = SickPartsIT.scenarios().stream()
                 .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-        return new Row(condition, Optional.of(kvd), Optional.of(etcd), List.of());
+        return new ScenarioResult(condition, Optional.of(kvd), Optional.of(etcd), List.of());
     }
 
-    private static Cost cost(int failed, int pauseMs, int elections) {
-        return new Cost(new Cost.Writes(100, failed, Duration.ofMillis(pauseMs)),
-                new Cost.Elections(elections, elections), 0, 0, 0);
+    private static FaultCost cost(int failed, int pauseMs, int elections) {
+        return new FaultCost(new FaultCost.Writes(100, failed, Duration.ofMillis(pauseMs)),
+                new FaultCost.Elections(elections, elections), 0, 0, 0);
     }
 }

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
 
 /// Delays each disk sync of the faulty members.
-final class SlowDisks implements Sickness {
+final class SlowDisks implements GrayFailure {
 
-    private static final Duration AFTERMATH = Duration.ofSeconds(3);
+    private static final Duration WAIT_AFTER_FAULT = Duration.ofSeconds(3);
     private static final Duration BEFORE_KILL = Duration.ofSeconds(5);
     private static final Duration AFTER_KILL = Duration.ofSeconds(30);
 
@@ -26,8 +26,8 @@ final class SlowDisks implements Sickness {
         this.killsLeader = killsLeader;
     }
 
-    static SlowDisks by(long millis) {
-        return new SlowDisks(Duration.ofMillis(millis), LENGTH, false);
+    static SlowDisks delayedBy(long millis) {
+        return new SlowDisks(Duration.ofMillis(millis), DURATION, false);
     }
 
     /// Disks on which no sync returns for the given time.
@@ -41,17 +41,17 @@ final class SlowDisks implements Sickness {
     }
 
     @Override
-    public void prepare(Cluster cluster, List<Member> sick) throws IOException {
-        for (Member member : sick) {
+    public void prepare(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        for (ProcessMember member : sick) {
             disks.add(new SlowDisk(member));
         }
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
         for (SlowDisk disk : disks) {
-            disk.forget();
-            disk.delay(delay);
+            disk.clearWaitLog();
+            disk.setSyncDelay(delay);
         }
         Await.pause(length.toMillis());
         if (killsLeader) {
@@ -59,10 +59,10 @@ final class SlowDisks implements Sickness {
             Await.pause(AFTER_KILL.toMillis());
         }
         for (SlowDisk disk : disks) {
-            disk.delay(Duration.ZERO);
+            disk.setSyncDelay(Duration.ZERO);
         }
         // Timers that have expired during the fault take effect only now.
-        Await.pause(AFTERMATH.toMillis());
+        Await.pause(WAIT_AFTER_FAULT.toMillis());
         for (SlowDisk disk : disks) {
             disk.requireWaitOf(delay.compareTo(length) < 0 ? delay : length.dividedBy(2));
         }

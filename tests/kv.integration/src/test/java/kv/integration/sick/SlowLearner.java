@@ -8,29 +8,29 @@ import java.util.List;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 
 /// A fourth member is a learner whose syncs take five seconds.
-final class SlowLearner implements Sickness {
+final class SlowLearner implements GrayFailure {
 
     private static final Duration DELAY = Duration.ofSeconds(5);
 
-    private Member learner;
+    private ProcessMember learner;
     private SlowDisk disk;
 
     @Override
-    public void started(Cluster cluster) throws IOException {
-        Program program = cluster.member(1).program();
-        learner = cluster.add(program).with(Cluster.JOINING);
+    public void onClusterStart(ProcessCluster cluster) throws IOException {
+        ServerProgram program = cluster.member(1).program();
+        learner = cluster.add(program).with(ProcessCluster.JOINING_FLAG);
         disk = new SlowDisk(learner);
         // A cluster takes no member until the others have been connected for five seconds.
-        Trial.retry("the learner is added", () -> cluster.member(1).rpc().unary(
+        ScenarioTrial.retry("the learner is added", () -> cluster.member(1).rpc().unary(
                 "etcdserverpb.Cluster/MemberAdd", MemberAddRequest.newBuilder().setIsLearner(true)
                         .addPeerURLs(learner.peerUrl().toString()).build(),
                 MemberAddResponse.getDefaultInstance()).hasMember());
-        for (Member voter : cluster.members().subList(0, 3)) {
+        for (ProcessMember voter : cluster.members().subList(0, 3)) {
             // The learner asks any voter for the members, so each must have applied the change.
             voter.rpc().put("learner", "added");
         }
@@ -38,11 +38,11 @@ final class SlowLearner implements Sickness {
     }
 
     @Override
-    public void afflict(Cluster cluster, List<Member> sick) throws IOException {
-        disk.forget();
-        disk.delay(DELAY);
-        Await.pause(LENGTH.toMillis());
-        disk.delay(Duration.ZERO);
+    public void inject(ProcessCluster cluster, List<ProcessMember> sick) throws IOException {
+        disk.clearWaitLog();
+        disk.setSyncDelay(DELAY);
+        Await.pause(DURATION.toMillis());
+        disk.setSyncDelay(Duration.ZERO);
         disk.requireWaitOf(DELAY);
     }
 }

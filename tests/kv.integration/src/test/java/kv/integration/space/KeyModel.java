@@ -10,13 +10,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 
 /// The keys that a store must have at each revision, from the acknowledged writes.
 final class KeyModel {
 
     /// Upper bound on the bytes that any engine stores for a row beside its key and value.
-    private static final int ROW_BYTES = 100;
+    private static final int ROW_OVERHEAD_BYTES = 100;
     private static final int PAGE_KEYS = 500;
 
     private final List<Change> changes = new ArrayList<>();
@@ -52,19 +52,20 @@ final class KeyModel {
 
     void put(String key, ByteString bytes, long lease) {
         var value = new Value(bytes, lease, revision);
-        long replacedBytes = size(key, current.put(key, value));
-        liveBytes += size(key, value) - replacedBytes;
+        long replacedBytes = rowBytes(key, current.put(key, value));
+        liveBytes += rowBytes(key, value) - replacedBytes;
         changes.add(new Change(revision, key, value, replacedBytes));
     }
 
     void delete(String key) {
-        long deletedBytes = size(key, current.remove(key));
+        long deletedBytes = rowBytes(key, current.remove(key));
         liveBytes -= deletedBytes;
-        changes.add(new Change(revision, key, null, deletedBytes + ROW_BYTES + key.length()));
+        changes.add(
+                new Change(revision, key, null, deletedBytes + ROW_OVERHEAD_BYTES + key.length()));
     }
 
-    private static long size(String key, Value value) {
-        return value == null ? 0 : ROW_BYTES + key.length() + value.bytes().size();
+    private static long rowBytes(String key, Value value) {
+        return value == null ? 0 : ROW_OVERHEAD_BYTES + key.length() + value.bytes().size();
     }
 
     /// The uncompressed size of the key history that the revisions from `first` on have added.
@@ -74,11 +75,11 @@ final class KeyModel {
     }
 
     /// Asserts that a server has exactly the model's keys at a revision.
-    void assertShownBy(Rpc server, long at) {
+    void assertMatchesServer(RpcClient server, long at) {
         NavigableMap<String, Value> expected = new TreeMap<>();
         changes.stream().filter(change -> change.revision() <= at)
                 .forEach(change -> expected.compute(change.key(), (_, _) -> change.value()));
-        var request = Rpc.allKeys().setRevision(at).setLimit(PAGE_KEYS);
+        var request = RpcClient.allKeys().setRevision(at).setLimit(PAGE_KEYS);
         RangeResponse page;
         do {
             page = server.range(request);

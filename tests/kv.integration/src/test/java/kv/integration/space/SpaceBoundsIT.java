@@ -18,9 +18,9 @@ import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.DefragmentResponse;
 import kv.harness.Await;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.integration.space.MixedWrites.Kind;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.integration.space.MixedWrites.DataKind;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,13 +36,13 @@ class SpaceBoundsIT {
     private static final int CATCH_UP_ENTRIES = 20;
     /// The manual's bound on the log: its allowance for unsynced entries, plus the catch-up
     /// entries.
-    private static final long LOG_BYTES = (256 + CATCH_UP_ENTRIES) * MB;
+    private static final long MAX_LOG_BYTES = (256 + CATCH_UP_ENTRIES) * MB;
     private static final long BACKUP_LOG_BYTES = 512 * MB;
-    private static final List<Kind> CHANGING =
-            List.of(Kind.RANDOM, Kind.JSON, Kind.LONG_KEYS, Kind.LEASED);
+    private static final List<DataKind> CHANGING_KINDS =
+            List.of(DataKind.RANDOM, DataKind.JSON, DataKind.LONG_KEYS, DataKind.LEASED);
 
     @TempDir
-    Path place;
+    Path tempDirectory;
 
     @Tag("long")
     @Test
@@ -65,23 +65,23 @@ class SpaceBoundsIT {
     @Tag("long")
     @Test
     void theLogStaysBoundedUnderWritesThatChangeNothing() throws IOException {
-        try (Member member = Member.kvd(place.resolve("data"))
+        try (ProcessMember member = ProcessMember.kvd(tempDirectory.resolve("data"))
                 .with("--snapshot-catchup-entries=" + CATCH_UP_ENTRIES).start();
-                var log = new FolderSize(member.directory().resolve("member/wal"))) {
+                var log = new FolderSizePoller(member.directory().resolve("member/wal"))) {
             var writes = new MixedWrites(new Random(1), member.rpc(), new KeyModel());
-            writeInVain(writes, LOG_BYTES + 200 * MB);
-            assertAtMost(LOG_BYTES, log.takeHighestBytes(), "the log");
+            writeWithoutEffect(writes, MAX_LOG_BYTES + 200 * MB);
+            assertAtMost(MAX_LOG_BYTES, log.takePeakBytes(), "the log");
 
             member.stop();
-            member.start("--backup-url=" + place.resolve("unavailable").toUri());
-            writeInVain(writes, LOG_BYTES + BACKUP_LOG_BYTES + 100 * MB);
-            assertAtMost(LOG_BYTES + BACKUP_LOG_BYTES, log.takeHighestBytes(), "with a backup");
+            member.start("--backup-url=" + tempDirectory.resolve("unavailable").toUri());
+            writeWithoutEffect(writes, MAX_LOG_BYTES + BACKUP_LOG_BYTES + 100 * MB);
+            assertAtMost(MAX_LOG_BYTES + BACKUP_LOG_BYTES, log.takePeakBytes(), "with a backup");
         }
     }
 
-    private static void writeInVain(MixedWrites writes, long bytes) {
+    private static void writeWithoutEffect(MixedWrites writes, long bytes) {
         for (long done = 0; done < bytes; done += MB) {
-            writes.writeInVain((int) MB - 1_000);
+            writes.writeWithoutEffect((int) MB - 1_000);
         }
     }
 
@@ -94,12 +94,12 @@ class SpaceBoundsIT {
 
         private final Random random;
         private final String engine;
-        private final boolean rocksdb;
+        private final boolean usesRocksDb;
         private final long quotaBytes;
         private final Path folder;
         private final Path backup;
         private final KeyModel model = new KeyModel();
-        private Member member;
+        private ProcessMember member;
         private MixedWrites writes;
         private long highestInUseBytes;
 
@@ -107,19 +107,21 @@ class SpaceBoundsIT {
             // Scramble the seed, because neighbouring seeds give nearly equal first random numbers.
             random = new Random(new Random(seed).nextLong());
             this.engine = engine;
-            rocksdb = engine.equals("rocksdb");
+            usesRocksDb = engine.equals("rocksdb");
             this.quotaBytes = quotaBytes;
-            folder = place.resolve(engine + seed);
+            folder = tempDirectory.resolve(engine + seed);
             backup = Files.createDirectories(folder.resolve("backup"));
         }
 
         void run(int bursts) throws IOException {
-            try (Member started = newMember("data").with("--quota-backend-bytes=" + quotaBytes,
+            try (ProcessMember started =
+                    newMember("data").with("--quota-backend-bytes=" + quotaBytes,
                             "--snapshot-catchup-entries=" + CATCH_UP_ENTRIES)
                     .start("--auto-compaction-mode=space", "--backup-url=" + backup.toUri(),
                             "--backup-max-lag=1s", "--backup-snapshot-interval=30s");
-                    var files = new FolderSize(started.directory().resolve("member/" + engine));
-                    var log = new FolderSize(started.directory().resolve("member/wal"))) {
+                    var files =
+                            new FolderSizePoller(started.directory().resolve("member/" + engine));
+                    var log = new FolderSizePoller(started.directory().resolve("member/wal"))) {
                 member = started;
                 writes = new MixedWrites(random, member.rpc(), model);
                 churn(bursts);
@@ -127,11 +129,11 @@ class SpaceBoundsIT {
                 member.stop();
                 member.start();
                 fillWithKeysAndReclaim();
-                if (rocksdb) {
-                    assertAtMost(diskBytes(), files.takeHighestBytes(), "the engine's files");
+                if (usesRocksDb) {
+                    assertAtMost(diskBoundBytes(), files.takePeakBytes(), "the engine's files");
                 }
                 assertShrinks(files);
-                assertAtMost(LOG_BYTES + BACKUP_LOG_BYTES, log.takeHighestBytes(), "the log");
+                assertAtMost(MAX_LOG_BYTES + BACKUP_LOG_BYTES, log.takePeakBytes(), "the log");
                 assertSnapshotFits();
             }
         }
@@ -139,27 +141,28 @@ class SpaceBoundsIT {
         /// Asserts that a member that receives a snapshot needs only the sender's space in use,
         /// plus a margin for the files that do not count as in use.
         private void assertSnapshotFits() throws IOException {
-            try (Member receiver = newMember("receiver");
-                    var files = new FolderSize(receiver.directory().resolve("member"), "wal")) {
+            try (ProcessMember receiver = newMember("receiver");
+                    var files =
+                            new FolderSizePoller(receiver.directory().resolve("member"), "wal")) {
                 receiver.start("--name=receiver", "--replica", "--join", member.clientUrl());
                 Await.until("the snapshot is installed",
                         () -> receiver.log().contains("applied snapshot"));
-                assertAtMost(inUseBytes() + (rocksdb ? 6 : 64) * MB, files.takeHighestBytes(),
+                assertAtMost(inUseBytes() + (usesRocksDb ? 6 : 64) * MB, files.takePeakBytes(),
                         "the files of a member that receives a snapshot");
-                model.assertShownBy(receiver.rpc(), model.revision());
+                model.assertMatchesServer(receiver.rpc(), model.revision());
             }
         }
 
-        private Member newMember(String name) throws IOException {
-            return Member.kvd(folder.resolve(name)).with("--storage-engine=" + engine);
+        private ProcessMember newMember(String name) throws IOException {
+            return ProcessMember.kvd(folder.resolve(name)).with("--storage-engine=" + engine);
         }
 
-        private long percent(int percent) {
+        private long quotaPercentBytes(int percent) {
             return quotaBytes / 100 * percent;
         }
 
         /// The disk space that the manual says RocksDB needs.
-        private long diskBytes() {
+        private long diskBoundBytes() {
             return 2 * highestInUseBytes + 256 * MB;
         }
 
@@ -174,35 +177,38 @@ class SpaceBoundsIT {
         private void churn(int bursts) throws IOException {
             // RocksDB shrinks this oldest history a hundredfold, so the first steps free nothing.
             for (int i = 0; i < 8; i++) {
-                burst(Kind.ZEROS, 1);
+                writeBurst(DataKind.ZEROS, 1);
             }
             // RocksDB shrinks this JSON at least fourfold.
-            for (int i = random.nextInt(1, 4) * (rocksdb ? 4 : 1); i > 0; i--) {
-                burst(Kind.LASTING_JSON, Integer.MAX_VALUE / 2);
+            for (int i = random.nextInt(1, 4) * (usesRocksDb ? 4 : 1); i > 0; i--) {
+                writeBurst(DataKind.LASTING_JSON, Integer.MAX_VALUE / 2);
             }
             long lastingBytes = model.liveBytes();
             for (int i = 0; i < bursts || compactRevision() <= 0; i++) {
                 assertTrue(i < 100, "the mode never compacts");
-                while (model.liveBytes() - lastingBytes > percent(20) || random.nextInt(8) == 0) {
-                    writes.delete(CHANGING.get(random.nextInt(CHANGING.size())));
+                while (model.liveBytes() - lastingBytes > quotaPercentBytes(20)
+                        || random.nextInt(8) == 0) {
+                    writes.delete(CHANGING_KINDS.get(random.nextInt(CHANGING_KINDS.size())));
                 }
-                writes.writeInVain(random.nextInt((int) Math.min(MB, percent(2))));
-                burst(CHANGING.get(random.nextInt(CHANGING.size())), 1 << random.nextInt(14));
+                writes.writeWithoutEffect(random.nextInt((int) Math.min(MB, quotaPercentBytes(2))));
+                writeBurst(CHANGING_KINDS.get(random.nextInt(CHANGING_KINDS.size())),
+                        1 << random.nextInt(14));
                 long compacted = compactRevision();
                 // A step that removes kept tombstones also takes the revision after them.
-                assertTrue(compacted <= 0 || model.historyBytesFrom(compacted - 1) >= percent(10),
+                assertTrue(compacted <= 0
+                        || model.historyBytesFrom(compacted - 1) >= quotaPercentBytes(10),
                         "the compaction at " + compacted + " was within the newest tenth");
             }
-            model.assertShownBy(member.rpc(), model.revision());
+            model.assertMatchesServer(member.rpc(), model.revision());
         }
 
         /// Writes a burst of data, and waits until the member has measured it, because the manual
         /// allows faster writes to fail.
-        private void burst(Kind kind, int keys) throws IOException {
+        private void writeBurst(DataKind kind, int keys) throws IOException {
             long beforeBytes = inUseBytes();
-            writes.write(kind, percent(8), keys);
+            writes.write(kind, quotaPercentBytes(8), keys);
             Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
-            Await.until("the mode has made room", () -> inUseBytes() < percent(76));
+            Await.until("the mode has made room", () -> inUseBytes() < quotaPercentBytes(76));
         }
 
         private long compactRevision() throws IOException {
@@ -212,61 +218,62 @@ class SpaceBoundsIT {
         private void assertRestores() throws IOException {
             Await.until("the backup is complete",
                     () -> member.metric("kvd_backup_revision") >= model.revision());
-            Image.BUILT.kvd().succeed("backup", "verify", backup.toUri());
+            LinkedImage.BUILT.kvd().succeed("backup", "verify", backup.toUri());
             long revision = random.nextLong(model.revision() / 2, model.revision() + 1);
-            try (Member restored = newMember("restored");
-                    var files = new FolderSize(restored.directory())) {
-                Image.BUILT.kvd().succeed("backup", "restore", backup.toUri(), restored.identity(),
+            try (ProcessMember restored = newMember("restored");
+                    var files = new FolderSizePoller(restored.directory())) {
+                LinkedImage.BUILT.kvd()
+                        .succeed("backup", "restore", backup.toUri(), restored.identityFlags(),
                         "--storage-engine", engine, "--to-revision", revision, "--bump-revision=0");
-                if (rocksdb) {
-                    assertAtMost(diskBytes(), files.takeHighestBytes(), "the files of a restore");
+                if (usesRocksDb) {
+                    assertAtMost(diskBoundBytes(), files.takePeakBytes(), "the files of a restore");
                 }
                 assertEquals(revision, restored.start().revision());
-                model.assertShownBy(restored.rpc(), revision);
+                model.assertMatchesServer(restored.rpc(), revision);
             }
         }
 
         /// Follows the section "No space" of docs/recovery.md, with keys that are larger than their
         /// values.
         private void fillWithKeysAndReclaim() throws IOException {
-            Stream.of(Kind.values()).forEach(writes::delete);
+            Stream.of(DataKind.values()).forEach(writes::delete);
             compact();
             defragment();
             var refusal = assertThrows(StatusRuntimeException.class, () -> {
                 while (model.liveBytes() < 3 * quotaBytes) {
                     long beforeBytes = inUseBytes();
-                    long bytes = Math.max(percent(4), (quotaBytes - beforeBytes) / 2);
-                    writes.write(Kind.LONG_KEYS, bytes, Integer.MAX_VALUE / 2);
+                    long bytes = Math.max(quotaPercentBytes(4), (quotaBytes - beforeBytes) / 2);
+                    writes.write(DataKind.LONG_KEYS, bytes, Integer.MAX_VALUE / 2);
                     Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
                 }
             });
             assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusal.getStatus().getCode());
             Await.until("the alarm is raised", () -> member.status().getErrorsCount() > 0);
-            writes.delete(Kind.LONG_KEYS);
-            Image.BUILT.kvsh().succeed("--endpoints", member.clientUrl(), "reclaim");
+            writes.delete(DataKind.LONG_KEYS);
+            LinkedImage.BUILT.kvsh().succeed("--endpoints", member.clientUrl(), "reclaim");
             inUseBytes();
-            writes.write(Kind.RANDOM, percent(30), 1 << 14);
-            writes.write(Kind.RANDOM, percent(10), 1 << 14);
+            writes.write(DataKind.RANDOM, quotaPercentBytes(30), 1 << 14);
+            writes.write(DataKind.RANDOM, quotaPercentBytes(10), 1 << 14);
         }
 
-        private void assertShrinks(FolderSize files) throws IOException {
+        private void assertShrinks(FolderSizePoller files) throws IOException {
             compact();
             double boundBytes = 1.25 * model.liveBytes() + 32 * MB;
             Await.until("the space in use is below " + boundBytes,
                     () -> inUseBytes() <= boundBytes);
-            if (rocksdb) {
+            if (usesRocksDb) {
                 Await.until("the files of the idle member have shrunk",
                         () -> files.bytes() <= 1.7 * inUseBytes() + 32 * MB);
             }
-            long neededBytes = rocksdb ? 144 * MB : inUseBytes() + 64 * MB;
-            files.takeHighestBytes();
+            long neededBytes = usesRocksDb ? 144 * MB : inUseBytes() + 64 * MB;
+            files.takePeakBytes();
             long beforeBytes = files.bytes();
             defragment();
-            assertAtMost(beforeBytes + neededBytes, files.takeHighestBytes(), "during defrag");
+            assertAtMost(beforeBytes + neededBytes, files.takePeakBytes(), "during defrag");
             assertAtMost(model.liveBytes() + 4 * MB, inUseBytes(), "in use after defrag");
             Await.until("the files are as large as the space in use",
-                    () -> files.bytes() <= inUseBytes() + (rocksdb ? 6 : 64) * MB);
-            model.assertShownBy(member.rpc(), model.revision());
+                    () -> files.bytes() <= inUseBytes() + (usesRocksDb ? 6 : 64) * MB);
+            model.assertMatchesServer(member.rpc(), model.revision());
         }
 
         private void compact() {

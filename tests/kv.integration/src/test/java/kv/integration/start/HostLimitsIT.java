@@ -10,13 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
-import kv.harness.Image;
-import kv.harness.Member;
-import kv.harness.Program;
-import kv.harness.Running;
-import kv.integration.program.OwnNetwork;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
+import kv.integration.program.IsolatedNetwork;
 import kv.integration.program.ThreadLimit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,24 +32,25 @@ class HostLimitsIT {
     private static final long MB = 1 << 20;
 
     /// Runs a command in a mount namespace, after a script that has changed it.
-    private static Command after(String script, Command command) {
-        return command.through(ExternalProgram.require("unshare", "util-linux"),
+    private static ExternalCommand inMountNamespace(String script, ExternalCommand command) {
+        return command.wrappedBy(ExternalProgram.require("unshare", "util-linux"),
                 "-rmpf", "--kill-child", "sh", "-c", script + " && exec \"$@\"", "-");
     }
 
     @Test
     void ignoresTheSignalsThatEtcdIgnoresAndEndsWithoutThreads(@TempDir Path folder)
             throws IOException {
-        try (Member member = Member.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
-                .start()) {
+        try (ProcessMember member =
+                ProcessMember.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
+                        .start()) {
             for (String signal : List.of("USR1", "USR2", "ALRM", "PIPE", "XCPU", "PWR", "40")) {
                 member.process().signal(signal);
             }
             member.rpc().put("a", "b");
 
-            ThreadLimit.forbid(member.process());
+            ThreadLimit.forbidNewThreads(member.process());
             assertThrows(StatusRuntimeException.class, () -> member.hashKv(0));
-            assertEquals(3, member.process().awaitEnd());
+            assertEquals(3, member.process().awaitExit());
             assertTrue(member.log().contains("thread"), member::log);
         }
     }
@@ -57,8 +58,8 @@ class HostLimitsIT {
     @Test
     void startsWithTheLogAndTheVariablesThatEtcdAccepts(@TempDir Path folder) throws IOException {
         Path log = folder.resolve("new folder/kvd.log");
-        try (Member member = Member.kvd(folder.resolve("m"))
-                .launchedBy(command -> command.set("ETCD_BACKUP_RETENTION", 5))
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("m"))
+                .launchedBy(command -> command.withEnv("ETCD_BACKUP_RETENTION", 5))
                 .start("--enable-log-rotation", "--log-outputs=stderr," + log.toUri())) {
             member.stop();
             assertTrue(Files.readString(log).contains("ETCD_BACKUP_RETENTION"));
@@ -69,13 +70,14 @@ class HostLimitsIT {
     /// sees the error.
     @Test
     void endsIfTheJdkCannotStartAThread(@TempDir Path folder) throws IOException {
-        try (Member member = Member.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
-                .start("--listen-metrics-urls=http://127.0.0.1:0")) {
+        try (ProcessMember member =
+                ProcessMember.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
+                        .start("--listen-metrics-urls=http://127.0.0.1:0")) {
             member.rpc().put("a", "b");
             String metrics = member.process().awaitUrl("serving metrics").toString();
-            ThreadLimit.forbid(member.process());
-            Command.of("curl", "-s", "-m", "5", metrics + "/livez").run();
-            assertEquals(3, member.process().awaitEnd());
+            ThreadLimit.forbidNewThreads(member.process());
+            ExternalCommand.of("curl", "-s", "-m", "5", metrics + "/livez").run();
+            assertEquals(3, member.process().awaitExit());
             assertTrue(member.log().contains("stopping because a thread cannot be started"));
         }
     }
@@ -90,24 +92,26 @@ class HostLimitsIT {
                 + " 536870912\\n' >memory/memory.stat; mount -t tmpfs none /proc;"
                 + " mkdir /proc/self; cp own /proc/self/cgroup"})
     void heapAndPlanFollowTheLowestLimit(String host) throws IOException {
-        String output = after("mount -t tmpfs none /sys/fs/cgroup; " + host, Command.of("sh", "-c",
+        String output = inMountNamespace("mount -t tmpfs none /sys/fs/cgroup; " + host,
+                ExternalCommand.of("sh", "-c",
                 "name=kvd home=$1; . \"$home/lib/launch.sh\"; asked=; size_server; echo $sizes",
-                "-", Image.BUILT.home())).succeed();
+                "-", LinkedImage.BUILT.home())).succeed();
         assertTrue(output.contains("-XX:MaxRAM=512m -Dkvd.memory.megabytes=512"), output);
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void takesOverAndServesMetricsOverIpV6WithOnlyProcessesInProc(@TempDir Path folder)
             throws IOException {
-        try (Member member = Member.etcd(folder.resolve("m")).start()) {
+        try (ProcessMember member = ProcessMember.etcd(folder.resolve("m")).start()) {
             member.rpc().put("a", "b");
             member.stop();
-            member.become(Program.KVD);
-            member.launchedBy(command -> after("mount -t proc -o subset=pid proc /proc", command))
-                    .start("--listen-metrics-urls=http://[::1]:2381");
+            member.switchProgram(ServerProgram.KVD);
+            member.launchedBy(command ->
+                    inMountNamespace("mount -t proc -o subset=pid proc /proc", command))
+                            .start("--listen-metrics-urls=http://[::1]:2381");
             assertEquals("b", member.rpc().get("a"));
-            assertEquals("ok", Command.of("curl", "-sf", "--noproxy", "*")
+            assertEquals("ok", ExternalCommand.of("curl", "-sf", "--noproxy", "*")
                     .succeed("http://[::1]:2381/livez").strip());
             assertTrue(member.metric("kvd_memory_limit_bytes") > 128 * MB);
             member.kill(); // unshare does not pass SIGTERM on
@@ -115,18 +119,19 @@ class HostLimitsIT {
     }
 
     @Test
-    @ExtendWith(OwnNetwork.class)
+    @ExtendWith(IsolatedNetwork.class)
     void waitsForAnAddressIfAskedToButNeverForAPort(@TempDir Path folder) throws IOException {
-        Command server = Image.BUILT.kvd().with("--listen-client-urls=http://192.0.2.1:2379",
-                "--advertise-client-urls=http://192.0.2.1:2379").in(folder);
-        assertEquals(1, server.start().awaitEnd());
-        Command waiting = server.set("KVD_AWAIT_ADDRESSES", "true");
-        try (Running first = waiting.start()) {
+        ExternalCommand server =
+                LinkedImage.BUILT.kvd().with("--listen-client-urls=http://192.0.2.1:2379",
+                        "--advertise-client-urls=http://192.0.2.1:2379").inDirectory(folder);
+        assertEquals(1, server.start().awaitExit());
+        ExternalCommand waiting = server.withEnv("KVD_AWAIT_ADDRESSES", "true");
+        try (RunningProcess first = waiting.start()) {
             first.awaitLine("waiting until this machine has the address");
             assertFalse(Files.exists(folder.resolve("default.etcd/member")));
-            Command.of("ip", "address", "add", "192.0.2.1/32", "dev", "lo").succeed();
+            ExternalCommand.of("ip", "address", "add", "192.0.2.1/32", "dev", "lo").succeed();
             first.awaitReady();
-            assertEquals(1, waiting.start("--data-dir=second").awaitEnd());
+            assertEquals(1, waiting.start("--data-dir=second").awaitExit());
         }
     }
 }

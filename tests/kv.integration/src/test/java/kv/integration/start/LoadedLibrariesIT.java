@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +20,8 @@ class LoadedLibrariesIT {
     void loadsNoneWithoutTlsAndUsers(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("classes");
         String options = "-XX:AOTMode=off -Xlog:class+load:file=" + log + ":none";
-        try (Member member = Member.kvd(directory.resolve("data"))) {
-            member.launchedBy(kvd -> kvd.set("KVD_JVM_OPTS", options)).launch().awaitLeader();
+        try (ProcessMember member = ProcessMember.kvd(directory.resolve("data"))) {
+            member.launchedBy(kvd -> kvd.withEnv("KVD_JVM_OPTS", options)).launch().awaitLeader();
         }
         List<String> loaded = Files.readAllLines(log);
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith("kv.transport.Listener ")));

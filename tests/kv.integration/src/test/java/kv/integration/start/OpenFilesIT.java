@@ -25,8 +25,8 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.harness.Await;
-import kv.harness.Member;
-import kv.harness.Ports;
+import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,23 +36,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class OpenFilesIT {
 
-    private static final int LIMIT = 200;
+    private static final int MAX_OPEN_FILES = 200;
 
     @TempDir
     Path temp;
     private final List<SocketChannel> leaked = new ArrayList<>();
     private final Random random = new Random(1);
-    private int values;
+    private int keyCount;
 
-    private Member limited() throws IOException {
-        return Member.kvd(temp.resolve("data")).launchedBy(command ->
-                command.through("sh", "-c", "ulimit -n " + LIMIT + " && exec \"$@\"", "sh"));
+    private ProcessMember limitedMember() throws IOException {
+        return ProcessMember.kvd(temp.resolve("data")).launchedBy(command ->
+                command.wrappedBy("sh", "-c",
+                        "ulimit -n " + MAX_OPEN_FILES + " && exec \"$@\"", "sh"));
     }
 
     /// Opens idle connections without waiting for them, because the kernel's accept queue may be
     /// full.
     private void leak(URI url) throws IOException {
-        for (int i = 0; i < LIMIT; i++) {
+        for (int i = 0; i < MAX_OPEN_FILES; i++) {
             leaked.add(SocketChannel.open());
             leaked.getLast().configureBlocking(false);
             leaked.getLast().connect(
@@ -69,14 +70,14 @@ class OpenFilesIT {
 
     /// Writes until the engine has more files than the member may open. Each compaction makes the
     /// engine sync, which ends a table file that is too large to be merged.
-    private void grow(Member member) throws IOException {
+    private void grow(ProcessMember member) throws IOException {
         byte[] incompressible = new byte[3000];
         Await.until("the engine has more files than the member may open", () -> {
             TxnRequest.Builder puts = TxnRequest.newBuilder();
             for (int i = 0; i < 100; i++) {
                 random.nextBytes(incompressible);
                 puts.addSuccessBuilder().getRequestPutBuilder()
-                        .setKey(ByteString.copyFromUtf8("k" + values++))
+                        .setKey(ByteString.copyFromUtf8("k" + keyCount++))
                         .setValue(ByteString.copyFrom(incompressible));
             }
             long revision = member.rpc().unary("etcdserverpb.KV/Txn", puts.build(),
@@ -85,14 +86,15 @@ class OpenFilesIT {
                     CompactionRequest.newBuilder().setRevision(revision).build(),
                     CompactionResponse.getDefaultInstance());
             try (Stream<Path> files = Files.list(member.directory().resolve("member/rocksdb"))) {
-                return files.filter(file -> file.toString().endsWith(".sst")).count() > LIMIT;
+                return files.filter(file -> file.toString().endsWith(".sst")).count()
+                        > MAX_OPEN_FILES;
             }
         });
     }
 
     /// Sorting by value makes the member read every value.
-    private void assertReadsAll(Member member) {
-        assertEquals(values, member.rpc().unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
+    private void assertReadsAll(ProcessMember member) {
+        assertEquals(keyCount, member.rpc().unary("etcdserverpb.KV/Range", RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l"))
                 .setSortTarget(RangeRequest.SortTarget.VALUE).setLimit(1)
                 .build(), RangeResponse.getDefaultInstance()).getCount());
@@ -114,7 +116,7 @@ class OpenFilesIT {
 
     @Test
     void outlivesIdleConnectionsWhileItsStoreGrowsAndStartsAgain() throws IOException {
-        try (Ports ports = new Ports(); Member member = limited()) {
+        try (ReservedPorts ports = new ReservedPorts(); ProcessMember member = limitedMember()) {
             URI metrics = ports.reserveUrl();
             URI console = ports.reserveUrl();
             member.start("--listen-metrics-urls", metrics, "--listen-admin-urls", console);

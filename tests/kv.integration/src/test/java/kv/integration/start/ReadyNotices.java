@@ -2,17 +2,17 @@ package kv.integration.start;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.harness.Command;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.RunningProcess;
 
 /// The socket of a service manager, on which a server reports that it is ready. Java does not
 /// support datagram sockets with a file path, so a Python script receives the messages.
 ///
 /// @param script the running script, which logs each message
-record ReadyNotices(Path socket, Running script) implements AutoCloseable {
+record ReadyNotices(Path socket, RunningProcess script) implements AutoCloseable {
 
     static ReadyNotices open(Path socket) throws IOException {
-        Running script = Command.of("python3", "-c", """
+        RunningProcess script = ExternalCommand.of("python3", "-c", """
                 import socket, sys
                 messages = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
                 messages.bind(sys.argv[1])

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kv.harness.Await;
-import kv.harness.Command;
-import kv.harness.Image;
-import kv.harness.Running;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.RunningProcess;
 import kv.integration.start.RecordedStarts.Start;
 
 /// One recorded configuration. Creates its files and starts the image with it.
@@ -79,9 +79,9 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
     }
 
     /// Starts another server that the case needs, and waits until it is ready.
-    private Running ready(List<String> arguments) throws IOException {
+    private RunningProcess ready(List<String> arguments) throws IOException {
         long before = notices.count();
-        Running server = launch(arguments);
+        RunningProcess server = launch(arguments);
         server.await("it is ready", () -> notices.count() > before);
         return server;
     }
@@ -89,11 +89,11 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
     private Start start(boolean waits) throws IOException {
         long before = notices.count();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waits ? WAITING_S : LIMIT_S);
-        Running server = launch(texts(json.get("args")));
-        Await.until("the start is decided", () -> notices.count() > before || !server.runs()
+        RunningProcess server = launch(texts(json.get("args")));
+        Await.until("the start is decided", () -> notices.count() > before || !server.isAlive()
                 || System.nanoTime() - deadline > 0);
         boolean ready = notices.count() > before;
-        boolean ended = !ready && !server.runs();
+        boolean ended = !ready && !server.isAlive();
         int code = server.stop();
         String outcome = ready ? "starts" : !ended ? "waits" : code == 0 ? "exits" : "refuses";
         return new Start(outcome, ended ? code : 0, server.log()
@@ -101,15 +101,16 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
                 .replace(directory.toString(), "<DIR>"));
     }
 
-    private Running launch(List<String> arguments) throws IOException {
+    private RunningProcess launch(List<String> arguments) throws IOException {
         String limit = json.has("fdlimit") ? "ulimit -n " + json.get("fdlimit") + " && " : "";
         Map<String, String> variables = new HashMap<>();
         if (json.has("env")) {
             json.getAsJsonObject("env").asMap()
                     .forEach((name, value) -> variables.put(name, filled(value.getAsString())));
         }
-        return Image.BUILT.kvd().through("sh", "-c", limit + "exec \"$@\"", "sh").in(directory)
-                .unset("ETCD.*").set("NOTIFY_SOCKET", notices.socket()).set(variables)
+        return LinkedImage.BUILT.kvd().wrappedBy("sh", "-c", limit + "exec \"$@\"", "sh")
+                .inDirectory(directory)
+                .withoutEnv("ETCD.*").withEnv("NOTIFY_SOCKET", notices.socket()).withEnv(variables)
                 .start(arguments);
     }
 
@@ -125,7 +126,7 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
     }
 
     private void shell(String command) throws IOException {
-        Command.of("sh", "-c", command).in(directory).run();
+        ExternalCommand.of("sh", "-c", command).inDirectory(directory).run();
     }
 
     private static void close(AutoCloseable part) throws IOException {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kv.harness.Certificate;
-import kv.harness.Certificate.Algorithm;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
+import kv.harness.PemCertificate;
+import kv.harness.PemCertificate.Algorithm;
 
 /// Runs the recorded cases one after the other, and returns those whose result differs from
 /// etcd's, unless `start-differences.tsv` lists the difference. Skips the cases in
@@ -53,12 +53,13 @@ final class RecordedStarts {
 
     /// Creates certificates and keys under the names that the cases use.
     private static Path createCertificates(Path folder) throws IOException {
-        Certificate authority = Certificate.authority(folder.resolve("ca.pem"), Algorithm.RSA);
+        PemCertificate authority =
+                PemCertificate.authority(folder.resolve("ca.pem"), Algorithm.RSA);
         String hosts = "DNS:localhost,IP:127.0.0.1";
         authority.issue("server.pem", "/O=kvd", hosts);
         authority.issue("client.pem", "/CN=root", hosts);
         authority.issue("peer.pem", "/O=kvd", hosts);
-        Command.script("""
+        ExternalCommand.script("""
                 openssl genrsa -out jwt.key 2048
                 openssl rsa -in jwt.key -pubout -out jwt.pub
                 openssl ecparam -name prime256v1 -genkey -noout -out ec.key
@@ -69,7 +70,7 @@ final class RecordedStarts {
                 printf '[ca]\\ndefault_ca=d\\n[d]\\ndatabase=index\\ndefault_md=sha256\\n' >ca.cnf
                 openssl ca -config ca.cnf -gencrl -crldays 30 -keyfile ca.key -cert ca.pem \\
                   -out empty.crl
-                """).in(folder).succeed();
+                """).inDirectory(folder).succeed();
         return folder;
     }
 

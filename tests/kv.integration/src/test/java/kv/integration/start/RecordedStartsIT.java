@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import kv.integration.program.OwnNetwork;
+import kv.integration.program.IsolatedNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The cases use default ports. So they run in a network namespace of their own, in which there is
 /// only the loopback interface.
 @Tag("long")
-@ExtendWith(OwnNetwork.class)
+@ExtendWith(IsolatedNetwork.class)
 class RecordedStartsIT {
 
     @Test

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Random;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +43,8 @@ class SavedIndexIT {
 
     /// Starts the server, reads all earlier keys, puts further ones, and stops it.
     private void run(int newKeys, String expectedLine) throws IOException {
-        try (Member server = Member.kvd(directory).start()) {
-            Rpc rpc = server.rpc();
+        try (ProcessMember server = ProcessMember.kvd(directory).start()) {
+            RpcClient rpc = server.rpc();
             server.process().awaitLine(expectedLine);
             for (int number = 0; number < values.size(); number++) {
                 RangeResponse response = rpc.range(
@@ -58,7 +58,7 @@ class SavedIndexIT {
         }
     }
 
-    private void put(Rpc rpc) {
+    private void put(RpcClient rpc) {
         byte[] value = new byte[1 << 20];
         random.nextBytes(value);
         rpc.put("key" + values.size(), value);

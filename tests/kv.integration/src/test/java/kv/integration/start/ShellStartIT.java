@@ -10,8 +10,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kv.harness.Image;
-import kv.harness.Running;
+import kv.harness.LinkedImage;
+import kv.harness.RunningProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,19 +20,19 @@ import org.junit.jupiter.api.io.TempDir;
 class ShellStartIT {
 
     private static final int TLS_HANDSHAKE = 22;
-    private static final int LIMIT_MS = 90_000;
+    private static final int ACCEPT_TIMEOUT_MS = 90_000;
 
     @Test
     void beginsAHandshakeWithoutCacertsAndTheTableOfP256(@TempDir Path directory)
             throws IOException {
         Path log = directory.resolve("classes");
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Running _ = Image.BUILT.kvsh()
-                        .set("KVSH_JVM_OPTS", "-Xlog:class+init:file=" + log + ":none")
+                RunningProcess _ = LinkedImage.BUILT.kvsh()
+                        .withEnv("KVSH_JVM_OPTS", "-Xlog:class+init:file=" + log + ":none")
                         .start("--endpoints=https://127.0.0.1:" + server.getLocalPort(),
                                 "--insecure-skip-tls-verify", "--command-timeout=90s",
                                 "--dial-timeout=90s", "get", "a")) {
-            server.setSoTimeout(LIMIT_MS);
+            server.setSoTimeout(ACCEPT_TIMEOUT_MS);
             try (Socket client = server.accept()) {
                 assertEquals(TLS_HANDSHAKE, client.getInputStream().read());
             }

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.harness.Await;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +20,8 @@ class AutoCompactionIT {
 
     @Test
     void oldRevisionsAreCompactedAfterTheRetentionPeriod(@TempDir Path folder) throws IOException {
-        try (Member server = Member.kvd(folder).start("--auto-compaction-retention=500ms")) {
+        try (ProcessMember server =
+                ProcessMember.kvd(folder).start("--auto-compaction-retention=500ms")) {
             server.rpc().put(KEY, "");
             server.rpc().put(KEY, "");
 
@@ -28,7 +29,7 @@ class AutoCompactionIT {
         }
     }
 
-    private static boolean isCompacted(Rpc client) {
+    private static boolean isCompacted(RpcClient client) {
         try {
             client.range(RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8(KEY)).setRevision(FIRST_PUT));

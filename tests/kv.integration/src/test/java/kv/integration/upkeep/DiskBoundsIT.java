@@ -17,7 +17,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.harness.Await;
-import kv.harness.Member;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class DiskBoundsIT {
 
     private static final int MIB = 1 << 20;
     private static final int CATCH_UP_ENTRIES = 10;
-    private static final long LOG_BYTES = (256L + CATCH_UP_ENTRIES) * MIB;
+    private static final long MAX_LOG_BYTES = (256L + CATCH_UP_ENTRIES) * MIB;
     private static final int QUOTA_BYTES = 150_000_000;
     private static final int VALUE_BYTES = 160_000;
 
@@ -39,7 +39,7 @@ class DiskBoundsIT {
 
     @Test
     void failedTransactionsDoNotTakeTheLogBeyondItsBound() throws IOException {
-        try (Member member = Member.kvd(directory)
+        try (ProcessMember member = ProcessMember.kvd(directory)
                 .start("--snapshot-catchup-entries=" + CATCH_UP_ENTRIES)) {
             failTransactions(member, 400);
             awaitSmallLog(member);
@@ -48,7 +48,7 @@ class DiskBoundsIT {
 
     @Test
     void restartsDoNotTakeTheLogBeyondItsBound() throws IOException {
-        try (Member member = Member.kvd(directory)
+        try (ProcessMember member = ProcessMember.kvd(directory)
                 .with("--snapshot-catchup-entries=" + CATCH_UP_ENTRIES)) {
             for (int run = 0; run < 6; run++) {
                 failTransactions(member.start(), 55);
@@ -63,7 +63,8 @@ class DiskBoundsIT {
     /// the engine.
     @Test
     void theFilesStayBelowEtcdsAlertWhileTheDataFits() throws IOException {
-        try (Member member = Member.kvd(directory).with("--quota-backend-bytes=" + QUOTA_BYTES)) {
+        try (ProcessMember member =
+                ProcessMember.kvd(directory).with("--quota-backend-bytes=" + QUOTA_BYTES)) {
             member.start().stop();
             member.start();
             int keys = QUOTA_BYTES / 100 * 70 / VALUE_BYTES;
@@ -87,7 +88,7 @@ class DiskBoundsIT {
         }
     }
 
-    private void failTransactions(Member member, int count) {
+    private void failTransactions(ProcessMember member, int count) {
         ByteString key = ByteString.copyFromUtf8("absent");
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder().setKey(key).setVersion(1))
@@ -99,10 +100,11 @@ class DiskBoundsIT {
         }
     }
 
-    private static void awaitSmallLog(Member member) throws IOException {
+    private static void awaitSmallLog(ProcessMember member) throws IOException {
         File log = member.directory().resolve("member/wal").toFile();
         Await.until("the log is within its bound",
-                () -> Arrays.stream(log.listFiles()).mapToLong(File::length).sum() <= LOG_BYTES);
+                () -> Arrays.stream(log.listFiles()).mapToLong(File::length).sum()
+                        <= MAX_LOG_BYTES);
     }
 
     private byte[] noise(int sizeBytes) {

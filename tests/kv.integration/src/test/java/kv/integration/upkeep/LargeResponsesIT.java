@@ -21,8 +21,8 @@ import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.harness.Member;
-import kv.harness.Rpc;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,9 +41,10 @@ class LargeResponsesIT {
 
     @Test
     void areSentInParts(@TempDir Path directory) throws Exception {
-        try (Member member = Member.kvd(directory).launchedBy(
-                        kvd -> kvd.set("KVD_JVM_OPTS", "-Xmx96m -XX:TieredStopAtLevel=1")).start();
-                var rpc = new Rpc(member.clientUrl(), 120)) {
+        try (ProcessMember member = ProcessMember.kvd(directory).launchedBy(
+                        kvd -> kvd.withEnv("KVD_JVM_OPTS", "-Xmx96m -XX:TieredStopAtLevel=1"))
+                                .start();
+                var rpc = new RpcClient(member.clientUrl(), 120)) {
             List<ByteString> keys = IntStream.range(0, KEYS).mapToObj(i -> put(rpc, i)).toList();
             assertEquals(keys, range(rpc, ALL));
             assertEquals(keys.reversed(),
@@ -57,13 +58,13 @@ class LargeResponsesIT {
     }
 
     /// Later keys get lower values.
-    private static ByteString put(Rpc rpc, int number) {
+    private static ByteString put(RpcClient rpc, int number) {
         String key = "k%03d".formatted(number);
         rpc.put(key, ByteBuffer.allocate(VALUE_BYTES).putInt(0, KEYS - number).array());
         return ByteString.copyFromUtf8(key);
     }
 
-    private static List<ByteString> range(Rpc rpc, RangeRequest request) {
+    private static List<ByteString> range(RpcClient rpc, RangeRequest request) {
         return keys(rpc.range(request.toBuilder()).getKvsList());
     }
 

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import kv.harness.Command;
-import kv.harness.Member;
-import kv.harness.Outcome;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +28,9 @@ class QuotaIT {
     @ValueSource(strings = {"rocksdb", "mapdb"})
     void freesSpaceAfterTheDocumentedSteps(String engine, @TempDir Path directory)
             throws IOException {
-        try (Member server = Member.kvd(directory).start(
+        try (ProcessMember server = ProcessMember.kvd(directory).start(
                 "--storage-engine=" + engine, "--quota-backend-bytes=" + QUOTA_BYTES)) {
-            Command etcdctl = server.etcdctl();
+            ExternalCommand etcdctl = server.etcdctl();
             int puts = fill(etcdctl);
             assertTrue(puts * VALUE_BYTES > QUOTA_BYTES / 2, "full after " + puts);
             assertTrue(etcdctl.run("alarm", "list").output().contains("alarm:NOSPACE"));
@@ -50,11 +50,11 @@ class QuotaIT {
     }
 
     /// Puts random, incompressible values until one is rejected. Returns the number of puts.
-    private static int fill(Command etcdctl) throws IOException {
+    private static int fill(ExternalCommand etcdctl) throws IOException {
         byte[] value = new byte[VALUE_BYTES];
         new Random(1).nextBytes(value);
         for (int puts = 0; ; puts++) {
-            Outcome outcome = etcdctl.reading(value).run("put", "k" + puts);
+            CommandResult outcome = etcdctl.withInput(value).run("put", "k" + puts);
             if (outcome.exitCode() != 0) {
                 assertTrue(outcome.output().contains(FULL), outcome::output);
                 return puts;
@@ -63,8 +63,8 @@ class QuotaIT {
         }
     }
 
-    private static void refuses(Command etcdctl, Object... command) throws IOException {
-        Outcome outcome = etcdctl.run(command);
+    private static void refuses(ExternalCommand etcdctl, Object... command) throws IOException {
+        CommandResult outcome = etcdctl.run(command);
         assertEquals(1, outcome.exitCode(), outcome::output);
         assertTrue(outcome.output().contains(FULL), outcome::output);
     }

@@ -19,10 +19,10 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.harness.Await;
-import kv.harness.Cluster;
 import kv.harness.ExternalProgram;
-import kv.harness.Member;
-import kv.harness.Program;
+import kv.harness.ProcessCluster;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotSyncsIT {
 
     private static final int MB = 1_000_000;
-    private static final int PUTS = 100;
+    private static final int PUTS_PER_TXN = 100;
 
     @TempDir
     Path folder;
@@ -44,13 +44,15 @@ class SnapshotSyncsIT {
             throws IOException {
         Path strace = ExternalProgram.require("strace", "strace");
         Path trace = folder.resolve("trace");
-        try (Cluster cluster = new Cluster(folder, "--storage-engine=" + engine,
-                "--snapshot-catchup-entries=1", "--memory-limit=4g").add(1, Program.KVD).start()) {
-            Member leader = cluster.member(1);
+        try (ProcessCluster cluster = new ProcessCluster(folder, "--storage-engine=" + engine,
+                "--snapshot-catchup-entries=1", "--memory-limit=4g").add(1, ServerProgram.KVD)
+                        .start()) {
+            ProcessMember leader = cluster.member(1);
             fill(leader, megabytes);
-            Member learner = cluster.add(Program.KVD).with(Cluster.JOINING).launchedBy(kvd ->
-                    kvd.through(strace, "-D", "-f", "--seccomp-bpf", "-y", "-o", trace,
-                            "-e", "trace=fdatasync,fsync"));
+            ProcessMember learner = cluster.add(ServerProgram.KVD).with(ProcessCluster.JOINING_FLAG)
+                    .launchedBy(kvd ->
+                            kvd.wrappedBy(strace, "-D", "-f", "--seccomp-bpf", "-y", "-o", trace,
+                                    "-e", "trace=fdatasync,fsync"));
             leader.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest.newBuilder()
                     .setIsLearner(true).addPeerURLs(learner.peerUrl().toString()).build(),
                     MemberAddResponse.getDefaultInstance());
@@ -76,11 +78,11 @@ class SnapshotSyncsIT {
     }
 
     /// Half of the bytes are small values and half large ones, because RocksDB has files for each.
-    private static void fill(Member leader, int megabytes) throws IOException {
+    private static void fill(ProcessMember leader, int megabytes) throws IOException {
         Random random = new Random(1);
-        for (int first = 0; first < megabytes * MB / 6_000; first += PUTS) {
+        for (int first = 0; first < megabytes * MB / 6_000; first += PUTS_PER_TXN) {
             TxnRequest.Builder puts = TxnRequest.newBuilder();
-            for (int key = first; key < first + PUTS; key++) {
+            for (int key = first; key < first + PUTS_PER_TXN; key++) {
                 byte[] value = new byte[key % 4 == 0 ? 12_300 : 3_900];
                 random.nextBytes(value);
                 puts.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
-import kv.harness.Command;
+import kv.harness.ExternalCommand;
 import kv.harness.HostedMember;
-import kv.harness.Program;
+import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +48,7 @@ class V2ApiIT {
             assertTrue(expired.startsWith("{\"action\":\"expire\",\"node\":{\"key\":\"/dir/a\""),
                     expired);
 
-            Command etcdctl = Program.etcdctl(server.clientUrl());
+            ExternalCommand etcdctl = ServerProgram.etcdctl(server.clientUrl());
             assertEquals(0, etcdctl.run("user", "add", "root:secret").exitCode());
             assertEquals(0, etcdctl.run("user", "grant-role", "root", "root").exitCode());
             assertEquals(0, etcdctl.run("auth", "enable").exitCode());

@@ -9,7 +9,7 @@ import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 import kv.integration.wire.History.Change;
 
 /// The events that one watcher has received. It watches all keys with the prefix `key`. After each
@@ -25,7 +25,7 @@ public final class ObservedEvents {
     private long lives;
 
     /// Continues to watch after a restart of the server.
-    public synchronized void goOn(Rpc rpc) {
+    public synchronized void goOn(RpcClient rpc) {
         long next = changes.isEmpty() ? 1 : changes.getLast().revision() + 1;
         StreamObserver<WatchRequest> requests = rpc.stream("etcdserverpb.Watch/Watch",
                 new Answers(++lives), WatchResponse.getDefaultInstance());

@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 import kv.integration.wire.History.Operation;
 
 /// A client that gets, puts, deletes, and compares and swaps a few keys, and records the responses.
@@ -29,7 +29,7 @@ public final class RecordingClient {
     private final History history;
     private final SplittableRandom random;
     private final Runnable answered;
-    private Rpc rpc;
+    private RpcClient rpc;
     private String last = "";
 
     /// @param answered runs after each response
@@ -42,7 +42,7 @@ public final class RecordingClient {
     /// Sends a random request. A failed request is not recorded, because its result is unknown.
     ///
     /// @throws io.grpc.StatusRuntimeException if the request fails
-    public void step(Rpc server) {
+    public void step(RpcClient server) {
         rpc = server;
         String key = "key" + random.nextInt(KEYS);
         switch (random.nextInt(4)) {

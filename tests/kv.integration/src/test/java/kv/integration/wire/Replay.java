@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import kv.harness.Certificate;
+import kv.harness.PemCertificate;
 
 /// Runs the steps of a recording against a server, in order. Calls may stay open over several
 /// steps. Used by one thread.
@@ -60,11 +60,11 @@ public final class Replay implements AutoCloseable {
     ///
     /// @param trusted the server's certificate
     /// @param own the client's certificate
-    public static Replay secure(URI server, Certificate trusted, Certificate own)
+    public static Replay secure(URI server, PemCertificate trusted, PemCertificate own)
             throws IOException {
         return new Replay(server, new Saved(), channel(server).sslContext(
                 GrpcSslContexts.forClient().trustManager(trusted.file().toFile())
-                        .keyManager(own.file().toFile(), own.key().toFile()).build()));
+                        .keyManager(own.file().toFile(), own.keyFile().toFile()).build()));
     }
 
     /// Whether requests or responses of a method are a stream.

@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 
 /// Records the responses on one watch stream in a form that can be compared between servers.
 /// Servers may distribute events over responses differently, and may order responses of different
@@ -27,7 +27,7 @@ final class WatchRecorder implements StreamObserver<WatchResponse> {
     private final StreamObserver<WatchRequest> requests;
 
     /// @param news receives this object after each response
-    WatchRecorder(Rpc rpc, BlockingQueue<WatchRecorder> news) {
+    WatchRecorder(RpcClient rpc, BlockingQueue<WatchRecorder> news) {
         this.news = news;
         requests = rpc.stream("etcdserverpb.Watch/Watch", this,
                 WatchResponse.getDefaultInstance());

@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.WatchRequest;
-import kv.harness.Rpc;
+import kv.harness.RpcClient;
 
 /// Creates the same watchers on two servers and compares their events. Used by one thread.
 public final class WatchedPair {
@@ -58,7 +58,7 @@ public final class WatchedPair {
     /// Opens a number of streams on both servers.
     ///
     /// @param old whether `theirs` is etcd 3.4
-    public WatchedPair(SplittableRandom random, boolean old, Rpc theirs, Rpc ours) {
+    public WatchedPair(SplittableRandom random, boolean old, RpcClient theirs, RpcClient ours) {
         this.random = random;
         for (int i = 0; i < STREAMS; i++) {
             streams.add(new Stream(new WatchRecorder(theirs, news), new WatchRecorder(ours, news),

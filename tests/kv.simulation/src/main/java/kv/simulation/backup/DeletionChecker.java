@@ -15,19 +15,19 @@ import java.util.List;
 ///
 /// @param deleter the cluster of the deleting member
 /// @param cutoffMs the oldest time within the retention, by the member's clock
-record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
+record DeletionChecker(BackupSite site, ClusterGeneration deleter, long cutoffMs) {
 
     void delete(StoredPiece piece) {
-        require(deleter.comesFrom(site.owner(piece.history())), piece,
+        require(deleter.descendsFrom(site.owner(piece.history())), piece,
                 "its history is of a cluster from which the member's does not come");
         List<StoredPiece> before = intactPieces(piece.history());
         site.remove(piece.name());
-        BitSet lost = restorable(before);
+        BitSet lost = restorableIndexes(before);
         int end = lost.length() - 1;
-        lost.andNot(restorable(intactPieces(piece.history())));
+        lost.andNot(restorableIndexes(intactPieces(piece.history())));
         // The state at the cutoff is that of the newest piece before it, or a later one.
         long neededFrom = before.stream().filter(one -> one.timeMs() <= cutoffMs)
-                .mapToLong(StoredPiece::last).max().orElse(0);
+                .mapToLong(StoredPiece::lastIndex).max().orElse(0);
         boolean expired = neededFrom >= end && site.intactSnapshots().stream().anyMatch(other ->
                 !other.history().equals(piece.history()) && site.owner(other.history()) == deleter);
         boolean unneeded = lost.isEmpty() || lost.length() <= Math.min(neededFrom, end);
@@ -40,18 +40,18 @@ record DeletionChecker(Site site, Generation deleter, long cutoffMs) {
         return site.pieces().stream()
                 .filter(piece -> piece.history().equals(history) && site.isIntact(piece))
                 .filter(piece -> !site.isWithdrawn(piece))
-                .sorted(Comparator.comparingLong(StoredPiece::first)).toList();
+                .sorted(Comparator.comparingLong(StoredPiece::firstIndex)).toList();
     }
 
     /// The log indexes that can be restored from a snapshot and the entries after it.
-    private static BitSet restorable(List<StoredPiece> pieces) {
+    private static BitSet restorableIndexes(List<StoredPiece> pieces) {
         BitSet indexes = new BitSet();
         pieces.stream().filter(StoredPiece::isSnapshot)
-                .forEach(snapshot -> indexes.set((int) snapshot.last()));
+                .forEach(snapshot -> indexes.set((int) snapshot.lastIndex()));
         for (StoredPiece log : pieces) {
-            int from = indexes.nextSetBit((int) log.first() - 1);
-            if (!log.isSnapshot() && 0 <= from && from <= log.last()) {
-                indexes.set(from, (int) log.last() + 1);
+            int from = indexes.nextSetBit((int) log.firstIndex() - 1);
+            if (!log.isSnapshot() && 0 <= from && from <= log.lastIndex()) {
+                indexes.set(from, (int) log.lastIndex() + 1);
             }
         }
         return indexes;

@@ -14,13 +14,13 @@ import kv.simulation.world.World;
 /// switches to a random [Condition]. Confined to the simulation's thread.
 public final class FailingTarget {
 
-    private static final long FAST_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(6);
+    private static final long MAX_FAST_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long MAX_SLOW_DELAY_NS = TimeUnit.SECONDS.toNanos(6);
 
     private final World world;
     private final SplittableRandom random;
     private Condition condition = Condition.WORKS;
-    private boolean faults = true;
+    private boolean faultsAllowed = true;
     private long slowUntilNs;
 
     private enum Condition {
@@ -38,34 +38,35 @@ public final class FailingTarget {
     FailingTarget(World world) {
         this.world = world;
         this.random = world.random().split();
-        world.timeline().after(random.nextLong(SLOW_NS), this::change);
+        world.timeline().after(random.nextLong(MAX_SLOW_DELAY_NS), this::changeCondition);
     }
 
-    private void change() {
-        if (faults) {
+    private void changeCondition() {
+        if (faultsAllowed) {
             condition = random.nextBoolean() ? Condition.WORKS
                     : Condition.values()[random.nextInt(Condition.values().length)];
             world.trace().add("the backup's target is " + condition);
         }
-        world.timeline().after(random.nextLong(SLOW_NS), this::change);
+        world.timeline().after(random.nextLong(MAX_SLOW_DELAY_NS), this::changeCondition);
     }
 
     /// Turns random faults on or off. Either way, the target first returns to normal.
     public void allowFaults(boolean allowed) {
-        faults = allowed;
+        faultsAllowed = allowed;
         condition = Condition.WORKS;
     }
 
     /// Makes every write fail, until [#allowFaults] is called.
     public void refuseWrites() {
-        faults = false;
+        faultsAllowed = false;
         condition = Condition.FULL;
     }
 
     /// Draws the duration of the next backup job.
     public long delayNs() {
-        long delayNs = random.nextLong(condition == Condition.SLOW ? SLOW_NS : FAST_NS);
-        if (delayNs >= FAST_NS) {
+        long delayNs = random.nextLong(condition == Condition.SLOW
+                ? MAX_SLOW_DELAY_NS : MAX_FAST_DELAY_NS);
+        if (delayNs >= MAX_FAST_DELAY_NS) {
             slowUntilNs = Math.max(slowUntilNs, world.timeline().nowNs() + delayNs);
         }
         return delayNs;
@@ -77,17 +78,17 @@ public final class FailingTarget {
     }
 
     /// Wraps a target so that its calls suffer the injected failures.
-    BackupTarget before(BackupTarget target) {
+    BackupTarget wrap(BackupTarget target) {
         return new Connection(target);
     }
 
-    private void call() throws IOException {
-        if (condition == Condition.ABSENT || fails()) {
+    private void throwIfUnreachable() throws IOException {
+        if (condition == Condition.ABSENT || failsByChance()) {
             throw new IOException("the target does not respond");
         }
     }
 
-    private boolean fails() {
+    private boolean failsByChance() {
         return condition == Condition.UNRELIABLE && random.nextInt(4) == 0;
     }
 
@@ -101,13 +102,14 @@ public final class FailingTarget {
 
         @Override
         public void write(String name, Content content) throws IOException {
-            call();
+            throwIfUnreachable();
             byte[] bytes = MapTarget.bytes(content);
             if (condition == Condition.FULL) {
                 throw new IOException("the target is full");
             }
-            if (fails()) {
-                world.timeline().after(random.nextLong(SLOW_NS), () -> store(name, bytes));
+            if (failsByChance()) {
+                world.timeline()
+                        .after(random.nextLong(MAX_SLOW_DELAY_NS), () -> store(name, bytes));
                 throw new IOException("the write has timed out");
             }
             store(name, bytes);
@@ -123,19 +125,19 @@ public final class FailingTarget {
 
         @Override
         public InputStream read(String name) throws IOException {
-            call();
+            throwIfUnreachable();
             return target.read(name);
         }
 
         @Override
         public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
-            call();
+            throwIfUnreachable();
             return target.list(prefix, after, limit);
         }
 
         @Override
         public void delete(String name) throws IOException {
-            call();
+            throwIfUnreachable();
             target.delete(name);
         }
     }

@@ -10,16 +10,17 @@ import java.util.function.Predicate;
 import kv.api.report.BackupReport;
 import kv.member.backup.BackupMetrics;
 import kv.member.config.BackupConfig;
-import kv.simulation.backup.Operator.Outcome;
-import kv.simulation.backup.Operator.State;
+import kv.simulation.backup.RestoreOperator.RestoreResult;
+import kv.simulation.backup.RestoreOperator.RestoredState;
 import kv.simulation.world.World;
 
 /// Checks after every simulation step that a backup which a member reports as healthy can be
 /// restored, and equals the model.
 ///
 /// A member *reports health* if it shows a restorable revision, and neither an error nor different
-/// data. The [Operator] must then get that revision or a later one of this cluster. The default
-/// restore may stop or warn instead, if it names `--history` and a restore with that flag succeeds.
+/// data. The [RestoreOperator] must then get that revision or a later one of this cluster. The
+/// default restore may stop or warn instead, if it names `--history` and a restore with that flag
+/// succeeds.
 ///
 /// A leader finds damage only when it checks the backup, so a failed restore may be repeated
 /// without recent damage and with all encryption keys. That excuse ends:
@@ -34,45 +35,46 @@ public final class HealthChecker {
     private static final long NS_PER_MS = 1_000_000;
 
     private final World world;
-    private final Site site;
-    private final Damage damage;
-    private final Operator operator;
-    private final KeyFiles keys;
-    private final Map<BackupMetrics, Reporter> reporters = new IdentityHashMap<>();
+    private final BackupSite site;
+    private final DamageInjector damage;
+    private final RestoreOperator operator;
+    private final BackupKeyFiles keys;
+    private final Map<BackupMetrics, LeaderState> reporters = new IdentityHashMap<>();
     /// The most recently elected leader. It may write with a key that a deposed leader does not
     /// have.
-    private Reporter lastElected;
+    private LeaderState lastElected;
     private long delayedUntilNs;
-    private int byDefault;
-    private int byHistory;
-    private int excused;
+    private int byDefaultCount;
+    private int byHistoryCount;
+    private int excusedCount;
 
     /// Counts of the health reports that a restore has confirmed, by the kind of restore.
     ///
     /// @param byDefault reports confirmed by a restore without flags
     /// @param byHistory reports confirmed only with `--history`
     /// @param excused reports confirmed only without recent damage, or with other keys
-    public record Counts(int byDefault, int byHistory, int excused) {
+    public record ConfirmationCounts(int byDefault, int byHistory, int excused) {
     }
 
     /// What the checker knows about a member since its election as leader.
-    private static final class Reporter {
+    private static final class LeaderState {
         long electedNs;
         boolean ageUnknown;
         long healthySinceNs;
         /// The leader must have found all damage from before this time; 0 until it has reported
         /// health for a whole snapshot interval.
-        long readNs;
+        long verifiedUntilNs;
         /// The site's change count at the last restore. The revision that this restore confirmed
         /// holds while the count stays the same.
-        long changes = -1;
-        long revision;
+        long confirmedChangeCount = -1;
+        long confirmedRevision;
         /// The excuses that the last restore needed in order to succeed; null for none.
         List<Object> excuses;
     }
 
     /// @param keys the encryption key files that any member may have
-    public HealthChecker(Site site, Damage damage, Operator operator, KeyFiles keys) {
+    public HealthChecker(BackupSite site, DamageInjector damage, RestoreOperator operator,
+            BackupKeyFiles keys) {
         this.world = site.world();
         this.site = site;
         this.damage = damage;
@@ -82,19 +84,19 @@ public final class HealthChecker {
 
     /// Called when a member pauses or its date jumps, either of which may delay the leader's
     /// verification of the backup.
-    public void delayed(long ns) {
+    public void onDelay(long ns) {
         delayedUntilNs = Math.max(delayedUntilNs, world.timeline().nowNs() + ns);
     }
 
     /// The counts of the health reports confirmed so far.
-    public Counts counts() {
-        return new Counts(byDefault, byHistory, excused);
+    public ConfirmationCounts counts() {
+        return new ConfirmationCounts(byDefaultCount, byHistoryCount, excusedCount);
     }
 
     /// Whether a member reports health, and must by now have found all damage from before
     /// `sinceNs`.
-    public boolean isSure(BackupMetrics member, long sinceNs) {
-        return reportsHealth(member) && reporters.get(member).readNs >= sinceNs;
+    public boolean isVerifiedSince(BackupMetrics member, long sinceNs) {
+        return reportsHealth(member) && reporters.get(member).verifiedUntilNs >= sinceNs;
     }
 
     private static boolean reportsHealth(BackupMetrics member) {
@@ -106,9 +108,9 @@ public final class HealthChecker {
     }
 
     /// Checks a member's health report. Called after each simulation step, for each running member.
-    public void look(Generation generation, BackupMetrics member, BackupConfig config) {
+    public void check(ClusterGeneration generation, BackupMetrics member, BackupConfig config) {
         long nowNs = world.timeline().nowNs();
-        Reporter reporter = reporter(member);
+        LeaderState reporter = reporter(member);
         if (!reportsHealth(member)) {
             reporter.healthySinceNs = nowNs;
             return;
@@ -116,9 +118,10 @@ public final class HealthChecker {
         long intervalAgoNs = nowNs - config.snapshotIntervalMs() * NS_PER_MS;
         if (intervalAgoNs > Math.max(reporter.healthySinceNs,
                 Math.max(delayedUntilNs, site.failures().slowUntilNs()))) {
-            reporter.readNs = intervalAgoNs;
+            reporter.verifiedUntilNs = intervalAgoNs;
         }
-        if (reporter.changes != site.changes() || reporter.revision < member.revision()
+        if (reporter.confirmedChangeCount != site.changeCount()
+                || reporter.confirmedRevision < member.revision()
                 || reporter.excuses != null && !reporter.excuses.equals(excuses(reporter))) {
             confirm(reporter, new Claim(generation, member.revision()), config.keyFile());
         }
@@ -126,11 +129,11 @@ public final class HealthChecker {
 
     /// The checker's state for a member, reset at each election. An election shows in the backup's
     /// age, which is infinite until the new leader has reached the target.
-    private Reporter reporter(BackupMetrics member) {
+    private LeaderState reporter(BackupMetrics member) {
         boolean ageUnknown = Double.isInfinite(member.ageSeconds());
-        Reporter reporter = reporters.get(member);
+        LeaderState reporter = reporters.get(member);
         if (reporter == null || ageUnknown && !reporter.ageUnknown) {
-            reporter = new Reporter();
+            reporter = new LeaderState();
             reporter.electedNs = world.timeline().nowNs();
             reporters.put(member, reporter);
         }
@@ -141,31 +144,32 @@ public final class HealthChecker {
         return reporter;
     }
 
-    private List<Object> excuses(Reporter reporter) {
-        return List.of(reporter.readNs == 0, damage.countBefore(reporter.readNs));
+    private List<Object> excuses(LeaderState reporter) {
+        return List.of(reporter.verifiedUntilNs == 0, damage.countBefore(reporter.verifiedUntilNs));
     }
 
-    private void confirm(Reporter reporter, Claim claim, Optional<Path> keyFile) {
-        reporter.changes = site.changes();
-        reporter.revision = claim.revision();
+    private void confirm(LeaderState reporter, Claim claim, Optional<Path> keyFile) {
+        reporter.confirmedChangeCount = site.changeCount();
+        reporter.confirmedRevision = claim.revision();
         reporter.excuses = null;
         Optional<String> failure = restore(site.stored().objects(), keyFile, claim);
         if (failure.isPresent()) {
             reporter.excuses = excuses(reporter);
-            excused++;
-            boolean allKeys = reporter.readNs == 0 || reporter != lastElected;
-            restore(damage.undoneSince(reporter.electedNs, reporter.readNs),
-                    allKeys && keyFile.isPresent() ? keys.all() : keyFile, claim)
+            excusedCount++;
+            boolean allKeys = reporter.verifiedUntilNs == 0 || reporter != lastElected;
+            restore(damage.withoutRecentDamage(reporter.electedNs, reporter.verifiedUntilNs),
+                    allKeys && keyFile.isPresent() ? keys.fileWithAllKeys() : keyFile, claim)
                     .ifPresent(again -> world.invariants().violated("health: revision "
                             + claim.revision() + " is reported as restorable, but " + failure.get()
                             + "\nWithout recent damage, " + again, null));
         }
     }
 
-    private record Claim(Generation generation, long revision) implements Predicate<State> {
+    private record Claim(ClusterGeneration generation, long revision)
+            implements Predicate<RestoredState> {
 
         @Override
-        public boolean test(State state) {
+        public boolean test(RestoredState state) {
             return state.generation() == generation && state.revision() >= revision;
         }
     }
@@ -173,16 +177,16 @@ public final class HealthChecker {
     /// @return why no restore confirms the claim; empty if one does
     private Optional<String> restore(
             NavigableMap<String, byte[]> objects, Optional<Path> keyFile, Claim claim) {
-        Outcome outcome = operator.restore(objects, keyFile);
+        RestoreResult outcome = operator.restore(objects, keyFile);
         if (outcome.state().filter(claim).isPresent()) {
-            byDefault++;
+            byDefaultCount++;
             return Optional.empty();
         }
-        if (outcome.remarks().contains("--history")) {
+        if (outcome.errorOutput().contains("--history")) {
             for (String history : operator.histories(objects, claim.generation())) {
                 if (operator.restore(objects, keyFile, "--history", history).state().filter(claim)
                         .isPresent()) {
-                    byHistory++;
+                    byHistoryCount++;
                     return Optional.empty();
                 }
             }

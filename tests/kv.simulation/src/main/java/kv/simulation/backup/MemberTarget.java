@@ -13,45 +13,45 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.member.loop.Clock;
 
-/// The backup target of one running member, which passes its requests to the [Site]. It checks that
-/// the member stores nothing unencrypted beside an encrypted backup, and has each deletion checked.
-/// Confined to the simulation's thread.
+/// The backup target of one running member, which passes its requests to the [BackupSite]. It
+/// checks that the member stores nothing unencrypted beside an encrypted backup, and has each
+/// deletion checked. Confined to the simulation's thread.
 final class MemberTarget implements BackupTarget {
 
-    private static final byte[] ENCRYPTED = "KVDENC01".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ENCRYPTION_MAGIC = "KVDENC01".getBytes(StandardCharsets.US_ASCII);
 
-    private final Generation generation;
-    private final Site site;
+    private final ClusterGeneration generation;
+    private final BackupSite site;
     private final long retentionMs;
     private final Clock clock;
     /// The pieces that the member has read since it last wrote a log piece, each with the time of
     /// the first read.
     private final Map<StoredPiece, Long> readAtMs = new HashMap<>();
-    private final List<Promise> promises = new ArrayList<>();
+    private final List<InheritedRetention> inheritedRetentions = new ArrayList<>();
     /// The latest time that the member's clock has shown. The member may act on that time even if
     /// the clock was set back since.
-    private long latestMs;
+    private long latestClockMs;
     /// Whether the member's last listing of `histories/` contained an intact object.
-    private boolean sawIntact;
+    private boolean hasListedIntactObject;
 
     /// The retention of an earlier writer whose history this member has continued.
-    private record Promise(String history, long retentionMs, long sinceMs) {
+    private record InheritedRetention(String history, long retentionMs, long sinceMs) {
     }
 
-    MemberTarget(Generation generation, long retentionMs, Clock clock) {
+    MemberTarget(ClusterGeneration generation, long retentionMs, Clock clock) {
         this.generation = generation;
         this.site = generation.site();
         this.retentionMs = retentionMs;
         this.clock = clock;
     }
 
-    Generation generation() {
+    ClusterGeneration generation() {
         return generation;
     }
 
     private long nowMs() {
-        latestMs = Math.max(latestMs, clock.unixMs());
-        return latestMs;
+        latestClockMs = Math.max(latestClockMs, clock.unixMs());
+        return latestClockMs;
     }
 
     @Override
@@ -59,31 +59,33 @@ final class MemberTarget implements BackupTarget {
         byte[] bytes = MapTarget.bytes(content);
         // A member whose listing is empty cannot know that a key is needed, and others may continue
         // its history. So only the first unencrypted object is checked.
-        if (!isEncrypted(bytes) && site.noteClear()) {
-            site.world().invariants().require(!sawIntact, "encryption", () -> name + " is stored"
+        if (!isEncrypted(bytes) && site.recordUnencryptedObject()) {
+            site.world().invariants()
+                    .require(!hasListedIntactObject, "encryption", () -> name + " is stored"
                     + " in clear, although the member has listed an encrypted backup");
         }
-        noteEarlierWriter(StoredPiece.of(name));
+        inheritRetention(StoredPiece.of(name));
         site.store(name, bytes, this);
     }
 
-    private void noteEarlierWriter(StoredPiece written) {
+    private void inheritRetention(StoredPiece written) {
         if (written.isSnapshot() || written.isWithdrawal()) {
             return;
         }
         readAtMs.keySet().stream().filter(read -> read.history().equals(written.history())
-                        && !read.isSnapshot() && read.last() == written.first() - 1)
+                        && !read.isSnapshot() && read.lastIndex() == written.firstIndex() - 1)
                 .max(Comparator.comparingLong(StoredPiece::timeMs))
                 .filter(read -> site.writer(read.name()) != this).ifPresent(read -> {
-                    promises.removeIf(promise -> promise.history().equals(read.history()));
-                    promises.add(new Promise(read.history(),
+                    inheritedRetentions.removeIf(promise ->
+                            promise.history().equals(read.history()));
+                    inheritedRetentions.add(new InheritedRetention(read.history(),
                             site.writer(read.name()).retentionMs, readAtMs.get(read)));
                 });
         readAtMs.clear();
     }
 
     private static boolean isEncrypted(byte[] bytes) {
-        return Arrays.equals(Arrays.copyOf(bytes, ENCRYPTED.length), ENCRYPTED);
+        return Arrays.equals(Arrays.copyOf(bytes, ENCRYPTION_MAGIC.length), ENCRYPTION_MAGIC);
     }
 
     @Override
@@ -98,7 +100,8 @@ final class MemberTarget implements BackupTarget {
         nowMs();
         List<StoredObject> found = site.stored().list(prefix, after, limit);
         if (prefix.equals("histories/")) {
-            sawIntact = found.stream().anyMatch(one -> site.isIntact(StoredPiece.of(one.name())));
+            hasListedIntactObject =
+                    found.stream().anyMatch(one -> site.isIntact(StoredPiece.of(one.name())));
         }
         return found;
     }
@@ -113,9 +116,10 @@ final class MemberTarget implements BackupTarget {
         }
         long nowMs = nowMs();
         // The member's shorter retention applies only after the earlier writer's has passed.
-        long keptMs = promises.stream().filter(promise -> promise.history().equals(piece.history())
+        long keptMs = inheritedRetentions.stream()
+                .filter(promise -> promise.history().equals(piece.history())
                         && nowMs < promise.sinceMs() + promise.retentionMs())
-                .mapToLong(Promise::retentionMs).reduce(retentionMs, Math::max);
+                .mapToLong(InheritedRetention::retentionMs).reduce(retentionMs, Math::max);
         new DeletionChecker(site, generation, nowMs - keptMs).delete(piece);
     }
 }

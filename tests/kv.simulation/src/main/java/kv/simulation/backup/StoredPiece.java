@@ -2,9 +2,9 @@ package kv.simulation.backup;
 
 /// The fields in the name of a backup object, parsed according to `docs/backup-format.md`. The
 /// checkers do not use the members' parser.
-record StoredPiece(String name, String history, long first, long last, long timeMs) {
+record StoredPiece(String name, String history, long firstIndex, long lastIndex, long timeMs) {
 
-    static final String WITHDRAWN = ".withdrawn";
+    static final String WITHDRAWN_SUFFIX = ".withdrawn";
 
     static StoredPiece of(String name) {
         String[] folders = name.split("/");
@@ -16,7 +16,7 @@ record StoredPiece(String name, String history, long first, long last, long time
     /// Whether the object is not a piece, but a marker that withdraws a snapshot. The marker's name
     /// is the snapshot's name with a suffix.
     boolean isWithdrawal() {
-        return name.endsWith(WITHDRAWN);
+        return name.endsWith(WITHDRAWN_SUFFIX);
     }
 
     boolean isSnapshot() {

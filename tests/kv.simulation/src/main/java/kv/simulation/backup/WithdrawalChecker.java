@@ -7,43 +7,45 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kv.simulation.checker.SpreadChecker;
+import kv.simulation.checker.CorruptionSpreadChecker;
 
-/// Checks that no restore returns the wrong value that the [SpreadChecker] tracks. It restores the
-/// moment of each stored snapshot and the end of the backup, without knowing which members were
-/// contradicted or who wrote a snapshot. Confined to the simulation's thread.
+/// Checks that no restore returns the wrong value that the [CorruptionSpreadChecker] tracks. It
+/// restores the moment of each stored snapshot and the end of the backup, without knowing which
+/// members were contradicted or who wrote a snapshot. Confined to the simulation's thread.
 public final class WithdrawalChecker {
 
     private static final String RULE = "no restore returns contradicted data";
 
-    private final Site site;
-    private final Operator operator;
+    private final BackupSite site;
+    private final RestoreOperator operator;
 
     /// @param directory a real directory, for the files that the restores write
-    public WithdrawalChecker(Site site, Path directory) {
+    public WithdrawalChecker(BackupSite site, Path directory) {
         this.site = site;
-        operator = new Operator(site, directory);
+        operator = new RestoreOperator(site, directory);
     }
 
     /// Requires that each restore has the right value or refuses a withdrawn snapshot, and that the
     /// end of the backup can be restored.
     public void requireOnlyRightData(long revision) {
-        require(!endIsWrong(), () -> "the end has the wrong value");
+        require(!isEndWrong(), () -> "the end has the wrong value");
         // With clocks that differ by minutes, the restore may ask for the history.
-        List<Operator.State> ends = site.intactSnapshots().stream().map(StoredPiece::history)
-                .distinct().flatMap(id -> restore("--history", id).state().stream()).toList();
+        List<RestoreOperator.RestoredState> ends =
+                site.intactSnapshots().stream().map(StoredPiece::history)
+                        .distinct().flatMap(id -> restore("--history", id).state().stream())
+                        .toList();
         require(ends.stream().anyMatch(end -> end.revision() == revision)
                 && ends.stream().noneMatch(WithdrawalChecker::isWrong),
                 () -> "revision " + revision + " is the newest, and the ends are " + ends);
-        for (Operator.Outcome outcome : restoreSnapshots()) {
+        for (RestoreOperator.RestoreResult outcome : restoreSnapshots()) {
             require(outcome.state().map(state -> !isWrong(state))
-                    .orElseGet(() -> outcome.remarks().contains("--allow-withdrawn")),
+                    .orElseGet(() -> outcome.errorOutput().contains("--allow-withdrawn")),
                     () -> "a restore gives " + outcome);
         }
     }
 
     /// Whether a restore of the backup's end with these flags has the wrong value.
-    public boolean endIsWrong(String... flags) {
+    public boolean isEndWrong(String... flags) {
         return restore(flags).state().filter(WithdrawalChecker::isWrong).isPresent();
     }
 
@@ -53,19 +55,20 @@ public final class WithdrawalChecker {
                 .filter(WithdrawalChecker::isWrong).count();
     }
 
-    private List<Operator.Outcome> restoreSnapshots(String... flags) {
+    private List<RestoreOperator.RestoreResult> restoreSnapshots(String... flags) {
         return site.intactSnapshots().stream().map(snapshot -> restore(Stream.concat(
-                Stream.of("--history", snapshot.history(), "--to-index=" + snapshot.last()),
+                Stream.of("--history", snapshot.history(), "--to-index=" + snapshot.lastIndex()),
                 Stream.of(flags)).toArray(String[]::new))).toList();
     }
 
-    private Operator.Outcome restore(String... flags) {
+    private RestoreOperator.RestoreResult restore(String... flags) {
         return operator.restore(site.stored().objects(), Optional.empty(), flags);
     }
 
-    private static boolean isWrong(Operator.State state) {
+    private static boolean isWrong(RestoreOperator.RestoredState state) {
         try {
-            return SpreadChecker.isWrong(Restored.view(state.file(), state.index()));
+            return CorruptionSpreadChecker.hasWrongValue(
+                    BackupRestorer.view(state.file(), state.index()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,6 @@
 /// The target of the continuous backup with its faults, and the checks of what members store there.
 ///
-/// Read [Site][kv.simulation.backup.Site] first, and then
+/// Read [BackupSite][kv.simulation.backup.BackupSite] first, and then
 /// [HealthChecker][kv.simulation.backup.HealthChecker], which restores from it.
 ///
 /// `BackupSimulationTest` has two runs for each seed. One adds a continuous backup with a failing

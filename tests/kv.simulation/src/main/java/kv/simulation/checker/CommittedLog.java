@@ -175,7 +175,7 @@ public final class CommittedLog {
         }
     }
 
-    /// Leaves a key to the [SpreadChecker].
+    /// Leaves a key to the [CorruptionSpreadChecker].
     public void ignoreValueOf(ByteString key) {
         ignored = key;
     }

@@ -8,7 +8,7 @@ import java.util.Set;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.simulation.world.World;
-import kv.store.engine.Digest;
+import kv.store.engine.CompactionDigest;
 import kv.store.engine.EngineCommitter;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.MetaRows;
@@ -19,11 +19,12 @@ import kv.store.schema.RevisionKey;
 /// thread.
 public final class CompactionChecker {
 
-    private static final byte[] FINISHED = MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION);
+    private static final byte[] FINISHED_COMPACTION_KEY =
+            MetaRows.key(MetaRows.FINISHED_COMPACT_REVISION);
 
     private final World world;
-    private final Map<Long, Digest> digests = new HashMap<>();
-    private final Map<Long, Integer> rowsLeft = new HashMap<>();
+    private final Map<Long, CompactionDigest> digests = new HashMap<>();
+    private final Map<Long, Integer> rowCountByCompaction = new HashMap<>();
     private final Map<Integer, Long> finishedByMachine = new HashMap<>();
     private boolean digestsIgnored;
 
@@ -37,8 +38,9 @@ public final class CompactionChecker {
     }
 
     /// Checks a newly finished compaction, if there is one. Called after each turn of a member.
-    public void look(int machine, EngineCommitter store) {
-        long finished = MetaRows.revision(store.engine().get(Table.META, FINISHED), -1);
+    public void check(int machine, EngineCommitter store) {
+        long finished =
+                MetaRows.revision(store.engine().get(Table.META, FINISHED_COMPACTION_KEY), -1);
         if (!Long.valueOf(finished).equals(finishedByMachine.put(machine, finished))) {
             store.hashes().digests().forEach(digest -> compare(machine, digest));
             int left = countRows(machine, store.engine(), finished);
@@ -46,14 +48,15 @@ public final class CompactionChecker {
                     .get(Table.META, MetaRows.key(MetaRows.SCHEDULED_COMPACT_REVISION)), -1);
             // A snapshot or a restart may show the next compaction half done.
             world.invariants().require(scheduled != finished
-                            || rowsLeft.computeIfAbsent(finished, _ -> left) == left,
+                            || rowCountByCompaction.computeIfAbsent(finished, _ -> left) == left,
                     "same compaction, same rows", () -> "m" + machine + " has " + left
-                            + " rows up to " + finished + ", not " + rowsLeft.get(finished));
+                            + " rows up to " + finished + ", not "
+                            + rowCountByCompaction.get(finished));
         }
     }
 
-    private void compare(int machine, Digest own) {
-        Digest first = digests.computeIfAbsent(own.compactRevision(), _ -> own);
+    private void compare(int machine, CompactionDigest own) {
+        CompactionDigest first = digests.computeIfAbsent(own.compactRevision(), _ -> own);
         world.invariants().require(digestsIgnored || first.equals(own),
                 "same compaction, same digest",
                 () -> "m" + machine + " has " + own + ", but another had " + first);

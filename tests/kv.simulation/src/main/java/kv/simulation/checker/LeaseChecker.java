@@ -67,7 +67,7 @@ public final class LeaseChecker {
 
     /// Called when the revocation of a lease was committed. Fails if the lease should still live.
     public void ends(long id) {
-        time.revoked(id);
+        time.onRevocation(id);
         if (!givenUp.contains(id)) {
             expired++;
             ends(id, 0, promised(id));

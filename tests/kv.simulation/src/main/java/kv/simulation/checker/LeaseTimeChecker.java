@@ -19,99 +19,100 @@ import kv.simulation.world.World;
 /// Confined to the simulation's thread.
 public final class LeaseTimeChecker {
 
-    private static final int NORMAL_SPEED = 1_000;
+    private static final int NORMAL_SPEED_PER_MILLE = 1_000;
     /// The election timeout, by which a new leader extends each lease.
-    private static final long EXTENSION_S = 1;
-    private static final long PROMPT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long EXTENSION_SECONDS = 1;
+    private static final long MAX_EXPIRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final World world;
-    private final int spread;
-    private final Map<Long, Life> lives = new HashMap<>();
+    private final int clockDriftPerMille;
+    private final Map<Long, TrackedLease> leasesById = new HashMap<>();
 
-    /// @param spread how much faster or slower a member's clock may run, in per mille
-    LeaseTimeChecker(World world, int spread) {
+    /// @param clockDriftPerMille how much faster or slower a member's clock may run, in per mille
+    LeaseTimeChecker(World world, int clockDriftPerMille) {
         this.world = world;
-        this.spread = spread;
+        this.clockDriftPerMille = clockDriftPerMille;
     }
 
     /// Called when a client learns of a grant that it requested at `askedNs`.
-    public Life granted(long id, long askedNs, long seconds) {
-        Life life = new Life(id, seconds, askedNs);
-        lives.put(id, life);
+    public TrackedLease onGrant(long id, long askedNs, long seconds) {
+        TrackedLease life = new TrackedLease(id, seconds, askedNs);
+        leasesById.put(id, life);
         return life;
     }
 
     /// Called for each proposal of a member, before the proposal reaches the Raft core.
-    public void proposed(PendingProposal proposal) {
+    public void onProposal(PendingProposal proposal) {
         if (proposal.leaderTerm() == 0) {
             return;
         }
         try {
-            Life life = lives.get(InternalRaftRequest.parseFrom(proposal.payload().bytes())
-                    .getLeaseRevoke().getID());
+            TrackedLease life =
+                    leasesById.get(InternalRaftRequest.parseFrom(proposal.payload().bytes())
+                            .getLeaseRevoke().getID());
             if (life != null) {
-                life.expires(proposal.leaderTerm());
+                life.onExpiryProposed(proposal.leaderTerm());
             }
         } catch (InvalidProtocolBufferException e) {
             world.invariants().violated("a proposal is not a valid command", e);
         }
     }
 
-    void revoked(long id) {
-        Life life = lives.remove(id);
+    void onRevocation(long id) {
+        TrackedLease life = leasesById.remove(id);
         if (life != null) {
             life.revoked = true;
         }
     }
 
-    private long now() {
+    private long nowNs() {
         return world.timeline().nowNs();
     }
 
     /// What is known about a lease in one term.
-    private static final class Term {
+    private static final class TermState {
 
         private long earliestEndNs;
-        private long seenNs;
+        private long firstSeenNs;
         private long renewedNs;
         private boolean expired;
     }
 
     /// A lease from one grant until its revocation.
-    public final class Life {
+    public final class TrackedLease {
 
         private final long id;
-        private final long seconds;
-        private final Map<Long, Term> terms = new HashMap<>();
-        private long promisedNs;
+        private final long ttlSeconds;
+        private final Map<Long, TermState> terms = new HashMap<>();
+        private long promisedUntilNs;
         private boolean revoked;
 
-        private Life(long id, long seconds, long askedNs) {
+        private TrackedLease(long id, long ttlSeconds, long askedNs) {
             this.id = id;
-            this.seconds = seconds;
-            this.promisedNs = askedNs + shortestNs();
+            this.ttlSeconds = ttlSeconds;
+            this.promisedUntilNs = askedNs + shortestTtlNs();
         }
 
         /// Whether the lease's revocation is committed.
-        public boolean revoked() {
+        public boolean isRevoked() {
             return revoked;
         }
 
         /// Called when a renewal arrives at a leader that has applied an entry of its term.
         ///
         /// @return a callback to run if this leader renews the lease in this term
-        public Runnable arrives(long termNumber) {
-            Term term = term(termNumber);
+        public Runnable onRenewalArrival(long termNumber) {
+            TermState term = term(termNumber);
             boolean over = revoked || term.expired;
-            long untilNs = now() + shortestNs();
-            if (!over && now() < Math.max(promisedNs, term.earliestEndNs)) {
+            long untilNs = nowNs() + shortestTtlNs();
+            if (!over && nowNs() < Math.max(promisedUntilNs, term.earliestEndNs)) {
                 term.earliestEndNs = untilNs;
             }
             return () -> {
                 world.invariants().require(!over, "renewal after revocation",
                         () -> "lease " + id + " is renewed in term " + termNumber);
-                promisedNs = Math.max(promisedNs, untilNs);
-                term.renewedNs = now();
+                promisedUntilNs = Math.max(promisedUntilNs, untilNs);
+                term.renewedNs = nowNs();
             };
         }
 
@@ -119,36 +120,40 @@ public final class LeaseTimeChecker {
         /// under way, for a leader that has applied the grant and an entry of its term.
         ///
         /// @param heldUntilNs the end of the latest stall of the leader's lease thread
-        public void waits(long termNumber, long heldUntilNs) {
-            Term term = term(termNumber);
-            term.seenNs = term.seenNs == 0 ? now() : term.seenNs;
-            long lateNs = now() - (term.renewedNs != 0
-                    ? Math.max(term.renewedNs + longestNs(seconds), heldUntilNs)
-                    : Math.max(term.seenNs, heldUntilNs) + longestNs(seconds + EXTENSION_S));
-            world.invariants().require(term.expired || lateNs <= PROMPT_NS, "prompt expiry",
+        public void requirePromptExpiry(long termNumber, long heldUntilNs) {
+            TermState term = term(termNumber);
+            term.firstSeenNs = term.firstSeenNs == 0 ? nowNs() : term.firstSeenNs;
+            long lateNs = nowNs() - (term.renewedNs != 0
+                    ? Math.max(term.renewedNs + longestTtlNs(ttlSeconds), heldUntilNs)
+                    : Math.max(term.firstSeenNs, heldUntilNs)
+                    + longestTtlNs(ttlSeconds + EXTENSION_SECONDS));
+            world.invariants()
+                    .require(term.expired || lateNs <= MAX_EXPIRY_DELAY_NS, "prompt expiry",
                     () -> "lease " + id + " is " + TimeUnit.NANOSECONDS.toMillis(lateNs)
                             + " ms overdue in term " + termNumber);
         }
 
-        private void expires(long termNumber) {
-            Term term = term(termNumber);
-            long earlyNs = term.earliestEndNs - now();
+        private void onExpiryProposed(long termNumber) {
+            TermState term = term(termNumber);
+            long earlyNs = term.earliestEndNs - nowNs();
             world.invariants().require(earlyNs <= 0, "renewal in time",
                     () -> "lease " + id + " expires " + TimeUnit.NANOSECONDS.toMillis(earlyNs)
                             + " ms early in term " + termNumber);
             term.expired = true;
         }
 
-        private Term term(long termNumber) {
-            return terms.computeIfAbsent(termNumber, _ -> new Term());
+        private TermState term(long termNumber) {
+            return terms.computeIfAbsent(termNumber, _ -> new TermState());
         }
 
-        private long shortestNs() {
-            return TimeUnit.SECONDS.toNanos(seconds) / (NORMAL_SPEED + spread) * NORMAL_SPEED;
+        private long shortestTtlNs() {
+            return TimeUnit.SECONDS.toNanos(ttlSeconds)
+                    / (NORMAL_SPEED_PER_MILLE + clockDriftPerMille) * NORMAL_SPEED_PER_MILLE;
         }
 
-        private long longestNs(long ownSeconds) {
-            return TimeUnit.SECONDS.toNanos(ownSeconds) / (NORMAL_SPEED - spread) * NORMAL_SPEED;
+        private long longestTtlNs(long ownSeconds) {
+            return TimeUnit.SECONDS.toNanos(ownSeconds)
+                    / (NORMAL_SPEED_PER_MILLE - clockDriftPerMille) * NORMAL_SPEED_PER_MILLE;
         }
     }
 }

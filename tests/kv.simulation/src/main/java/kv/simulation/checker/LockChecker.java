@@ -18,7 +18,7 @@ public final class LockChecker {
     private final World world;
     private final Model model;
     private final Map<Long, Grant> grantsByLease = new LinkedHashMap<>();
-    private long grants;
+    private long grantCount;
 
     /// @param revision a revision at which the key existed
     private record Grant(ByteString key, long revision) {
@@ -31,14 +31,14 @@ public final class LockChecker {
     }
 
     /// Number of checked grants.
-    public long grants() {
-        return grants;
+    public long grantCount() {
+        return grantCount;
     }
 
     /// Called when the client with this lease learns that it holds the lock or has won the
     /// election.
     public void onGranted(long lease, ByteString key, long revision) {
-        grants++;
+        grantCount++;
         grantsByLease.put(lease, new Grant(key, revision));
         grantsByLease.keySet().removeIf(holder -> !model.hasLease(holder));
         world.invariants().require(grantsByLease.size() <= 1, "one holder",

@@ -20,7 +20,7 @@ public final class MemberObserver implements ConsensusInterceptor {
     private final int machine;
     private final RaftChecker raft;
     private final CommittedLog committedLog;
-    private final GivenUpChecker givenUp;
+    private final AbandonedRequestChecker givenUp;
     private final SameDataChecker sameData;
     private final TreeMap<Long, Long> log = new TreeMap<>();
     private long applied;
@@ -32,7 +32,7 @@ public final class MemberObserver implements ConsensusInterceptor {
     private static final int LOOKS_BETWEEN_INSPECTIONS = 64;
 
     public MemberObserver(int machine, RaftChecker raft, CommittedLog committedLog,
-            GivenUpChecker givenUp, SameDataChecker sameData) {
+            AbandonedRequestChecker givenUp, SameDataChecker sameData) {
         this.machine = machine;
         this.raft = raft;
         this.committedLog = committedLog;
@@ -137,7 +137,7 @@ public final class MemberObserver implements ConsensusInterceptor {
         if (now != applied) {
             long leap = now - applied;
             applied = now;
-            sameData.published(machine, member.state().store().view());
+            sameData.onPublish(machine, member.state().store().view());
             committedLog.published("m" + machine, member.state().store().view());
             if (leap > LOOKS_BETWEEN_INSPECTIONS || ++looks % LOOKS_BETWEEN_INSPECTIONS == 0) {
                 committedLog.inspect("m" + machine, member.state().store().view());

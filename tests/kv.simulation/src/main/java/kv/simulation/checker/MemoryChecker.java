@@ -20,19 +20,19 @@ public final class MemoryChecker {
 
     /// A member may exceed its data share by the share divided by this number. Members pack their
     /// keys differently, and count them only after a batch of entries.
-    private static final int SLACK_SHARE = 8;
+    private static final int SLACK_DIVISOR = 8;
     /// A replay may need more than the original run by the data share divided by this number. A key
     /// index loaded at a start can need 60 % more than one that has grown with the same few long
     /// keys. A round of keys that a replay adds too early exceeds this slack.
-    private static final int REPLAY_SLACK_SHARE = 6;
+    private static final int REPLAY_SLACK_DIVISOR = 6;
 
     private final World world;
     private final CommittedLog log;
     private final long shareBytes;
     private final Map<Integer, Replay> replays = new HashMap<>();
-    private final Map<Integer, Long> shortAtNs = new HashMap<>();
+    private final Map<Integer, Long> lastOverShareNs = new HashMap<>();
     private long newestIndex;
-    private long originalBytes;
+    private long originalPeakBytes;
 
     /// The entries that a member finds committed at its start.
     ///
@@ -48,36 +48,37 @@ public final class MemoryChecker {
     }
 
     /// Called when a member was opened from its disk.
-    public void opened(int machine, Member member) {
+    public void onOpen(int machine, Member member) {
         replays.put(machine,
-                new Replay(log.lastIndex(), member.state().store().footprint().neededBytes()));
+                new Replay(log.lastIndex(), member.state().store().footprint().worstCaseBytes()));
     }
 
     /// Checks a member after each turn of one of its threads.
-    public void look(int machine, Member member) {
+    public void check(int machine, Member member) {
         MvccStore store = member.state().store();
         long index = store.view().appliedIndex();
-        long neededBytes = store.footprint().neededBytes();
+        long neededBytes = store.footprint().worstCaseBytes();
         Replay replay = replays.get(machine);
         if (index > newestIndex) {
             newestIndex = index;
-            originalBytes = Math.max(originalBytes, neededBytes);
+            originalPeakBytes = Math.max(originalPeakBytes, neededBytes);
         }
         if (neededBytes > shareBytes) {
-            shortAtNs.put(machine, world.timeline().elapsedNs());
+            lastOverShareNs.put(machine, world.timeline().elapsedNs());
         }
-        long allowedBytes = index > replay.lastIndex() ? shareBytes + shareBytes / SLACK_SHARE
-                : Math.max(originalBytes, replay.loadedBytes()) + shareBytes / REPLAY_SLACK_SHARE;
+        long allowedBytes = index > replay.lastIndex() ? shareBytes + shareBytes / SLACK_DIVISOR
+                : Math.max(originalPeakBytes, replay.loadedBytes())
+                + shareBytes / REPLAY_SLACK_DIVISOR;
         world.invariants().require(neededBytes <= allowedBytes,
                 "memory of a replay", () -> "m" + machine + " needs " + neededBytes
                         + " bytes after entry " + index + "; the original run needed "
-                        + originalBytes + ", and the share is " + shareBytes);
+                        + originalPeakBytes + ", and the share is " + shareBytes);
         world.invariants().require(!member.state().alarms().raised(AlarmType.NOSPACE),
                 "memory of a replay", () -> "m" + machine + " has the alarm NOSPACE");
     }
 
     /// Whether the data of a member has needed more than its share since a time.
-    public boolean wasShort(int machine, long sinceNs) {
-        return shortAtNs.getOrDefault(machine, -1L) >= sinceNs;
+    public boolean hasExceededShare(int machine, long sinceNs) {
+        return lastOverShareNs.getOrDefault(machine, -1L) >= sinceNs;
     }
 }

@@ -15,12 +15,12 @@ public final class SameDataChecker {
     private static final byte[] RULES_ROW = "kvdApplyRules".getBytes(StandardCharsets.US_ASCII);
 
     private final World world;
-    private final Map<Long, Seen> firstByIndex = new HashMap<>();
+    private final Map<Long, ObservedState> firstByIndex = new HashMap<>();
 
     private record State(long revision, long authRevision, String rules) {
     }
 
-    private record Seen(int machine, State state) {
+    private record ObservedState(int machine, State state) {
     }
 
     public SameDataChecker(World world) {
@@ -28,12 +28,13 @@ public final class SameDataChecker {
     }
 
     /// Called when a member has published a read view.
-    void published(int machine, ReadView view) {
+    void onPublish(int machine, ReadView view) {
         var state = new State(view.revision(), view.users().revision(),
                 view.tables().get(Table.CLUSTER, RULES_ROW)
                         .map(row -> new String(row, StandardCharsets.US_ASCII)).orElse("none"));
-        Seen first =
-                firstByIndex.computeIfAbsent(view.appliedIndex(), _ -> new Seen(machine, state));
+        ObservedState first =
+                firstByIndex.computeIfAbsent(view.appliedIndex(),
+                        _ -> new ObservedState(machine, state));
         world.invariants().require(first.state().equals(state), "same log, same data",
                 () -> "after entry " + view.appliedIndex() + ", m" + machine + " has " + state
                         + ", but m" + first.machine() + " had " + first.state());

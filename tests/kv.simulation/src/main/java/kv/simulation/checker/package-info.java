@@ -18,7 +18,7 @@
 /// - `ClientChecker`: each response equals the model's at its revision, and is not older than any
 ///   response sent before the request (linearizability).
 /// - `WatchChecker`: every event exactly once and in order.
-/// - `GivenUpChecker`: no member proposes a put or a change of members after its client has
+/// - `AbandonedRequestChecker`: no member proposes a put or a change of members after its client has
 ///   cancelled it, or its deadline has passed.
 /// - `LockChecker`: a lock or an election has one holder, whose key stays until it is released.
 /// - `PromptWatcher`: no compaction cancels a watcher whose client reads at once, unless its member

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import kv.simulation.backup.Damage;
+import kv.simulation.backup.BackupKeyFiles;
+import kv.simulation.backup.DamageInjector;
 import kv.simulation.backup.HealthChecker;
-import kv.simulation.backup.KeyFiles;
 import kv.simulation.world.World;
 
 /// Injects the faults of a [DisasterSimulation]: damage at the target, elections, and members that
@@ -28,43 +28,44 @@ final class BackupFaults {
 
     private final World world;
     private final SplittableRandom random;
-    private final Damage damage;
+    private final DamageInjector damage;
     private final HealthChecker health;
-    private final KeyFiles keys;
-    private final List<Damage.Kind> damages;
+    private final BackupKeyFiles keys;
+    private final List<DamageInjector.Kind> damageKinds;
     private final long maxClockErrorMs;
     private final boolean retentionsDiffer;
     private final boolean keysDiffer;
-    private long offsetMs;
+    private long dateOffsetMs;
 
     private enum Kind {
         DAMAGE, MORE_DAMAGE, CRASH, DAMAGE_AND_CRASH, POWER_CUT, ISOLATION, PAUSE, HOURS_PASS
     }
 
-    BackupFaults(World world, Damage damage, HealthChecker health, KeyFiles keys) {
+    BackupFaults(World world, DamageInjector damage, HealthChecker health, BackupKeyFiles keys) {
         this.world = world;
         this.random = world.random().split();
         this.damage = damage;
         this.health = health;
         this.keys = keys;
-        damages = Arrays.stream(Damage.Kind.values()).filter(_ -> random.nextBoolean()).toList();
+        damageKinds = Arrays.stream(DamageInjector.Kind.values()).filter(_ -> random.nextBoolean())
+                .toList();
         maxClockErrorMs = MAX_CLOCK_ERRORS_MS[random.nextInt(MAX_CLOCK_ERRORS_MS.length)];
         retentionsDiffer = random.nextBoolean();
-        keysDiffer = !keys.steps().isEmpty() && random.nextInt(4) > 0;
-        offsetMs = FIRST_DAY_MS + HOUR_MS - random.nextLong(TimeUnit.MINUTES.toMillis(2));
+        keysDiffer = !keys.rotationSteps().isEmpty() && random.nextInt(4) > 0;
+        dateOffsetMs = FIRST_DAY_MS + HOUR_MS - random.nextLong(TimeUnit.MINUTES.toMillis(2));
     }
 
     /// The simulated date, without any member's clock error.
     long dateMs() {
-        return offsetMs + TimeUnit.NANOSECONDS.toMillis(world.timeline().nowNs());
+        return dateOffsetMs + TimeUnit.NANOSECONDS.toMillis(world.timeline().nowNs());
     }
 
     /// Advances the date on all machines, so that backup histories expire in a short run.
-    void pass(Cluster cluster, long ms) {
+    void advanceDate(Cluster cluster, long ms) {
         world.trace().add(ms + " ms pass");
-        offsetMs += ms;
+        dateOffsetMs += ms;
         cluster.machines().forEach(machine -> machine.setDate(ms));
-        health.delayed(0);
+        health.onDelay(0);
     }
 
     /// Starts a machine, unless it runs or is retired.
@@ -87,8 +88,9 @@ final class BackupFaults {
     }
 
     private Optional<Path> keyFile(boolean alike) {
-        int step = random.nextInt(keys.steps().size() + 1);
-        return !keysDiffer || alike ? keys.all() : keys.steps().stream().skip(step).findFirst();
+        int step = random.nextInt(keys.rotationSteps().size() + 1);
+        return !keysDiffer || alike
+                ? keys.fileWithAllKeys() : keys.rotationSteps().stream().skip(step).findFirst();
     }
 
     /// Injects one random fault. A fault of a single member hits the leader, if there is one.
@@ -106,13 +108,13 @@ final class BackupFaults {
             case POWER_CUT -> cluster.up().forEach(machine -> crash(cluster, machine));
             case ISOLATION -> leader.ifPresent(machine -> isolate(cluster, machine));
             case PAUSE -> leader.ifPresent(this::pause);
-            case HOURS_PASS -> pass(cluster, random.nextLong(3 * HOUR_MS));
+            case HOURS_PASS -> advanceDate(cluster, random.nextLong(3 * HOUR_MS));
         }
     }
 
     private void damage() {
-        if (!damages.isEmpty()) {
-            damage.inflict(damages.get(random.nextInt(damages.size())));
+        if (!damageKinds.isEmpty()) {
+            damage.inflict(damageKinds.get(random.nextInt(damageKinds.size())));
         }
     }
 
@@ -135,6 +137,6 @@ final class BackupFaults {
         long ns = random.nextLong(4 * SECOND_NS);
         world.trace().add("m" + machine.number() + " pauses for " + ns + " ns");
         machine.pause(ns);
-        health.delayed(ns);
+        health.onDelay(ns);
     }
 }

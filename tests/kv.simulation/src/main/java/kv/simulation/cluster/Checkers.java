@@ -1,9 +1,9 @@
 package kv.simulation.cluster;
 
+import kv.simulation.checker.AbandonedRequestChecker;
 import kv.simulation.checker.ClientChecker;
 import kv.simulation.checker.CommittedLog;
 import kv.simulation.checker.CompactionChecker;
-import kv.simulation.checker.GivenUpChecker;
 import kv.simulation.checker.LeaseChecker;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.checker.MemoryChecker;
@@ -13,7 +13,7 @@ import kv.simulation.world.World;
 
 /// The checkers of one run, without those for watchers, because each watch client has its own.
 record Checkers(CommittedLog committedLog, RaftChecker raft, ClientChecker clients,
-        LeaseChecker leases, GivenUpChecker givenUp, SameDataChecker sameData,
+        LeaseChecker leases, AbandonedRequestChecker givenUp, SameDataChecker sameData,
         MemoryChecker memory, CompactionChecker compactions) {
 
     /// @param fastest how much faster than simulated time a member's clock may run, in per mille
@@ -22,9 +22,9 @@ record Checkers(CommittedLog committedLog, RaftChecker raft, ClientChecker clien
         LeaseChecker leases = new LeaseChecker(world, fastest);
         CommittedLog committedLog = new CommittedLog(world, leases::ends);
         return new Checkers(committedLog, new RaftChecker(world, committedLog),
-                new ClientChecker(world, committedLog.model()), leases, new GivenUpChecker(world),
-                new SameDataChecker(world), new MemoryChecker(world, committedLog, dataBytes),
-                new CompactionChecker(world));
+                new ClientChecker(world, committedLog.model()), leases,
+                new AbandonedRequestChecker(world), new SameDataChecker(world),
+                new MemoryChecker(world, committedLog, dataBytes), new CompactionChecker(world));
     }
 
     MemberObserver observer(int machine) {

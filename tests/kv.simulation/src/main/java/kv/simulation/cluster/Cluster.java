@@ -18,13 +18,13 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.ServerConfig;
 import kv.raft.model.RaftConfig;
 import kv.server.flags.Flags;
-import kv.simulation.backup.Generation;
-import kv.simulation.backup.Site;
+import kv.simulation.backup.BackupSite;
+import kv.simulation.backup.ClusterGeneration;
 import kv.simulation.checker.CommittedLog;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.schema.MemberRow;
 
 /// The machines of a run and their configuration. Confined to the simulation's thread.
@@ -34,7 +34,7 @@ final class Cluster {
 
     /// In one of this many runs, the clocks of the members run at different speeds.
     private static final int UNEVEN = 3;
-    /// One in this many clusters that are not restored has a [Past].
+    /// One in this many clusters that are not restored has a [OldEtcdLog].
     private static final int WITH_PAST = 4;
     /// Keeps the whole log of a run, so that a late member could replay the past.
     private static final int ALL_ENTRIES = 1_000_000;
@@ -48,7 +48,7 @@ final class Cluster {
     private final PlantedBug plant;
     private final LogCorruption corruption;
     private final List<String> commonFlags;
-    private final Optional<Generation> generation;
+    private final Optional<ClusterGeneration> generation;
     private final int snapshotCount;
     private final int catchUpEntries;
     private final List<Machine> machines = new ArrayList<>();
@@ -65,18 +65,20 @@ final class Cluster {
     /// @param limits changes the limits that the seed selects
     Cluster(World world, Settings settings, UnaryOperator<InternalLimits> limits) {
         this(world, settings, settings.backup() ? BACKUP_FLAGS : List.of(),
-                log -> new Generation(0, new Site(world), log, Optional.empty()), limits);
+                log -> new ClusterGeneration(0, new BackupSite(world), log, Optional.empty()),
+                limits);
     }
 
     /// @param commonFlags what all members get besides the usual flags
     /// @param writer describes the cluster with this log, if it has a backup
     Cluster(World world, Settings settings, List<String> commonFlags,
-            Function<CommittedLog, Generation> writer) {
+            Function<CommittedLog, ClusterGeneration> writer) {
         this(world, settings, commonFlags, writer, UnaryOperator.identity());
     }
 
     private Cluster(World world, Settings settings, List<String> commonFlags,
-            Function<CommittedLog, Generation> writer, UnaryOperator<InternalLimits> limits) {
+            Function<CommittedLog, ClusterGeneration> writer,
+            UnaryOperator<InternalLimits> limits) {
         this.world = world;
         this.commonFlags = commonFlags;
         this.settings = settings;
@@ -87,7 +89,7 @@ final class Cluster {
         int count = settings.members() + settings.spares() + settings.replicas();
         network = new SimulatedNetwork(world, count, plant::snapshot);
         int spread = world.random().nextInt(UNEVEN) == 0 ? MachineClock.SPREAD : 0;
-        checkers = Checkers.of(world, spread, settings.memory().bytes(Share.DATA));
+        checkers = Checkers.of(world, spread, settings.memory().bytes(MemoryShare.DATA));
         corruption = new LogCorruption(this);
         generation = settings.backup()
                 ? Optional.of(writer.apply(checkers.committedLog())) : Optional.empty();
@@ -107,7 +109,7 @@ final class Cluster {
         }
     }
 
-    /// Gives some of the clusters a [Past]. Called before a machine starts.
+    /// Gives some of the clusters a [OldEtcdLog]. Called before a machine starts.
     void choosePast() {
         hasPast = !settings.restored() && snapshotCount % WITH_PAST == 0;
         if (hasPast) {
@@ -167,7 +169,7 @@ final class Cluster {
         return corruption;
     }
 
-    Optional<Generation> generation() {
+    Optional<ClusterGeneration> generation() {
         return generation;
     }
 

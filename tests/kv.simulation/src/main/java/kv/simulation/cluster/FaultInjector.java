@@ -123,8 +123,8 @@ final class FaultInjector {
             case PAUSE -> pause(victim);
             case SLOW_DISK -> victim.stallDisk(random.nextLong(MAX_STALL_NS));
             case SLOW_THREAD -> slowThread(victim);
-            case SLOW_APPLY -> SlowRounds.ofApply(cluster, leaderOr(victim), random);
-            case SLOW_SYNCS -> SlowRounds.ofLog(cluster, leaderOr(victim), random);
+            case SLOW_APPLY -> SlowLoopFaults.slowDownApply(cluster, leaderOr(victim), random);
+            case SLOW_SYNCS -> SlowLoopFaults.slowDownLog(cluster, leaderOr(victim), random);
             case BAD_NETWORK -> degradeNetwork();
             case MOVE_LEADER -> moveLeader(victim);
             case SET_DATE -> victim.setDate(random.nextLong(-MAX_CLOCK_JUMP_MS, MAX_CLOCK_JUMP_MS));

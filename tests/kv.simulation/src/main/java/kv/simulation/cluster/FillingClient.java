@@ -20,8 +20,8 @@ import kv.api.service.Services;
 final class FillingClient {
 
     private static final int KEY_BYTES = 2_000;
-    private static final int KEYS_OF_PORTION = 6;
-    private static final int PORTIONS = 14;
+    private static final int KEYS_PER_BATCH = 6;
+    private static final int BATCHES_PER_ROUND = 14;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -29,9 +29,9 @@ final class FillingClient {
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Caller caller;
-    private int filled;
-    private int deleted;
-    private long attempts;
+    private int writtenBatchCount;
+    private int deletedBatchCount;
+    private long attemptCount;
     private boolean stopped;
 
     FillingClient(Cluster cluster) {
@@ -47,10 +47,11 @@ final class FillingClient {
     }
 
     private void fill() {
-        int portion = filled++;
-        repeat(PAUSE_NS, (services, call, reply) -> kv(services).txn(call, puts(portion), reply),
+        int portion = writtenBatchCount++;
+        retryUntilSuccess(PAUSE_NS,
+                (services, call, reply) -> kv(services).txn(call, puts(portion), reply),
                 (TxnResponse _) -> {
-                    if (filled % PORTIONS == 0) {
+                    if (writtenBatchCount % BATCHES_PER_ROUND == 0) {
                         delete(REST_NS);
                     } else {
                         fill();
@@ -61,17 +62,17 @@ final class FillingClient {
     private TxnRequest puts(int portion) {
         SplittableRandom content = new SplittableRandom(portion);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        for (int i = 0; i < KEYS_OF_PORTION; i++) {
+        for (int i = 0; i < KEYS_PER_BATCH; i++) {
             byte[] rest = new byte[KEY_BYTES];
             content.nextBytes(rest);
             txn.addSuccessBuilder().getRequestPutBuilder()
-                    .setKey(start(portion).concat(ByteString.copyFrom(rest)))
+                    .setKey(keyPrefix(portion).concat(ByteString.copyFrom(rest)))
                     .setValue(ByteString.copyFromUtf8("fill." + random.nextLong()));
         }
         return txn.build();
     }
 
-    private static ByteString start(int portion) {
+    private static ByteString keyPrefix(int portion) {
         return ByteString.copyFromUtf8("fill" + (1_000_000 + portion));
     }
 
@@ -79,10 +80,11 @@ final class FillingClient {
     /// again.
     private void delete(long pauseNs) {
         DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
-                .setKey(start(0)).setRangeEnd(start(++deleted)).build();
-        repeat(pauseNs, (services, call, reply) -> kv(services).deleteRange(call, request, reply),
+                .setKey(keyPrefix(0)).setRangeEnd(keyPrefix(++deletedBatchCount)).build();
+        retryUntilSuccess(pauseNs,
+                (services, call, reply) -> kv(services).deleteRange(call, request, reply),
                 (DeleteRangeResponse _) -> {
-                    if (deleted == filled) {
+                    if (deletedBatchCount == writtenBatchCount) {
                         crashOneMachine();
                         compact();
                     } else {
@@ -101,7 +103,7 @@ final class FillingClient {
     }
 
     private void compact() {
-        repeat(1, (services, call, reply) -> kv(services).compact(call,
+        retryUntilSuccess(1, (services, call, reply) -> kv(services).compact(call,
                 CompactionRequest.newBuilder().setPhysical(true).setRevision(
                         cluster.checkers().committedLog().model().revision()).build(), reply),
                 (CompactionResponse _) -> fill());
@@ -111,10 +113,11 @@ final class FillingClient {
         return services.find(KvService.class).orElseThrow();
     }
 
-    private <M extends MessageLite> void repeat(
+    private <M extends MessageLite> void retryUntilSuccess(
             long pauseNs, Caller.Asking<M> request, Consumer<M> next) {
-        long mine = ++attempts;
-        Runnable again = () -> unlessOutdated(mine, () -> repeat(PAUSE_NS, request, next));
+        long mine = ++attemptCount;
+        Runnable again =
+                () -> unlessOutdated(mine, () -> retryUntilSuccess(PAUSE_NS, request, next));
         var outcome = new Caller.Outcome<M>(
                 answer -> unlessOutdated(mine, () -> next.accept(answer)), _ -> again.run());
         cluster.world().timeline().after(random.nextLong(pauseNs), () -> {
@@ -127,7 +130,7 @@ final class FillingClient {
     }
 
     private void unlessOutdated(long attempt, Runnable action) {
-        if (attempt == attempts && !stopped) {
+        if (attempt == attemptCount && !stopped) {
             action.run();
         }
     }

@@ -24,7 +24,7 @@ final class ImpatientClient {
     /// turn, and about the time until a new leader is elected.
     private static final long[] PATIENCE_NS = {100_000, TimeUnit.SECONDS.toNanos(1)};
     private static final int LARGE_BYTES = 5_000;
-    private static final long NO_MEMBER = 1;
+    private static final long UNKNOWN_MEMBER_ID = 1;
 
     private final Cluster cluster;
     private final SplittableRandom random;
@@ -40,7 +40,7 @@ final class ImpatientClient {
         this.cluster = cluster;
         this.random = cluster.world().random().split();
         this.caller = new Caller(cluster);
-        next();
+        sendNext();
     }
 
     /// Makes the client send no more requests.
@@ -48,20 +48,20 @@ final class ImpatientClient {
         stopped = true;
     }
 
-    private void next() {
+    private void sendNext() {
         Machine machine = cluster.anyUp(random);
         if (stopped) {
             return;
         }
         if (machine != null && random.nextInt(8) == 0) {
-            ask(machine, ImpatientClient::updateMember);
+            sendAndAbandon(machine, ImpatientClient::updateMember);
         } else if (machine != null) {
-            ask(machine, this::put);
+            sendAndAbandon(machine, this::put);
         }
-        cluster.world().timeline().after(random.nextLong(PAUSE_NS), this::next);
+        cluster.world().timeline().after(random.nextLong(PAUSE_NS), this::sendNext);
     }
 
-    private <M extends MessageLite> void ask(Machine machine, MarkedRequest<M> request) {
+    private <M extends MessageLite> void sendAndAbandon(Machine machine, MarkedRequest<M> request) {
         caller.call(machine, (services, patient, reply) -> {
             long patienceNs = random.nextLong(PATIENCE_NS[random.nextInt(PATIENCE_NS.length)]);
             boolean cancels = random.nextBoolean();
@@ -70,7 +70,7 @@ final class ImpatientClient {
             if (cancels) {
                 cluster.world().timeline().after(patienceNs, call::cancel);
             }
-            request.send(services, call, cluster.checkers().givenUp().mark(
+            request.send(services, call, cluster.checkers().givenUp().newMark(
                     () -> call.cancelled() || machine.nowNs() >= call.deadlineNs()), reply);
         }, new Caller.Outcome<M>(_ -> { }, _ -> { }));
     }
@@ -85,7 +85,7 @@ final class ImpatientClient {
     private static void updateMember(
             Services services, CallContext call, String mark, Reply<MemberUpdateResponse> reply) {
         services.find(ClusterService.class).orElseThrow().memberUpdate(call, MemberUpdateRequest
-                .newBuilder().setID(NO_MEMBER).addPeerURLs("http://" + mark + ":2380").build(),
-                reply);
+                .newBuilder().setID(UNKNOWN_MEMBER_ID).addPeerURLs("http://" + mark + ":2380")
+                .build(), reply);
     }
 }

@@ -20,7 +20,7 @@ final class LeaseKeeper {
     private static final int MAX_STEPS = 16;
     /// The TTLs to choose from. The last is long enough for a lease checkpoint, which the next
     /// renewal has to reset.
-    private static final int[] TTLS_S = {2, 2, 2, 3, 12};
+    private static final int[] TTLS_SECONDS = {2, 2, 2, 3, 12};
     private static final int STEPS_TO_CHECKPOINT = 20;
     private static final int STEPS_AFTER_REVOCATION = 3;
 
@@ -31,7 +31,7 @@ final class LeaseKeeper {
     private long nextId;
     private boolean stopped;
     /// The current lease; null while the client has none.
-    private Held held;
+    private HeldLease heldLease;
 
     /// @param firstId the start of a range of lease ids that no other client uses
     LeaseKeeper(Cluster cluster, long firstId) {
@@ -40,7 +40,7 @@ final class LeaseKeeper {
         this.caller = new Caller(cluster);
         this.checker = cluster.checkers().leases();
         this.nextId = firstId;
-        next();
+        step();
     }
 
     /// Makes the client send no more requests.
@@ -48,16 +48,16 @@ final class LeaseKeeper {
         stopped = true;
     }
 
-    private void next() {
+    private void step() {
         if (stopped) {
             return;
         }
-        if (held == null) {
+        if (heldLease == null) {
             grant(nextId++);
         } else {
-            held.step();
+            heldLease.step();
         }
-        cluster.world().timeline().after(STEP_NS, this::next);
+        cluster.world().timeline().after(STEP_NS, this::step);
     }
 
     private void grant(long id) {
@@ -67,18 +67,19 @@ final class LeaseKeeper {
         }
         long askedNs = cluster.world().timeline().nowNs();
         var request = LeaseGrantRequest.newBuilder()
-                .setID(id).setTTL(TTLS_S[random.nextInt(TTLS_S.length)]).build();
-        var life = checker.time().granted(id, askedNs, request.getTTL());
+                .setID(id).setTTL(TTLS_SECONDS[random.nextInt(TTLS_SECONDS.length)]).build();
+        var life = checker.time().onGrant(id, askedNs, request.getTTL());
         caller.call(machine, (services, call, reply) ->
                 LeaseClient.leases(services).leaseGrant(call, request, reply),
                 Caller.Outcome.of((LeaseGrantResponse answer) -> {
                     checker.promises(id, askedNs, answer.getTTL());
-                    held = held == null ? new Held(id, life, answer.getTTL()) : held;
+                    heldLease = heldLease == null
+                            ? new HeldLease(id, life, answer.getTTL()) : heldLease;
                 }, () -> { }));
     }
 
     /// The current term if the machine leads and has applied an entry of that term; otherwise 0.
-    private static long term(Machine machine) {
+    private static long leaderTerm(Machine machine) {
         if (!machine.up()) {
             return 0;
         }
@@ -88,65 +89,67 @@ final class LeaseKeeper {
                 ? view.term() : 0;
     }
 
-    private final class Held {
+    private final class HeldLease {
 
         private final long id;
-        private final LeaseTimeChecker.Life life;
+        private final LeaseTimeChecker.TrackedLease tracked;
         /// An upper bound for the log index of the lease's grant.
-        private final long index = cluster.checkers().committedLog().lastIndex();
+        private final long maxGrantIndex = cluster.checkers().committedLog().lastIndex();
         private final boolean revokes = random.nextBoolean();
-        private int pause;
-        private int renewals = random.nextInt(MAX_STEPS);
-        private int lateRenewals = STEPS_AFTER_REVOCATION;
+        private int pauseStepsLeft;
+        private int renewalsLeft = random.nextInt(MAX_STEPS);
+        private int lateRenewalsLeft = STEPS_AFTER_REVOCATION;
         /// The number of renewals and revocations that may still take effect.
-        private int open;
+        private int openRequestCount;
 
-        Held(long id, LeaseTimeChecker.Life life, long seconds) {
+        HeldLease(long id, LeaseTimeChecker.TrackedLease tracked, long seconds) {
             this.id = id;
-            this.life = life;
-            this.pause = TimeUnit.SECONDS.toNanos(seconds) > STEPS_TO_CHECKPOINT * STEP_NS
+            this.tracked = tracked;
+            this.pauseStepsLeft = TimeUnit.SECONDS.toNanos(seconds) > STEPS_TO_CHECKPOINT * STEP_NS
                     ? STEPS_TO_CHECKPOINT : 0;
         }
 
         void step() {
-            if (life.revoked()) {
-                linger();
-            } else if (pause > 0) {
-                pause--;
-            } else if (renewals-- > 0) {
+            if (tracked.isRevoked()) {
+                stepAfterRevocation();
+            } else if (pauseStepsLeft > 0) {
+                pauseStepsLeft--;
+            } else if (renewalsLeft-- > 0) {
                 renew();
-            } else if (revokes && renewals == -1) {
+            } else if (revokes && renewalsLeft == -1) {
                 revoke();
-            } else if (open == 0) {
-                cluster.up().forEach(this::watch);
-            } else if (renewals < -MAX_STEPS) {
-                held = null;
+            } else if (openRequestCount == 0) {
+                cluster.up().forEach(this::checkExpiry);
+            } else if (renewalsLeft < -MAX_STEPS) {
+                heldLease = null;
             }
         }
 
-        private void linger() {
-            if (lateRenewals-- > 0) {
+        private void stepAfterRevocation() {
+            if (lateRenewalsLeft-- > 0) {
                 renew();
                 return;
             }
-            held = null;
-            if (open == 0) {
+            heldLease = null;
+            if (openRequestCount == 0) {
                 checker.forgets(id);
                 grant(id);
             }
         }
 
-        private void watch(Machine machine) {
-            if (term(machine) != 0
-                    && machine.running().member().state().store().view().appliedIndex() >= index) {
-                life.waits(term(machine), machine.running().leases().stalledNs());
+        private void checkExpiry(Machine machine) {
+            if (leaderTerm(machine) != 0
+                    && machine.running().member().state().store().view().appliedIndex()
+                    >= maxGrantIndex) {
+                tracked.requirePromptExpiry(leaderTerm(machine),
+                        machine.running().leases().stalledNs());
             }
         }
 
         private void renew() {
             for (Machine machine : cluster.up()) {
-                if (term(machine) != 0) {
-                    renewAt(machine, term(machine));
+                if (leaderTerm(machine) != 0) {
+                    renewAt(machine, leaderTerm(machine));
                 }
             }
         }
@@ -154,11 +157,11 @@ final class LeaseKeeper {
         /// Sends a renewal to a leader. A member that has lost its leadership forwards the renewal,
         /// which may then arrive at any time and so counts as open.
         private void renewAt(Machine leader, long term) {
-            Runnable renewed = life.arrives(term);
-            open++;
+            Runnable renewed = tracked.onRenewalArrival(term);
+            openRequestCount++;
             LeaseClient.renew(cluster, leader, id, answer -> {
-                if (term(leader) == term) {
-                    open--;
+                if (leaderTerm(leader) == term) {
+                    openRequestCount--;
                     if (answer.getTTL() > 0) {
                         renewed.run();
                     }
@@ -172,12 +175,12 @@ final class LeaseKeeper {
                 return;
             }
             checker.givesUp(id);
-            open++;
+            openRequestCount++;
             var request = LeaseRevokeRequest.newBuilder().setID(id).build();
             caller.call(machine, (services, call, reply) ->
                     LeaseClient.leases(services).leaseRevoke(call, request, reply),
                     Caller.Outcome.of((LeaseRevokeResponse answer) -> {
-                        open--;
+                        openRequestCount--;
                         renew();
                     }, () -> { }));
         }

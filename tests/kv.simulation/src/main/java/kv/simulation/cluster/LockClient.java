@@ -38,7 +38,7 @@ final class LockClient {
     private final SplittableRandom random;
     private final Caller caller;
     private final LockChecker checker;
-    private long lease;
+    private long leaseId;
     private boolean stopped;
 
     /// One call, which ends for the client with its response or when the client gives up.
@@ -61,7 +61,7 @@ final class LockClient {
         this.checker = checker;
         random = cluster.world().random().split();
         caller = new Caller(cluster);
-        lease = firstLease;
+        leaseId = firstLease;
         openSession();
     }
 
@@ -71,14 +71,14 @@ final class LockClient {
     }
 
     private void openSession() {
-        var request = LeaseGrantRequest.newBuilder().setID(++lease).setTTL(LEASE_SECONDS).build();
+        var request = LeaseGrantRequest.newBuilder().setID(++leaseId).setTTL(LEASE_SECONDS).build();
         this.<LeaseGrantResponse>ask(WRITE_PATIENCE_NS, (services, call, reply) ->
                         LeaseClient.leases(services).leaseGrant(call, request, reply),
-                _ -> acquire(), () -> later(this::openSession));
+                _ -> acquire(), () -> afterRandomDelay(this::openSession));
     }
 
     private void acquire() {
-        if (!cluster.checkers().committedLog().model().hasLease(lease)) {
+        if (!cluster.checkers().committedLog().model().hasLease(leaseId)) {
             openSession();
         } else if (random.nextBoolean()) {
             lock();
@@ -88,11 +88,12 @@ final class LockClient {
     }
 
     private void lock() {
-        var request = LockRequest.newBuilder().setName(LockChecker.NAME).setLease(lease).build();
-        this.<LockResponse>ask(anyDelayNs(), (services, call, reply) ->
+        var request = LockRequest.newBuilder().setName(LockChecker.NAME).setLease(leaseId).build();
+        this.<LockResponse>ask(randomDelayNs(), (services, call, reply) ->
                 services.find(LockService.class).orElseThrow().lock(call, request, reply),
                 response -> {
-                    checker.onGranted(lease, response.getKey(), response.getHeader().getRevision());
+                    checker.onGranted(leaseId, response.getKey(),
+                            response.getHeader().getRevision());
                     var unlock = UnlockRequest.newBuilder().setKey(response.getKey()).build();
                     this.<UnlockResponse>holdAndRelease((services, call, reply) -> services
                             .find(LockService.class).orElseThrow().unlock(call, unlock, reply));
@@ -100,13 +101,13 @@ final class LockClient {
     }
 
     private void campaign() {
-        var request = CampaignRequest.newBuilder().setName(LockChecker.NAME).setLease(lease)
+        var request = CampaignRequest.newBuilder().setName(LockChecker.NAME).setLease(leaseId)
                 .setValue(ByteString.copyFromUtf8("v".repeat(random.nextInt(2)))).build();
-        this.<CampaignResponse>ask(anyDelayNs(), (services, call, reply) ->
+        this.<CampaignResponse>ask(randomDelayNs(), (services, call, reply) ->
                 services.find(ElectionService.class).orElseThrow().campaign(call, request, reply),
                 response -> {
                     checker.onGranted(
-                            lease, response.getLeader().getKey(), response.getLeader().getRev());
+                            leaseId, response.getLeader().getKey(), response.getLeader().getRev());
                     var resign = ResignRequest.newBuilder().setLeader(response.getLeader()).build();
                     this.<ResignResponse>holdAndRelease((services, call, reply) -> services
                             .find(ElectionService.class).orElseThrow().resign(call, resign, reply));
@@ -118,16 +119,17 @@ final class LockClient {
     }
 
     private <M extends MessageLite> void holdAndRelease(Caller.Asking<M> release) {
-        later(() -> {
-            checker.onReleasing(lease);
-            ask(WRITE_PATIENCE_NS, release, _ -> later(this::acquire), this::replaceSession);
+        afterRandomDelay(() -> {
+            checker.onReleasing(leaseId);
+            ask(WRITE_PATIENCE_NS, release, _ -> afterRandomDelay(this::acquire),
+                    this::replaceSession);
         });
     }
 
     /// Revokes the lease and opens a new session. A release that got no response may still take
     /// effect, and would then delete a later key of the same lease.
     private void replaceSession() {
-        var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
+        var request = LeaseRevokeRequest.newBuilder().setID(leaseId).build();
         this.<LeaseRevokeResponse>ask(WRITE_PATIENCE_NS, (services, call, reply) ->
                         LeaseClient.leases(services).leaseRevoke(call, request, reply),
                 _ -> openSession(), this::openSession);
@@ -143,7 +145,7 @@ final class LockClient {
         }
         var attempt = new Attempt();
         cluster.world().timeline().after(patienceNs, () -> attempt.endWith(() -> {
-            later(() -> attempt.cancelAtMember.run());
+            afterRandomDelay(() -> attempt.cancelAtMember.run());
             failed.run();
         }));
         Machine machine = cluster.anyUp(random);
@@ -168,11 +170,11 @@ final class LockClient {
         };
     }
 
-    private void later(Runnable step) {
-        cluster.world().timeline().after(anyDelayNs(), step);
+    private void afterRandomDelay(Runnable step) {
+        cluster.world().timeline().after(randomDelayNs(), step);
     }
 
-    private long anyDelayNs() {
+    private long randomDelayNs() {
         return random.nextLong(DELAYS_NS[random.nextInt(DELAYS_NS.length)]);
     }
 }

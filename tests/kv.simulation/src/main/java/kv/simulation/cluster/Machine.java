@@ -22,7 +22,7 @@ import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
 import kv.member.backup.BackupWriter;
 import kv.member.backup.archive.RestoreMark;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.BackupConfig;
 import kv.member.config.ServerConfig;
@@ -31,9 +31,9 @@ import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.storage.DirectoryEngines;
 import kv.member.storage.Engines;
-import kv.simulation.backup.Generation;
-import kv.simulation.backup.Operator;
-import kv.simulation.backup.Site;
+import kv.simulation.backup.BackupSite;
+import kv.simulation.backup.ClusterGeneration;
+import kv.simulation.backup.RestoreOperator;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.disk.SimulatedDisk;
@@ -84,7 +84,7 @@ final class Machine implements NetworkHost, Clock {
     /// @param memory the memory of each member
     record Shared(SimulatedNetwork network, Checkers checkers, PlantedBug plant,
             InternalLimits limits, LogCorruption corruption, int clockSpread,
-            Optional<Generation> generation, MemoryPlan memory) {
+            Optional<ClusterGeneration> generation, MemoryPlan memory) {
     }
 
     /// A running member.
@@ -128,7 +128,7 @@ final class Machine implements NetworkHost, Clock {
         hasPast = false;
     }
 
-    /// Makes the member one that has joined beside an older etcd, see [Past].
+    /// Makes the member one that has joined beside an older etcd, see [OldEtcdLog].
     void givePast() {
         hasPast = true;
     }
@@ -145,7 +145,7 @@ final class Machine implements NetworkHost, Clock {
     }
 
     /// Puts a restored moment onto the empty disk, as `kvd backup restore --data-dir` does.
-    void restore(Operator.State state, long bump) {
+    void restore(RestoreOperator.RestoredState state, long bump) {
         try (StoreFile file = disk.open(SNAPSHOT_FILE, OpenMode.CREATE_NEW)) {
             file.write(ByteBuffer.wrap(state.file()), 0);
             restoreFile(bump);
@@ -276,7 +276,7 @@ final class Machine implements NetworkHost, Clock {
                 elections::nextInt, MetricRegistry.none(), shared.network().of(number, clock::at),
                 new PlantedInterceptor(observer, shared.plant(), shared.checkers().leases().time()),
                 shared.limits(), new MemberMemory(shared.memory()), Map.of(),
-                Trace.Starter.NONE), wakeups, this::read);
+                CallTrace.Starter.NONE), wakeups, this::read);
         opened(member, observer);
         EventLoop loop = new EventLoop();
         List<SimulatedThread> created = new ArrayList<>(threads(member, loop));
@@ -296,26 +296,26 @@ final class Machine implements NetworkHost, Clock {
     private WalDirectory log() {
         var log = new WalDirectory(disk, logDirectory(), shared.limits().segmentBytes());
         if (hasPast) {
-            Past.write(log, bootstrap);
+            OldEtcdLog.write(log, bootstrap);
         }
         return log;
     }
 
     private void opened(Member member, MemberObserver observer) {
         if (hasPast) {
-            Past.assume(member);
+            OldEtcdLog.assumeOldRules(member);
         }
         shared.plant().opened(member);
         observer.opened(member);
-        shared.checkers().memory().opened(number, member);
+        shared.checkers().memory().onOpen(number, member);
     }
 
     BackupConfig backupConfig() {
         return config.storage().backup().orElseThrow();
     }
 
-    private BackupWriter backUp(Member member, Generation generation) {
-        Site site = generation.site();
+    private BackupWriter backUp(Member member, ClusterGeneration generation) {
+        BackupSite site = generation.site();
         return member.backUpTo(site.connect(generation, backupConfig(), this),
                 job -> world.timeline().after(site.failures().delayNs(), mine(() -> turn(job))),
                 () -> running.threads().getLast().wake());
@@ -360,9 +360,9 @@ final class Machine implements NetworkHost, Clock {
             turn.run();
             if (up()) {
                 running.observer().look(running.member());
-                shared.checkers().memory().look(number, running.member());
+                shared.checkers().memory().check(number, running.member());
                 shared.checkers().compactions()
-                        .look(number, running.member().state().store().committer());
+                        .check(number, running.member().state().store().committer());
             }
         } catch (PowerLoss lost) {
             crash("loses power in the midst of a write");

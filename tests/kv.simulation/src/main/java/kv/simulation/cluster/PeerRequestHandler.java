@@ -10,9 +10,9 @@ import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.Member;
 import kv.member.cluster.peer.RemoteCluster;
-import kv.member.cluster.version.Program;
+import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.Version;
-import kv.member.upkeep.HeldHashes;
+import kv.member.upkeep.ChecksumPages;
 import kv.server.http.LeaseHandler;
 import kv.server.http.MembersText;
 import kv.server.http.PromoteHandler;
@@ -43,12 +43,13 @@ final class PeerRequestHandler {
                     + member.state().cluster().membership().version()
                     + "\",\"" + RemoteCluster.KVD + "\":\"simulated\",\""
                     + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes() + ",\""
-                    + RemoteCluster.KVD_LEVEL + "\":" + Program.LEVEL + "}"));
+                    + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));
-            case HeldHashes.DIGESTS_PATH -> asked.respond(200, Map.of(), text(member.digests()));
-            case HeldHashes.PATH -> asked.respond(200, Map.of(), text(
-                    HeldHashes.text(member.state().store().committer().hashes().newestFirst())));
+            case ChecksumPages.DIGESTS_PATH -> asked.respond(200, Map.of(), text(member.digests()));
+            case ChecksumPages.HASHES_PATH -> asked.respond(200, Map.of(), text(
+                    ChecksumPages.hashesText(
+                            member.state().store().committer().hashes().newestFirst())));
             default -> handlers.stream()
                     .filter(handler -> handler.prefixes().stream()
                             .anyMatch(request.path()::startsWith))

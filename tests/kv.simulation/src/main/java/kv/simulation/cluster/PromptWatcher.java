@@ -15,7 +15,7 @@ import kv.simulation.world.SimulatedCall;
 /// or was short of memory.
 final class PromptWatcher {
 
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Cluster cluster;
     private final Machine machine;
@@ -24,15 +24,15 @@ final class PromptWatcher {
     PromptWatcher(Cluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
-        look();
+        poll();
     }
 
-    private void look() {
+    private void poll() {
         boolean lost = stream == null || stream.ended || stream.life != machine.life();
         if (lost && machine.ready()) {
             connect();
         }
-        cluster.world().timeline().after(LOOK_NS, this::look);
+        cluster.world().timeline().after(POLL_INTERVAL_NS, this::poll);
     }
 
     private void connect() {
@@ -49,7 +49,7 @@ final class PromptWatcher {
     }
 
     /// An object that changes when a snapshot replaces the member's state.
-    private Object state() {
+    private Object stateIdentity() {
         return machine.running().member().state().store().committer();
     }
 
@@ -57,7 +57,7 @@ final class PromptWatcher {
 
         private final long life = machine.life();
         private final long openedNs = cluster.world().timeline().elapsedNs();
-        private final Object firstState = state();
+        private final Object firstState = stateIdentity();
         private boolean ended;
 
         @Override
@@ -74,8 +74,8 @@ final class PromptWatcher {
         public void next(WatchResponse message) {
             ended |= message.getCanceled();
             cluster.world().invariants().require(message.getCompactRevision() == 0
-                    || state() != firstState
-                    || cluster.checkers().memory().wasShort(machine.number(), openedNs),
+                    || stateIdentity() != firstState
+                    || cluster.checkers().memory().hasExceededShare(machine.number(), openedNs),
                     "prompt watchers", () -> "m" + machine.number() + " cancels a watcher whose"
                             + " client reads at once, for the compaction of revision "
                             + message.getCompactRevision());

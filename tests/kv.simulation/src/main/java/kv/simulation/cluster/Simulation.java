@@ -13,7 +13,7 @@ import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
-import kv.member.call.OwnCall;
+import kv.member.call.InternalCall;
 import kv.member.consensus.RaftEvent;
 import kv.simulation.backup.BackupChecker;
 import kv.simulation.backup.MapTarget;
@@ -154,7 +154,7 @@ public final class Simulation {
                 cluster.checkers().clients().answers(),
                 watchers.stream().mapToLong(watcher -> watcher.checker().events()).sum(),
                 cluster.checkers().raft().terms(), cluster.checkers().leases().expired(),
-                cluster.corruption().corrupted(), locks.grants(),
+                cluster.corruption().corrupted(), locks.grantCount(),
                 cluster.checkers().committedLog().model().rights().counts());
     }
 
@@ -233,7 +233,7 @@ public final class Simulation {
         for (Machine machine : members()) {
             new Caller(cluster).call(machine, (services, _, reply) ->
                     services.find(MaintenanceService.class).orElseThrow()
-                            .hashKv(new OwnCall(), HashKVRequest.getDefaultInstance(), reply),
+                            .hashKv(new InternalCall(), HashKVRequest.getDefaultInstance(), reply),
                     Caller.Outcome.of((HashKVResponse answer) -> hashes.add(answer.getHash()),
                             () -> { }));
         }

@@ -17,7 +17,7 @@ import kv.api.service.Services;
 /// next backup snapshot would hide damage that the leader has overlooked.
 final class SparseClient {
 
-    private static final int KEYS = 6;
+    private static final int KEY_COUNT = 6;
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(50);
     private static final int WRITES_UNTIL_IDLE = 30;
@@ -27,7 +27,7 @@ final class SparseClient {
     private final String name;
     private final SplittableRandom random;
     private final Caller caller;
-    private long requests;
+    private long putCount;
     private boolean stopped;
 
     /// @param name a prefix of each value that the client writes; unique in a run
@@ -36,24 +36,24 @@ final class SparseClient {
         this.name = name;
         this.random = cluster.world().random().split();
         this.caller = new Caller(cluster);
-        cluster.world().timeline().after(PAUSE_NS, this::next);
+        cluster.world().timeline().after(PAUSE_NS, this::sendNext);
     }
 
     void stop() {
         stopped = true;
     }
 
-    private void next() {
+    private void sendNext() {
         if (stopped) {
             return;
         }
         Machine machine = cluster.anyUp(random);
         if (machine != null) {
-            write(machine, ByteString.copyFromUtf8("k" + random.nextInt(KEYS)));
+            write(machine, ByteString.copyFromUtf8("k" + random.nextInt(KEY_COUNT)));
         }
         cluster.world().timeline().after(
                 random.nextLong(random.nextInt(WRITES_UNTIL_IDLE) == 0 ? IDLE_NS : PAUSE_NS),
-                this::next);
+                this::sendNext);
     }
 
     private void write(Machine machine, ByteString key) {
@@ -62,16 +62,18 @@ final class SparseClient {
             var request = CompactionRequest.newBuilder()
                     .setRevision(cluster.checkers().committedLog().model().revision()).build();
             caller.<CompactionResponse>call(machine,
-                    (services, call, reply) -> kv(services).compact(call, request, reply), any());
+                    (services, call, reply) -> kv(services).compact(call, request, reply),
+                    ignoreResult());
         } else if (kind == 1) {
             var request = DeleteRangeRequest.newBuilder().setKey(key).build();
             caller.<DeleteRangeResponse>call(machine, (services, call, reply) ->
-                    kv(services).deleteRange(call, request, reply), any());
+                    kv(services).deleteRange(call, request, reply), ignoreResult());
         } else {
             var request = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(
-                    name + "." + ++requests + "-".repeat(kind == 2 ? LARGE_BYTES : 0))).build();
+                    name + "." + ++putCount + "-".repeat(kind == 2 ? LARGE_BYTES : 0))).build();
             caller.<PutResponse>call(machine,
-                    (services, call, reply) -> kv(services).put(call, request, reply), any());
+                    (services, call, reply) -> kv(services).put(call, request, reply),
+                    ignoreResult());
         }
     }
 
@@ -80,7 +82,7 @@ final class SparseClient {
     }
 
     /// Ignores the response, because the committed log shows which requests have taken effect.
-    private static <M extends MessageLite> Caller.Outcome<M> any() {
+    private static <M extends MessageLite> Caller.Outcome<M> ignoreResult() {
         return Caller.Outcome.of(_ -> { }, () -> { });
     }
 }

@@ -18,13 +18,13 @@ import kv.member.Member;
 import kv.member.MemberEnvironment;
 import kv.member.MemberLoops;
 import kv.member.call.CallOrigin;
-import kv.member.call.Trace;
+import kv.member.call.CallTrace;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.peer.Network;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Loop;
-import kv.member.loop.Periodic;
-import kv.member.storage.IndexSaver;
+import kv.member.loop.PeriodicLoop;
+import kv.member.storage.KeyIndexSaver;
 import kv.member.upkeep.AutoCompactor;
 import kv.server.flags.Flags;
 import kv.simulation.disk.SimulatedDisk;
@@ -106,9 +106,9 @@ final class SimulatedMember {
 
     /// Tasks run only if a test needs them, because each one makes the other loops slower.
     private boolean runs(Loop task) {
-        return task instanceof IndexSaver ? unsavedBytes < Long.MAX_VALUE
+        return task instanceof KeyIndexSaver ? unsavedBytes < Long.MAX_VALUE
                 : config.compaction().enabled()
-                        && (task instanceof AutoCompactor || task instanceof Periodic);
+                        && (task instanceof AutoCompactor || task instanceof PeriodicLoop);
     }
 
     private MemberEnvironment environment(MemberMemory memory, Network network) {
@@ -119,7 +119,7 @@ final class SimulatedMember {
                 new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
                         usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
                         usual.consensus()),
-                memory, Map.of(), Trace.Starter.NONE);
+                memory, Map.of(), CallTrace.Starter.NONE);
     }
 
     /// Replaces the flags for the next start.

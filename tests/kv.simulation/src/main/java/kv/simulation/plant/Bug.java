@@ -240,7 +240,7 @@ public enum Bug {
     REPLAY_OVERTAKES_COMPACTION {
         @Override
         public PlantedBug plant() {
-            return new FixedHurry(false);
+            return new FixedCompactionPriority(false);
         }
     },
 
@@ -248,7 +248,7 @@ public enum Bug {
     COMPACTION_OVERTAKES_WATCHER {
         @Override
         public PlantedBug plant() {
-            return new FixedHurry(true);
+            return new FixedCompactionPriority(true);
         }
     },
 

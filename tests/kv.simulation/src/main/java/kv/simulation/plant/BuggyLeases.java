@@ -78,13 +78,13 @@ final class BuggyLeases {
                     BuggyServices.instead(LeaseService.class, leases, (_, method, args) -> {
                         Object result = BuggyServices.call(leases, method, args);
                         return result instanceof RequestSink<?> sink
-                                ? new AfterRead(kv, (CallContext) args[0],
+                                ? new RenewalAfterRead(kv, (CallContext) args[0],
                                         (RequestSink<LeaseKeepAliveRequest>) sink) : result;
                     }));
         }
     }
 
-    private record AfterRead(KvService kv, CallContext call,
+    private record RenewalAfterRead(KvService kv, CallContext call,
             RequestSink<LeaseKeepAliveRequest> real) implements RequestSink<LeaseKeepAliveRequest> {
 
         @Override

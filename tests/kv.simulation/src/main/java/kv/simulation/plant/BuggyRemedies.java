@@ -58,47 +58,48 @@ public final class BuggyRemedies {
 
     private static final class LeavesAnyStalledDisk implements PlantedBug {
 
-        private static final int STALLED_HEARTBEATS = 10;
+        private static final int STALL_HEARTBEAT_COUNT = 10;
 
-        private Watch opening;
+        private StallDetector newestDetector;
 
         @Override
         public RaftOutputs outputs(RaftOutputs real) {
-            opening = new Watch(real);
-            return opening;
+            newestDetector = new StallDetector(real);
+            return newestDetector;
         }
 
         @Override
         public void opened(Member member) {
-            opening.member = member;
+            newestDetector.member = member;
         }
 
-        private static final class Watch extends ForwardingOutputs {
+        private static final class StallDetector extends ForwardingOutputs {
 
             private final Map<Long, Integer> heartbeats = new HashMap<>();
             private Member member;
-            private long written;
-            private long durable;
+            private long writtenIndex;
+            private long durableIndex;
 
-            Watch(RaftOutputs real) {
+            StallDetector(RaftOutputs real) {
                 super(real);
             }
 
             @Override
             public void write(Ready.Persist write) {
-                write.entries().forEach(entry -> written = entry.index());
+                write.entries().forEach(entry -> writtenIndex = entry.index());
                 super.write(write);
             }
 
             @Override
             public void send(List<Message> messages) {
-                if (durable >= written || durable != member.loops().wal().durableIndex()) {
-                    durable = member.loops().wal().durableIndex();
+                if (durableIndex >= writtenIndex
+                        || durableIndex != member.loops().wal().durableIndex()) {
+                    durableIndex = member.loops().wal().durableIndex();
                     heartbeats.clear();
                 }
                 for (Message message : messages) {
                     if (message instanceof Message.Heartbeat && heartbeats.merge(
-                            message.to(), 1, Integer::sum) == STALLED_HEARTBEATS) {
+                            message.to(), 1, Integer::sum) == STALL_HEARTBEAT_COUNT) {
                         member.loops().raft().tell(
                                 new RaftEvent.MoveLeader(message.to(), 0, Runnable::run, _ -> { }));
                     }

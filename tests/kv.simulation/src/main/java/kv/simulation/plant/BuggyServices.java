@@ -44,7 +44,7 @@ final class BuggyServices {
         KvService kv = real.find(KvService.class).orElseThrow();
         return real.with(KvService.class, instead(KvService.class, kv, (proxy, method, args) -> {
             if (args[0] instanceof ImpatientCall impatient) {
-                args[0] = impatient.patient();
+                args[0] = impatient.delegate();
             }
             return call(kv, method, args);
         }));

@@ -23,7 +23,7 @@ public record PlantedInterceptor(MemberObserver checkers, PlantedBug plant,
 
     @Override
     public Consumer<PendingProposal> proposals(Consumer<PendingProposal> real) {
-        Consumer<PendingProposal> checked = leases::proposed;
+        Consumer<PendingProposal> checked = leases::onProposal;
         return checked.andThen(real);
     }
 }

@@ -9,14 +9,14 @@ import kv.api.service.ClientCall;
 /// a protocol's timer is late.
 public final class ImpatientCall implements CallContext {
 
-    private final CallContext patient;
+    private final CallContext delegate;
     private final long deadlineNs;
     private final ClientCall cancellation = ClientCall.unlimited();
 
-    /// @param patient the wrapped call, which supplies the caller and the event loop
+    /// @param delegate the wrapped call, which supplies the caller and the event loop
     /// @param deadlineNs the deadline by the member's clock; [Long#MAX_VALUE] for none
-    public ImpatientCall(CallContext patient, long deadlineNs) {
-        this.patient = patient;
+    public ImpatientCall(CallContext delegate, long deadlineNs) {
+        this.delegate = delegate;
         this.deadlineNs = deadlineNs;
     }
 
@@ -26,13 +26,13 @@ public final class ImpatientCall implements CallContext {
     }
 
     /// The wrapped call, without this call's deadline and cancellation.
-    public CallContext patient() {
-        return patient;
+    public CallContext delegate() {
+        return delegate;
     }
 
     @Override
     public Executor loop() {
-        return patient.loop();
+        return delegate.loop();
     }
 
     @Override
@@ -42,17 +42,17 @@ public final class ImpatientCall implements CallContext {
 
     @Override
     public Optional<String> metadata(String key) {
-        return patient.metadata(key);
+        return delegate.metadata(key);
     }
 
     @Override
     public String peer() {
-        return patient.peer();
+        return delegate.peer();
     }
 
     @Override
     public Optional<String> commonName() {
-        return patient.commonName();
+        return delegate.commonName();
     }
 
     @Override

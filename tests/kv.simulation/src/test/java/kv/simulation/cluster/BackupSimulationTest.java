@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
-import kv.member.backup.archive.Archive;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.DamagedPiece;
-import kv.member.backup.archive.History;
-import kv.member.backup.archive.Piece;
+import kv.simulation.backup.BackupRestorer;
 import kv.simulation.backup.HealthChecker;
-import kv.simulation.backup.Restored;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +43,7 @@ class BackupSimulationTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void whatIsReportedAsHealthyCanBeRestored(long seed, @TempDir Path directory) {
-        HealthChecker.Counts counts = DisasterSimulation.run(seed, directory);
+        HealthChecker.ConfirmationCounts counts = DisasterSimulation.run(seed, directory);
         assertTrue(counts.byDefault() + counts.byHistory() > 0, counts::toString);
     }
 
@@ -51,24 +51,26 @@ class BackupSimulationTest {
     void aPlantedGapIsFound() throws IOException {
         Simulation simulation = new Simulation(1, Settings.of(1).withSeconds(15).withBackup());
         simulation.run();
-        Archive archive = new Archive(simulation.backup());
-        History intact = archive.histories().stream()
+        BackupArchive archive = new BackupArchive(simulation.backup());
+        BackupHistory intact = archive.histories().stream()
                 .filter(history -> history.snapshots().size() > 1).findFirst().orElseThrow();
-        Piece snapshot = intact.snapshots().getFirst();
-        long lost = intact.snapshots().get(1).last();
+        BackupPiece snapshot = intact.snapshots().getFirst();
+        long lost = intact.snapshots().get(1).lastIndex();
         assertEquals(List.of(), intact.gaps());
 
-        intact.logs().stream().filter(log -> log.first() <= lost && lost <= log.last())
+        intact.logs().stream().filter(log -> log.firstIndex() <= lost && lost <= log.lastIndex())
                 .forEach(log -> simulation.backup().delete(log.name()));
 
-        History damaged = archive.histories().stream()
+        BackupHistory damaged = archive.histories().stream()
                 .filter(history -> history.id().equals(intact.id())).findFirst().orElseThrow();
-        History.Gap gap = damaged.gaps().getFirst();
-        assertTrue(gap.first() <= lost && lost <= gap.last(), gap::toString);
-        assertEquals("the entries " + gap.first() + " to " + gap.last() + " of history "
+        BackupHistory.Gap gap = damaged.gaps().getFirst();
+        assertTrue(gap.firstIndex() <= lost && lost <= gap.lastIndex(), gap::toString);
+        assertEquals("the entries " + gap.firstIndex() + " to " + gap.lastIndex() + " of history "
                 + intact.id() + " are missing", assertThrows(DamagedPiece.class, () ->
-                        Restored.view(archive, damaged, snapshot, Long.MAX_VALUE)).getMessage());
-        long reachable = gap.reachable().orElseThrow().revision();
-        assertEquals(reachable, Restored.view(archive, damaged, snapshot, reachable).revision());
+                        BackupRestorer.view(archive, damaged, snapshot, Long.MAX_VALUE))
+                                .getMessage());
+        long reachable = gap.lastRestorable().orElseThrow().revision();
+        assertEquals(reachable,
+                BackupRestorer.view(archive, damaged, snapshot, reachable).revision());
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import kv.simulation.backup.Site;
+import kv.simulation.backup.BackupSite;
 import kv.simulation.backup.WithdrawalChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.World;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ContradictedBackupTest {
 
-    private static final String INSIST = "--allow-withdrawn";
+    private static final String ALLOW_WITHDRAWN = "--allow-withdrawn";
     private static final String OFTEN = "1s";
     private static final String NEVER = "1h";
 
@@ -32,7 +32,7 @@ class ContradictedBackupTest {
     Path temp;
 
     private DifferingCluster cluster;
-    private Site site;
+    private BackupSite site;
     private WithdrawalChecker restores;
 
     static LongStream seeds() {
@@ -53,15 +53,15 @@ class ContradictedBackupTest {
     private void startWithWrongSnapshot(String interval) {
         start(World.of(1), 3, interval);
         site.failures().allowFaults(false);
-        setClocksAlike();
+        synchronizeClocks();
         storeSnapshot(1);
         storeSnapshot(0);
-        assertTrue(restores.endIsWrong(), "a difference that nobody has detected is restored");
+        assertTrue(restores.isEndWrong(), "a difference that nobody has detected is restored");
     }
 
     /// Sets all clocks to the same date. Otherwise a new leader may begin a backup history, and
     /// store a snapshot for that reason.
-    private void setClocksAlike() {
+    private void synchronizeClocks() {
         List<Machine> all = cluster.cluster().machines();
         long latestMs = all.stream().mapToLong(Machine::unixMs).max().orElseThrow();
         all.forEach(machine -> machine.setDate(latestMs - machine.unixMs()));
@@ -71,7 +71,7 @@ class ContradictedBackupTest {
         cluster.moveLeaderTo(member);
         cluster.put();
         awaitBackup();
-        cluster.machine(member).running().backup().orElseThrow().orderSnapshot();
+        cluster.machine(member).running().backup().orElseThrow().requestSnapshot();
         cluster.runFor(3);
     }
 
@@ -86,7 +86,7 @@ class ContradictedBackupTest {
 
     private void contradict() {
         cluster.compact();
-        cluster.await("verdict", () -> cluster.member(0).quarantine().contradicted());
+        cluster.await("verdict", () -> cluster.member(0).quarantine().isContradicted());
     }
 
     private void assertOnlyRightData() {
@@ -112,7 +112,7 @@ class ContradictedBackupTest {
         start(world, members, OFTEN, "--backup-snapshot-interval=6s",
                 random.nextBoolean() ? "--backup-retention=15s" : "--backup-retention=1h");
         if (random.nextBoolean()) {
-            setClocksAlike();
+            synchronizeClocks();
         }
         for (int terms = 2 + random.nextInt(3); terms > 0; terms--) {
             cluster.moveLeaderTo(random.nextBoolean() ? 0 : random.nextInt(members));
@@ -140,7 +140,7 @@ class ContradictedBackupTest {
         contradict();
         assertOnlyRightData();
         assertEquals(snapshots + 1, count(".db.lz4"));
-        assertTrue(restores.countWrongMoments(INSIST) > 0);
+        assertTrue(restores.countWrongMoments(ALLOW_WITHDRAWN) > 0);
     }
 
     @Test
@@ -158,7 +158,7 @@ class ContradictedBackupTest {
         cluster.compact();
         cluster.moveLeaderTo(1);
         assertOnlyRightData();
-        assertFalse(cluster.member(0).quarantine().contradicted());
+        assertFalse(cluster.member(0).quarantine().isContradicted());
     }
 
     @Test
@@ -184,7 +184,7 @@ class ContradictedBackupTest {
         for (int member : List.of(1, 2)) {
             cluster.machine(member).crash("loses power");
             cluster.machine(member).start();
-            cluster.settle();
+            cluster.awaitAllApplied();
         }
         cluster.moveLeaderTo(1);
         assertEquals(0, count(".withdrawn"));
@@ -201,7 +201,7 @@ class ContradictedBackupTest {
         cluster.runFor(5);
         cluster.moveLeaderTo(2);
         cluster.runFor(5);
-        assertFalse(restores.endIsWrong());
+        assertFalse(restores.isEndWrong());
         assertEquals(0, count(".withdrawn"), "nobody has seen a verdict");
     }
 
@@ -214,12 +214,12 @@ class ContradictedBackupTest {
         cluster.compact();
         cluster.member(0).quarantine().admits(cluster.machine(1).id());
         cluster.runFor(2);
-        assertTrue(cluster.member(0).quarantine().contradicted());
+        assertTrue(cluster.member(0).quarantine().isContradicted());
         cluster.machine(0).crash("loses power");
         cluster.truncateLogs();
         cluster.machine(0).start();
-        cluster.settle();
-        cluster.await("end of the verdict", () -> !cluster.member(0).quarantine().contradicted());
+        cluster.awaitAllApplied();
+        cluster.await("end of the verdict", () -> !cluster.member(0).quarantine().isContradicted());
         assertEquals(0, count(".withdrawn"));
         final long snapshots = count(".db.lz4");
         cluster.moveLeaderTo(0);
@@ -235,9 +235,9 @@ class ContradictedBackupTest {
         cluster.member(0).quarantine().trust();
         cluster.runFor(5);
         assertEquals(0, count(".withdrawn"));
-        assertFalse(restores.endIsWrong());
+        assertFalse(restores.isEndWrong());
         cluster.moveLeaderTo(0);
         cluster.runFor(5);
-        assertTrue(restores.endIsWrong());
+        assertTrue(restores.isEndWrong());
     }
 }

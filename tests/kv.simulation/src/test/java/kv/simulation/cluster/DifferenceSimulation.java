@@ -8,8 +8,8 @@ import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.SnapshotResponse;
 import kv.api.service.MaintenanceService;
 import kv.api.service.ReplyStream;
+import kv.simulation.checker.CorruptionSpreadChecker;
 import kv.simulation.checker.Rights;
-import kv.simulation.checker.SpreadChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.SimulatedCall;
@@ -62,7 +62,7 @@ final class DifferenceSimulation {
             // member had discarded.
             all.getFirst().crash("loses power");
             all.getFirst().start();
-            cluster.settle();
+            cluster.awaitAllApplied();
         }
         cluster.truncateLogs();
         if (random.nextBoolean()) {
@@ -70,7 +70,7 @@ final class DifferenceSimulation {
         }
         current.forEach(machine -> machine.crash("loses power"));
         behind.forEach(Machine::start);
-        cluster.await("election of the member that differs", () -> cluster.leads(0));
+        cluster.await("election of the member that differs", () -> cluster.isLeader(0));
         cluster.runFor(2 + random.nextInt(10));
         for (Machine machine : behind) {
             world.invariants().require(
@@ -79,21 +79,21 @@ final class DifferenceSimulation {
         }
         cluster.cluster().services(all.getFirst()).find(MaintenanceService.class).orElseThrow()
                 .snapshot(new SimulatedCall(all.getFirst().running().loop(), Rights.ROOT),
-                        SnapshotRequest.getDefaultInstance(), new Saving(world));
+                        SnapshotRequest.getDefaultInstance(), new SnapshotSavingClient(world));
         cluster.runFor(1);
         current.forEach(Machine::start);
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.put();
-        world.invariants().require(!cluster.leads(0), "a contradicted member does not lead",
+        world.invariants().require(!cluster.isLeader(0), "a contradicted member does not lead",
                 () -> "m0 still leads");
         for (Machine machine : all.subList(1, all.size())) {
-            world.invariants().require(!machine.running().member().quarantine().contradicted(),
+            world.invariants().require(!machine.running().member().quarantine().isContradicted(),
                     "only the member that differs is contradicted", () -> "m" + machine.number());
         }
     }
 
     /// A client that saves a snapshot of the first member.
-    private record Saving(World world) implements ReplyStream<SnapshotResponse> {
+    private record SnapshotSavingClient(World world) implements ReplyStream<SnapshotResponse> {
 
         @Override
         public boolean ready() {
@@ -107,7 +107,7 @@ final class DifferenceSimulation {
 
         @Override
         public void next(SnapshotResponse message) {
-            new SpreadChecker(world, 0).saved(0);
+            new CorruptionSpreadChecker(world, 0).onSnapshotPart(0);
         }
 
         @Override

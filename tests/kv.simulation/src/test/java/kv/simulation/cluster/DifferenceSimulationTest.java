@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.LongStream;
-import kv.simulation.checker.SpreadChecker;
+import kv.simulation.checker.CorruptionSpreadChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.plant.TrustsOwnState;
 import kv.simulation.world.World;
@@ -39,7 +39,7 @@ class DifferenceSimulationTest {
     }
 
     private static boolean isContradicted(DifferingCluster cluster, int member) {
-        return cluster.member(member).quarantine().contradicted();
+        return cluster.member(member).quarantine().isContradicted();
     }
 
     private static void restart(Machine machine) {
@@ -53,7 +53,7 @@ class DifferenceSimulationTest {
         cluster.machine(member).crash("loses power");
         cluster.truncateLogs();
         cluster.compact();
-        assertTrue(cluster.leads(leader));
+        assertTrue(cluster.isLeader(leader));
         cluster.machine(member).start();
     }
 
@@ -74,9 +74,9 @@ class DifferenceSimulationTest {
     void aFollowerThatIsElectedLaterGivesUpTheLeadership() {
         DifferingCluster cluster = contradicted();
         restart(cluster.machine(0));
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.moveLeaderTo(0);
-        cluster.await("another leader", () -> cluster.leads(1) || cluster.leads(2));
+        cluster.await("another leader", () -> cluster.isLeader(1) || cluster.isLeader(2));
     }
 
     @Test
@@ -84,7 +84,7 @@ class DifferenceSimulationTest {
         DifferingCluster cluster = start(5, NEVER);
         fallBehind(cluster, 1, 0);
         assertFalse(isContradicted(cluster, 0));
-        cluster.settle();
+        cluster.awaitAllApplied();
         assertTrue(isContradicted(cluster, 0));
     }
 
@@ -97,7 +97,7 @@ class DifferenceSimulationTest {
         cluster.runFor(10);
         assertTrue(cluster.view(1).revision() < cluster.view(2).revision());
         cluster.member(2).quarantine().trust();
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.compact();
         cluster.await("verdict", () -> isContradicted(cluster, 0));
     }
@@ -106,7 +106,7 @@ class DifferenceSimulationTest {
     void aContradictedMemberDoesNotKeepTheOthersFromHealing() {
         DifferingCluster cluster = contradicted();
         fallBehind(cluster, 1, 2);
-        cluster.settle();
+        cluster.awaitAllApplied();
     }
 
     @Test
@@ -114,7 +114,7 @@ class DifferenceSimulationTest {
         DifferingCluster cluster = start(3, NEVER);
         fallBehind(cluster, 1, 2);
         cluster.machine(0).crash("loses power");
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.put();
     }
 
@@ -123,9 +123,9 @@ class DifferenceSimulationTest {
         DifferingCluster cluster = contradicted();
         fallBehind(cluster, 0, 1);
         assertTrue(isContradicted(cluster, 0));
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.runFor(1);
-        assertFalse(SpreadChecker.isWrong(cluster.view(0)));
+        assertFalse(CorruptionSpreadChecker.hasWrongValue(cluster.view(0)));
         restart(cluster.machine(0));
         assertFalse(isContradicted(cluster, 0));
     }
@@ -149,8 +149,8 @@ class DifferenceSimulationTest {
         cluster.cluster().machines().forEach(machine -> machine.crash("loses power"));
         cluster.cluster().force(cluster.machine(0));
         cluster.machine(0).start();
-        assertTrue(cluster.member(0).quarantine().trusted());
-        cluster.await("end of the trust", () -> !cluster.member(0).quarantine().trusted());
+        assertTrue(cluster.member(0).quarantine().isTrusted());
+        cluster.await("end of the trust", () -> !cluster.member(0).quarantine().isTrusted());
     }
 
     @Test
@@ -158,13 +158,13 @@ class DifferenceSimulationTest {
         DifferingCluster cluster = contradicted();
         cluster.member(0).quarantine().trust();
         restart(cluster.machine(0));
-        cluster.settle();
+        cluster.awaitAllApplied();
         cluster.compact();
         cluster.runFor(5);
         cluster.allowSpread();
         fallBehind(cluster, 1, 0);
-        cluster.settle();
-        assertTrue(SpreadChecker.isWrong(cluster.view(1)));
+        cluster.awaitAllApplied();
+        assertTrue(CorruptionSpreadChecker.hasWrongValue(cluster.view(1)));
         cluster.compact();
         cluster.await("verdict on the last other member", () -> isContradicted(cluster, 2));
     }

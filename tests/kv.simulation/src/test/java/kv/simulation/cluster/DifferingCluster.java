@@ -22,9 +22,9 @@ import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
-import kv.simulation.backup.Generation;
-import kv.simulation.backup.Site;
-import kv.simulation.checker.SpreadChecker;
+import kv.simulation.backup.BackupSite;
+import kv.simulation.backup.ClusterGeneration;
+import kv.simulation.checker.CorruptionSpreadChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
@@ -43,8 +43,8 @@ final class DifferingCluster {
     private final Cluster cluster;
     private final Caller caller;
     private final Map<Integer, Long> checkedIndexes = new HashMap<>();
-    private Optional<SpreadChecker> checker;
-    private int writes;
+    private Optional<CorruptionSpreadChecker> checker;
+    private int writeCount;
 
     /// Starts the members.
     ///
@@ -63,17 +63,17 @@ final class DifferingCluster {
         flags.add("--compact-hash-check-time=" + interval);
         flags.add("--feature-gates=CompactHashCheck=false");
         cluster = new Cluster(world, settings, flags,
-                log -> new Generation(0, new Site(world), log, Optional.empty()));
+                log -> new ClusterGeneration(0, new BackupSite(world), log, Optional.empty()));
         caller = new Caller(cluster);
-        checker = Optional.of(new SpreadChecker(world, 0));
-        cluster.checkers().committedLog().ignoreValueOf(SpreadChecker.KEY);
+        checker = Optional.of(new CorruptionSpreadChecker(world, 0));
+        cluster.checkers().committedLog().ignoreValueOf(CorruptionSpreadChecker.KEY);
         cluster.checkers().compactions().ignoreDigests();
         cluster.restoreAgain(machine(0), new Backup(
                 cluster.checkers().committedLog().model().changes(), change ->
-                        change.key().equals(SpreadChecker.KEY)
-                                ? SpreadChecker.WRONG : change.value()));
+                        change.key().equals(CorruptionSpreadChecker.KEY)
+                                ? CorruptionSpreadChecker.WRONG_VALUE : change.value()));
         cluster.machines().forEach(Machine::start);
-        settle();
+        awaitAllApplied();
     }
 
     Cluster cluster() {
@@ -92,17 +92,17 @@ final class DifferingCluster {
         return member(number).state().store().view();
     }
 
-    boolean leads(int number) {
+    boolean isLeader(int number) {
         return machine(number).up() && member(number).loops().raft().view().leads();
     }
 
-    /// Ends the checks of the [SpreadChecker].
+    /// Ends the checks of the [CorruptionSpreadChecker].
     void allowSpread() {
         checker = Optional.empty();
     }
 
     /// Waits until the running members have a leader, and have applied all entries.
-    void settle() {
+    void awaitAllApplied() {
         await("equal logs", () -> leader().isPresent() && cluster.up().stream().allMatch(one ->
                 one.ready() && view(one.number()).appliedIndex()
                         == cluster.checkers().committedLog().lastIndex()));
@@ -112,7 +112,7 @@ final class DifferingCluster {
     void compact() {
         put();
         long revision = cluster.checkers().committedLog().model().revision();
-        this.<CompactionResponse>repeat((services, call, reply) ->
+        this.<CompactionResponse>retryUntilSuccess((services, call, reply) ->
                 services.find(KvService.class).orElseThrow().compact(
                         call, CompactionRequest.newBuilder().setRevision(revision).build(), reply));
         await("digests", () -> cluster.up().stream().allMatch(one -> member(one.number()).state()
@@ -130,15 +130,16 @@ final class DifferingCluster {
     }
 
     void put() {
-        this.<PutResponse>repeat((services, call, reply) ->
+        this.<PutResponse>retryUntilSuccess((services, call, reply) ->
                 services.find(KvService.class).orElseThrow().put(call, PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("other"))
-                        .setValue(ByteString.copyFromUtf8("value " + writes++)).build(), reply));
+                        .setValue(ByteString.copyFromUtf8("value " + writeCount++)).build(),
+                        reply));
     }
 
     void moveLeaderTo(int number) {
         var request = MoveLeaderRequest.newBuilder().setTargetID(machine(number).id()).build();
-        this.<MoveLeaderResponse>repeat((services, call, reply) ->
+        this.<MoveLeaderResponse>retryUntilSuccess((services, call, reply) ->
                 services.find(MaintenanceService.class).orElseThrow()
                         .moveLeader(call, request, reply));
     }
@@ -146,13 +147,13 @@ final class DifferingCluster {
     /// Removes a member that is down.
     void remove(int number) {
         var request = MemberRemoveRequest.newBuilder().setID(machine(number).id()).build();
-        this.<MemberRemoveResponse>repeat((services, call, reply) ->
+        this.<MemberRemoveResponse>retryUntilSuccess((services, call, reply) ->
                 services.find(ClusterService.class).orElseThrow()
                         .memberRemove(call, request, reply));
     }
 
     /// Repeats a call until it succeeds.
-    private <M extends MessageLite> void repeat(Caller.Asking<M> asking) {
+    private <M extends MessageLite> void retryUntilSuccess(Caller.Asking<M> asking) {
         for (int attempt = 1; !call(asking); attempt++) {
             world.invariants().require(attempt < MAX_ATTEMPTS, "progress", () -> "calls fail");
             runFor(1);
@@ -172,7 +173,7 @@ final class DifferingCluster {
     }
 
     private Optional<Machine> leader() {
-        return cluster.up().stream().filter(one -> leads(one.number())).findFirst();
+        return cluster.up().stream().filter(one -> isLeader(one.number())).findFirst();
     }
 
     void runFor(int seconds) {
@@ -191,12 +192,12 @@ final class DifferingCluster {
         }
     }
 
-    private void check(SpreadChecker spread) {
+    private void check(CorruptionSpreadChecker spread) {
         for (Machine machine : cluster.up()) {
             ReadView view = view(machine.number());
             Long index = view.appliedIndex();
             if (!index.equals(checkedIndexes.put(machine.number(), index))) {
-                spread.published(machine.number(), view);
+                spread.onPublish(machine.number(), view);
             }
         }
     }

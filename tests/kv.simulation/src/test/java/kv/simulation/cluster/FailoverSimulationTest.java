@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class FailoverSimulationTest {
 
-    private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final int CRASHES = 4;
+    private static final long NS_PER_MS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int CRASH_COUNT = 4;
 
     static LongStream seeds() {
         return SickSimulationTest.seeds();
@@ -28,7 +28,8 @@ class FailoverSimulationTest {
     private static SteadyCluster start(long seed) {
         var steady = new SteadyCluster(seed, PlantedBug.NONE, SteadyCluster.LARGE_SEGMENT_BYTES);
         steady.cluster().machines().forEach(machine ->
-                steady.disks().slowDown(machine.id(), steady.world().random().nextLong(10 * MS)));
+                steady.disks()
+                        .slowDown(machine.id(), steady.world().random().nextLong(10 * NS_PER_MS)));
         return steady;
     }
 
@@ -36,20 +37,22 @@ class FailoverSimulationTest {
     @MethodSource("seeds")
     void theEndOfTheLeadersProcessCostsOneShortElection(long seed) {
         SteadyCluster steady = start(seed);
-        steady.play(() -> {
-            for (int i = 0; i < CRASHES; i++) {
+        steady.runScenario(() -> {
+            for (int i = 0; i < CRASH_COUNT; i++) {
                 long term = steady.term();
                 Machine leader = steady.leader();
                 leader.crash("is killed");
                 steady.cluster().network().processEnded(leader.number());
-                steady.run(500 * MS, () -> requireReportedLeaders(steady));
+                steady.runFor(500 * NS_PER_MS, () -> requireReportedLeaders(steady));
                 assertEquals(term + 1, steady.term());
                 steady.restart(leader);
-                steady.run(500 * MS + steady.world().random().nextLong(100 * MS), () -> { });
+                steady.runFor(500 * NS_PER_MS + steady.world().random().nextLong(100 * NS_PER_MS),
+                        () -> { });
             }
         });
         steady.clients().forEach(client ->
-                assertTrue(client.slowestNs() < 300 * MS, () -> client.slowestNs() + " ns"));
+                assertTrue(client.maxLatencyNs() < 300 * NS_PER_MS,
+                        () -> client.maxLatencyNs() + " ns"));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -57,12 +60,12 @@ class FailoverSimulationTest {
     void theWritesThatASilentLeaderHasSwallowedAreRepeated(long seed) {
         SteadyCluster steady = start(seed);
         Machine leader = steady.leader();
-        steady.play(() -> {
-            steady.clients().get(leader.number()).excuse();
-            leader.pause(10_000 * MS);
-            steady.run(8_000 * MS, () -> { });
+        steady.runScenario(() -> {
+            steady.clients().get(leader.number()).allowFailures();
+            leader.pause(10_000 * NS_PER_MS);
+            steady.runFor(8_000 * NS_PER_MS, () -> { });
         });
-        for (SteadyClient client : steady.healthy()) {
+        for (SteadyClient client : steady.healthyClients()) {
             assertTrue(client.machine().running().member().loops().raft().state()
                     .proposalsRepeated() > 0);
         }
@@ -74,11 +77,11 @@ class FailoverSimulationTest {
         SteadyCluster steady = start(seed);
         long term = steady.term();
         int leader = steady.leader().number();
-        steady.play(() -> {
+        steady.runScenario(() -> {
             steady.cluster().machines().stream().filter(machine -> machine.number() != leader)
                     .limit(steady.cluster().machines().size() / 2)
                     .forEach(other -> steady.cluster().network().refuse(other.number(), leader));
-            steady.run(1_000 * MS, () -> requireReportedLeaders(steady));
+            steady.runFor(1_000 * NS_PER_MS, () -> requireReportedLeaders(steady));
         });
         assertEquals(term, steady.term());
     }

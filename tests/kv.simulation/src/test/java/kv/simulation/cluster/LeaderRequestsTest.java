@@ -43,7 +43,7 @@ class LeaderRequestsTest {
     private static final long PROMPT_MS = 30;
     private static final long SILENCE_MS = 4_000;
     private static final long LEASE = 7;
-    private static final long TTL_S = 60;
+    private static final long TTL_SECONDS = 60;
 
     private final World world = World.of(1);
     private final Cluster cluster = new Cluster(world, Settings.of(1).withMembers(5));
@@ -54,12 +54,12 @@ class LeaderRequestsTest {
     @BeforeEach
     void start() {
         cluster.machines().subList(0, 5).forEach(Machine::start);
-        pass(10_000);
-        leader = cluster.up().stream().filter(SteadyCluster::leads).findFirst().orElseThrow();
+        runFor(10_000);
+        leader = cluster.up().stream().filter(SteadyCluster::isLeader).findFirst().orElseThrow();
         follower = cluster.machines().get((leader.number() + 1) % 5);
         call = new ImpatientCall(new SimulatedCall(follower.running().loop()), Long.MAX_VALUE);
         await(send(LeaseService.class, LeaseService::leaseGrant,
-                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(TTL_S).build()));
+                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(TTL_SECONDS).build()));
     }
 
     /// The first renewal is under way, and the second waits for the next batch.
@@ -71,8 +71,8 @@ class LeaderRequestsTest {
         LeaseClient.renew(cluster, follower, LEASE, responses::add);
         awaitSuccessor();
         assertEquals(2, responses.size());
-        pass(SILENCE_MS);
-        assertEquals(List.of(TTL_S, TTL_S),
+        runFor(SILENCE_MS);
+        assertEquals(List.of(TTL_SECONDS, TTL_SECONDS),
                 responses.stream().map(LeaseKeepAliveResponse::getTTL).toList());
     }
 
@@ -87,7 +87,7 @@ class LeaderRequestsTest {
                 .map(_ -> send(LeaseService.class, LeaseService::leaseTimeToLive, request))
                 .toList();
         awaitSuccessor();
-        replies.forEach(reply -> assertEquals(TTL_S, result(reply).getGrantedTTL()));
+        replies.forEach(reply -> assertEquals(TTL_SECONDS, result(reply).getGrantedTTL()));
     }
 
     @Test
@@ -126,7 +126,7 @@ class LeaderRequestsTest {
         long learner = addLearner();
         silenceLeader();
         promote(learner);
-        pass(100);
+        runFor(100);
         call.cancel();
         awaitSuccessor();
         assertTrue(isLearner(learner));
@@ -142,7 +142,7 @@ class LeaderRequestsTest {
         cluster.join(cluster.machines().get(5),
                 members.stream().filter(row -> row.id() == id).findFirst().orElseThrow(), members,
                 added.getHeader().getClusterId());
-        pass(6_000);
+        runFor(6_000);
         return id;
     }
 
@@ -164,7 +164,7 @@ class LeaderRequestsTest {
             RaftView view = follower.running().member().loops().raft().view();
             return view.hasLeader() && view.leader() != leader.id();
         });
-        pass(PROMPT_MS);
+        runFor(PROMPT_MS);
     }
 
     private <S, Q extends MessageLite, R extends MessageLite> AwaitedReply<R> send(
@@ -184,7 +184,7 @@ class LeaderRequestsTest {
         return reply.await();
     }
 
-    private void pass(long ms) {
+    private void runFor(long ms) {
         long endNs = world.timeline().elapsedNs() + TimeUnit.MILLISECONDS.toNanos(ms);
         world.timeline().after(TimeUnit.MILLISECONDS.toNanos(ms), () -> { });
         await(() -> world.timeline().elapsedNs() >= endNs);

@@ -32,10 +32,10 @@ class LostCleanUpTest {
         ImpatientCall waiting = lock(2);
         assertEquals(2, queueLength());
 
-        steady.clients().get(leader.number()).excuse();
+        steady.clients().get(leader.number()).allowFailures();
         leader.pause(10 * SECOND_NS);
         waiting.cancel();
-        steady.play(() -> steady.run(3 * SECOND_NS, () -> { }));
+        steady.runScenario(() -> steady.runFor(3 * SECOND_NS, () -> { }));
 
         assertTrue(follower.running().member().loops().raft().state().proposalsRepeated() > 0,
                 "the writes of waiting clients are repeated");
@@ -48,11 +48,11 @@ class LostCleanUpTest {
         LeaseClient.leases(services).leaseGrant(call,
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(60).build(),
                 new AwaitedReply<>());
-        steady.run(SECOND_NS / 10, () -> { });
+        steady.runFor(SECOND_NS / 10, () -> { });
         services.find(LockService.class).orElseThrow().lock(call,
                 LockRequest.newBuilder().setName(LockChecker.NAME).setLease(lease).build(),
                 new AwaitedReply<>());
-        steady.run(SECOND_NS / 10, () -> { });
+        steady.runFor(SECOND_NS / 10, () -> { });
         return call;
     }
 

@@ -30,7 +30,7 @@ class SickSimulationTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void healthyMembersPayABoundedPrice(long seed) {
-        assertDoesNotThrow(() -> SickSimulation.run(seed, PlantedBug.NONE));
+        assertDoesNotThrow(() -> SickDiskSimulation.run(seed, PlantedBug.NONE));
     }
 
     @Test
@@ -38,7 +38,7 @@ class SickSimulationTest {
     @Tag("planted")
     void detectsALeaderThatLeavesForNoBetterDisk() {
         assertViolates("slow is not dead",
-                () -> SickSimulation.run(3, BuggyRemedies.leavesAnyStalledDisk()));
+                () -> SickDiskSimulation.run(3, BuggyRemedies.leavesAnyStalledDisk()));
     }
 
     @Test
@@ -46,7 +46,7 @@ class SickSimulationTest {
     @Tag("planted")
     void detectsALogThatIsKeptForAHangingDisk() {
         assertViolates("a bounded log",
-                () -> SickSimulation.run(1, BuggyRemedies.keepsLogForAll()));
+                () -> SickDiskSimulation.run(1, BuggyRemedies.keepsLogForAll()));
     }
 
     private static void assertViolates(String rule, Executable run) {

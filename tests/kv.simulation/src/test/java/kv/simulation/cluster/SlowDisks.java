@@ -25,7 +25,7 @@ final class SlowDisks implements PlantedBug {
     private final PlantedBug bug;
     private final Map<Long, Long> syncNs = new HashMap<>();
     private final Map<Long, Long> pausedUntilNs = new HashMap<>();
-    private Disk opening;
+    private Disk newestDisk;
 
     SlowDisks(World world, PlantedBug bug) {
         this.world = world;
@@ -52,21 +52,21 @@ final class SlowDisks implements PlantedBug {
 
     @Override
     public RaftOutputs outputs(RaftOutputs real) {
-        opening = new Disk(real);
-        return bug.outputs(opening);
+        newestDisk = new Disk(real);
+        return bug.outputs(newestDisk);
     }
 
     @Override
     public void opened(Member member) {
-        opening.member = member.state().recoveredLog().memberId();
+        newestDisk.memberId = member.state().recoveredLog().memberId();
         bug.opened(member);
     }
 
     private final class Disk extends ForwardingOutputs {
 
-        private long member;
-        private List<Runnable> next = new ArrayList<>();
-        private boolean nextSyncs;
+        private long memberId;
+        private List<Runnable> nextBatch = new ArrayList<>();
+        private boolean nextBatchNeedsSync;
         private boolean busy;
 
         Disk(RaftOutputs real) {
@@ -89,31 +89,32 @@ final class SlowDisks implements PlantedBug {
         }
 
         private void add(Runnable write, boolean syncs) {
-            next.add(write);
-            nextSyncs |= syncs;
+            nextBatch.add(write);
+            nextBatchNeedsSync |= syncs;
             if (!busy) {
-                begin();
+                beginBatch();
             }
         }
 
-        private void begin() {
-            List<Runnable> batch = next;
-            timeline.after(nextSyncs ? syncNs.getOrDefault(member, 0L) : 0, () -> end(batch));
-            next = new ArrayList<>();
-            nextSyncs = false;
+        private void beginBatch() {
+            List<Runnable> batch = nextBatch;
+            timeline.after(nextBatchNeedsSync ? syncNs.getOrDefault(memberId, 0L) : 0,
+                    () -> endBatch(batch));
+            nextBatch = new ArrayList<>();
+            nextBatchNeedsSync = false;
             busy = true;
         }
 
-        private void end(List<Runnable> batch) {
-            long pauseNs = pausedUntilNs.getOrDefault(member, 0L) - timeline.nowNs();
+        private void endBatch(List<Runnable> batch) {
+            long pauseNs = pausedUntilNs.getOrDefault(memberId, 0L) - timeline.nowNs();
             if (pauseNs > 0) {
-                timeline.after(pauseNs, () -> end(batch));
+                timeline.after(pauseNs, () -> endBatch(batch));
                 return;
             }
             batch.forEach(Runnable::run);
             busy = false;
-            if (!next.isEmpty()) {
-                begin();
+            if (!nextBatch.isEmpty()) {
+                beginBatch();
             }
         }
     }

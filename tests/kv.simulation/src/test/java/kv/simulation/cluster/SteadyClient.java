@@ -19,46 +19,46 @@ final class SteadyClient {
 
     static final int VALUE_BYTES = 1_000;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int STEPS_OF_UPKEEP = 10;
-    private static final int TTL_S = 6;
+    private static final int STEPS_PER_UPKEEP = 10;
+    private static final int TTL_SECONDS = 6;
 
     private final Cluster cluster;
     private final World world;
     private final Machine machine;
-    private final long life;
+    private final long machineLife;
     private final Caller caller;
-    private long steps;
-    private long lease;
+    private long stepCount;
+    private long leaseId;
     private long revision;
-    private long writtenNs;
-    private long slowestNs;
-    private boolean excused;
+    private long lastAckNs;
+    private long maxLatencyNs;
+    private boolean failuresAllowed;
 
     /// Starts the client, which runs until its machine crashes or restarts.
     SteadyClient(Cluster cluster, Machine machine) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.machine = machine;
-        this.life = machine.life();
+        this.machineLife = machine.life();
         this.caller = new Caller(cluster);
-        this.writtenNs = world.timeline().nowNs();
-        var grant = LeaseGrantRequest.newBuilder().setTTL(TTL_S).build();
+        this.lastAckNs = world.timeline().nowNs();
+        var grant = LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
         caller.call(machine,
                 (services, call, reply) ->
                         LeaseClient.leases(services).leaseGrant(call, grant, reply),
-                new Caller.Outcome<>((LeaseGrantResponse granted) -> lease = granted.getID(),
-                        this::failed));
+                new Caller.Outcome<>((LeaseGrantResponse granted) -> leaseId = granted.getID(),
+                        this::onFailure));
         world.timeline().after(world.random().nextLong(STEP_NS), this::step);
     }
 
     /// Allows the client's calls to fail from now on, because the member that it uses is faulty.
-    void excuse() {
-        excused = true;
+    void allowFailures() {
+        failuresAllowed = true;
     }
 
     /// Whether the client's member is healthy, and has not restarted since the client began.
     boolean expectsService() {
-        return !excused && machine.up() && machine.life() == life;
+        return !failuresAllowed && machine.up() && machine.life() == machineLife;
     }
 
     Machine machine() {
@@ -67,20 +67,20 @@ final class SteadyClient {
 
     /// The time since the last acknowledged write.
     long silenceNs() {
-        return world.timeline().nowNs() - writtenNs;
+        return world.timeline().nowNs() - lastAckNs;
     }
 
     /// The longest time that an acknowledged write has taken.
-    long slowestNs() {
-        return slowestNs;
+    long maxLatencyNs() {
+        return maxLatencyNs;
     }
 
     private void step() {
-        if (machine.life() != life) {
+        if (machine.life() != machineLife) {
             return;
         }
         put();
-        if (++steps % STEPS_OF_UPKEEP == 0) {
+        if (++stepCount % STEPS_PER_UPKEEP == 0) {
             compact();
             renew();
         }
@@ -90,7 +90,7 @@ final class SteadyClient {
     private void put() {
         ByteString key = ByteString.copyFromUtf8("steady" + machine.number());
         ByteString value = ByteString.copyFromUtf8(
-                machine.number() + "." + life + "." + steps + "-".repeat(VALUE_BYTES));
+                machine.number() + "." + machineLife + "." + stepCount + "-".repeat(VALUE_BYTES));
         long floor = cluster.checkers().clients().newest();
         long sentNs = world.timeline().nowNs();
         PutRequest put = PutRequest.newBuilder().setKey(key).setValue(value).build();
@@ -99,9 +99,9 @@ final class SteadyClient {
                 new Caller.Outcome<>((PutResponse answer) -> {
                     revision = answer.getHeader().getRevision();
                     cluster.checkers().clients().wrote(key, value, revision, floor);
-                    writtenNs = world.timeline().nowNs();
-                    slowestNs = Math.max(slowestNs, writtenNs - sentNs);
-                }, this::failed));
+                    lastAckNs = world.timeline().nowNs();
+                    maxLatencyNs = Math.max(maxLatencyNs, lastAckNs - sentNs);
+                }, this::onFailure));
     }
 
     private void compact() {
@@ -112,14 +112,14 @@ final class SteadyClient {
     }
 
     private void renew() {
-        if (lease != 0) {
-            LeaseClient.renew(cluster, machine, lease, answer -> world.invariants().require(
+        if (leaseId != 0) {
+            LeaseClient.renew(cluster, machine, leaseId, answer -> world.invariants().require(
                     answer.getTTL() > 0 || !expectsService(), "leases are kept",
                     () -> "a client of m" + machine.number() + " loses its lease"));
         }
     }
 
-    private void failed(KvException refusal) {
+    private void onFailure(KvException refusal) {
         world.invariants().require(!expectsService(), "no write fails at a healthy member",
                 () -> "m" + machine.number() + " says: " + refusal.getMessage());
     }

@@ -37,12 +37,12 @@ final class SteadyCluster {
         cluster.machines().forEach(Machine::start);
         await("all members are ready", () -> cluster.machines().stream().allMatch(Machine::ready));
         cluster.machines().forEach(machine -> clients.add(new SteadyClient(cluster, machine)));
-        run(TimeUnit.SECONDS.toNanos(1) + world.random().nextLong(TimeUnit.SECONDS.toNanos(1)),
+        runFor(TimeUnit.SECONDS.toNanos(1) + world.random().nextLong(TimeUnit.SECONDS.toNanos(1)),
                 () -> { });
     }
 
     /// Runs a scenario, and adds the trace to the message of a violation.
-    void play(Runnable scenario) {
+    void runScenario(Runnable scenario) {
         try {
             scenario.run();
         } catch (Invariants.Violation violation) {
@@ -75,15 +75,15 @@ final class SteadyCluster {
     }
 
     /// The clients whose members are not faulty and have not crashed.
-    List<SteadyClient> healthy() {
+    List<SteadyClient> healthyClients() {
         return clients.stream().filter(SteadyClient::expectsService).toList();
     }
 
     Machine leader() {
-        return cluster.up().stream().filter(SteadyCluster::leads).findFirst().orElseThrow();
+        return cluster.up().stream().filter(SteadyCluster::isLeader).findFirst().orElseThrow();
     }
 
-    static boolean leads(Machine machine) {
+    static boolean isLeader(Machine machine) {
         return machine.running().member().loops().raft().view().leads();
     }
 
@@ -95,7 +95,7 @@ final class SteadyCluster {
     }
 
     /// Lets time pass, and runs a check every 10 ms.
-    void run(long ns, Runnable check) {
+    void runFor(long ns, Runnable check) {
         long endNs = world.timeline().nowNs() + ns;
         while (world.timeline().nowNs() < endNs) {
             long nextNs = world.timeline().nowNs() + STEP_NS;
@@ -110,7 +110,7 @@ final class SteadyCluster {
     void await(String what, BooleanSupplier state) {
         long endNs = world.timeline().nowNs() + TIMEOUT_NS;
         while (!state.getAsBoolean()) {
-            run(STEP_NS, () -> world.invariants().require(world.timeline().nowNs() < endNs,
+            runFor(STEP_NS, () -> world.invariants().require(world.timeline().nowNs() < endNs,
                     "progress", () -> "a minute has passed, but not: " + what));
         }
     }

@@ -26,7 +26,7 @@ import kv.member.backup.BackupWriter;
 import kv.member.cluster.peer.Network;
 import kv.member.loop.Wakeup;
 import kv.simulation.backup.MapTarget;
-import kv.store.engine.Digest;
+import kv.store.engine.CompactionDigest;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
@@ -36,21 +36,21 @@ import kv.transport.peer.client.PeerRequest;
 /// A simulated member with a continuous backup, whose target fails as a test directs.
 final class BackedUpMember implements BackupTarget, Network {
 
-    private static final int PATIENCE = 20_000;
+    private static final int MAX_TURNS = 20_000;
     private static final long SEGMENT_BYTES = 16_000;
 
     final SimulatedMember world;
     final MemberUsers users;
     BackupWriter writer;
     /// Matches the names of the objects whose writes the target refuses.
-    Predicate<String> refused = _ -> false;
-    boolean absent;
+    Predicate<String> refusedNames = _ -> false;
+    boolean targetUnreachable;
     /// Whether reads fail because the objects need an encryption key.
     boolean encrypted;
     /// Runs while a snapshot is being stored.
     Runnable duringSnapshot = () -> { };
     /// The compaction digests that the other members report.
-    List<Digest> digestsOfOthers = List.of();
+    List<CompactionDigest> digestsOfOthers = List.of();
 
     private final MapTarget stored;
     private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
@@ -85,7 +85,7 @@ final class BackedUpMember implements BackupTarget, Network {
     }
 
     void await(BooleanSupplier condition) {
-        for (int turn = 0; turn < PATIENCE && !condition.getAsBoolean(); turn++) {
+        for (int turn = 0; turn < MAX_TURNS && !condition.getAsBoolean(); turn++) {
             turn();
         }
         assertTrue(condition.getAsBoolean(), () -> writer.metrics().report().toString());
@@ -97,7 +97,7 @@ final class BackedUpMember implements BackupTarget, Network {
 
     /// Advances the clock by `time` at once, and then runs the member for ten seconds, turn by
     /// turn.
-    void pass(Duration time) {
+    void advanceTime(Duration time) {
         world.rest(time.toNanos());
         long endNs = world.nowNs() + Duration.ofSeconds(10).toNanos();
         await(() -> world.nowNs() >= endNs);
@@ -123,7 +123,7 @@ final class BackedUpMember implements BackupTarget, Network {
     }
 
     /// Compacts all history, and returns the member's digest of it.
-    Digest compact() throws Exception {
+    CompactionDigest compact() throws Exception {
         long revision = revision();
         users.call("etcdserverpb.KV/Compact",
                 CompactionRequest.newBuilder().setRevision(revision).build(), "");
@@ -152,8 +152,8 @@ final class BackedUpMember implements BackupTarget, Network {
                         rows.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private MapTarget reach() throws IOException {
-        if (absent) {
+    private MapTarget reachableTarget() throws IOException {
+        if (targetUnreachable) {
             throw new IOException("no route");
         }
         return stored;
@@ -161,13 +161,13 @@ final class BackedUpMember implements BackupTarget, Network {
 
     @Override
     public void write(String name, Content content) throws IOException {
-        if (refused.test(name)) {
+        if (refusedNames.test(name)) {
             throw new IOException("no space");
         }
         if (name.endsWith(".db.lz4")) {
             duringSnapshot.run();
         }
-        reach().write(name, content);
+        reachableTarget().write(name, content);
     }
 
     @Override
@@ -175,16 +175,16 @@ final class BackedUpMember implements BackupTarget, Network {
         if (encrypted && stored.objects().get(name).length > 0) {
             throw new UnreadableObject(name + " is encrypted");
         }
-        return reach().read(name);
+        return reachableTarget().read(name);
     }
 
     @Override
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
-        return reach().list(prefix, after, limit);
+        return reachableTarget().list(prefix, after, limit);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        reach().delete(name);
+        reachableTarget().delete(name);
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.simulation.backup.BackupRestorer;
 import kv.simulation.backup.MapTarget;
-import kv.simulation.backup.Restored;
 import kv.store.mvcc.ReadView;
 import kv.store.range.RangeResult;
 import org.junit.jupiter.api.Test;
@@ -33,11 +33,12 @@ class BackupFormatTest {
                 stored.write(SAMPLE.relativize(file).toString(), Files.readAllBytes(file));
             }
         }
-        Archive archive = new Archive(stored);
-        History history = archive.histories().getFirst();
+        BackupArchive archive = new BackupArchive(stored);
+        BackupHistory history = archive.histories().getFirst();
 
         ReadView view =
-                Restored.view(archive, history, history.snapshots().getFirst(), Long.MAX_VALUE);
+                BackupRestorer.view(archive, history, history.snapshots().getFirst(),
+                        Long.MAX_VALUE);
 
         assertEquals(List.of("kept=four", "leased=three"), view.range(
                 RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build()).kvs().stream()

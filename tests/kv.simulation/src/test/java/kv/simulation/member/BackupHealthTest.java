@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import kv.member.backup.archive.Ancestry;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.HistoryAncestry;
 import kv.member.backup.archive.LogPiece;
-import kv.member.backup.archive.Moment;
-import kv.member.backup.archive.Origin;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.PieceOrigin;
+import kv.simulation.backup.BackupRestorer;
 import kv.simulation.backup.MapTarget;
-import kv.simulation.backup.Restored;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,17 +31,17 @@ class BackupHealthTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final MapTarget stored = new MapTarget(new TreeMap<>());
-    private final Archive archive = new Archive(stored);
+    private final BackupArchive archive = new BackupArchive(stored);
     private BackedUpMember member;
 
     private void start(String... flags) throws Exception {
         member = new BackedUpMember(stored, HOUR, flags);
         member.awaitBackup();
-        store();
-        store();
+        putAndAwaitBackup();
+        putAndAwaitBackup();
     }
 
-    private void store() {
+    private void putAndAwaitBackup() {
         member.put(1, 10);
         member.awaitBackup();
     }
@@ -49,31 +49,33 @@ class BackupHealthTest {
     private void electAgain() throws Exception {
         member.world.loseAndRestorePower();
         member.start();
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
     }
 
-    private History newest() throws IOException {
+    private BackupHistory newestHistory() throws IOException {
         return archive.histories().getLast();
     }
 
-    private Origin writer() throws IOException {
-        return new Ancestry(archive, archive.histories()).writer(newest()).orElseThrow();
-    }
-
-    private Piece middleLog() throws IOException {
-        return newest().logs().stream().filter(log -> log.revision() == 2).findFirst()
+    private PieceOrigin writer() throws IOException {
+        return new HistoryAncestry(archive, archive.histories()).writer(newestHistory())
                 .orElseThrow();
     }
 
-    private void cut(Piece piece) {
+    private BackupPiece middleLog() throws IOException {
+        return newestHistory().logs().stream().filter(log -> log.revision() == 2).findFirst()
+                .orElseThrow();
+    }
+
+    private void truncate(BackupPiece piece) {
         stored.objects().compute(piece.name(), (_, old) -> Arrays.copyOf(old, old.length - 20));
     }
 
-    private void assertMended() throws IOException {
-        assertEquals(1, member.writer.metrics().gaps());
+    private void assertGapRepaired() throws IOException {
+        assertEquals(1, member.writer.metrics().gapCount());
         assertEquals(member.revision(), member.writer.metrics().revision());
-        assertEquals(member.revision(), Restored.view(
-                archive, newest(), newest().snapshots().getLast(), Long.MAX_VALUE).revision());
+        assertEquals(member.revision(), BackupRestorer.view(
+                archive, newestHistory(), newestHistory().snapshots().getLast(), Long.MAX_VALUE)
+                        .revision());
     }
 
     /// A new leader must not report a working backup before its snapshot is stored. Otherwise the
@@ -84,7 +86,7 @@ class BackupHealthTest {
         List<Optional<Boolean>> meanwhile = new ArrayList<>();
         member.duringSnapshot = () -> meanwhile.add(member.writer.metrics().failing());
         member.awaitBackup();
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
 
         assertEquals(List.of(Optional.empty()), meanwhile);
         assertEquals(Optional.of(false), member.writer.metrics().failing());
@@ -95,92 +97,93 @@ class BackupHealthTest {
         start();
         stored.delete(middleLog().name());
         electAgain();
-        assertMended();
+        assertGapRepaired();
     }
 
     @Test
     void theLossOfTheOnlySnapshotIsAGap() throws Exception {
         start();
-        stored.delete(newest().snapshots().getLast().name());
-        member.pass(Duration.ofMinutes(10));
-        assertMended();
+        stored.delete(newestHistory().snapshots().getLast().name());
+        member.advanceTime(Duration.ofMinutes(10));
+        assertGapRepaired();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void thePassFindsACutPiece(boolean snapshot) throws Exception {
         start();
-        cut(snapshot ? newest().snapshots().getLast() : middleLog());
-        member.pass(HOUR.multipliedBy(13));
-        assertMended();
+        truncate(snapshot ? newestHistory().snapshots().getLast() : middleLog());
+        member.advanceTime(HOUR.multipliedBy(13));
+        assertGapRepaired();
     }
 
     @Test
     void thePassFindsThatTheEndOfAnIdleClusterIsLost() throws Exception {
         start();
-        member.pass(Duration.ofMinutes(10));
-        stored.delete(newest().logs().getLast().name());
-        member.pass(HOUR.multipliedBy(13));
-        assertMended();
+        member.advanceTime(Duration.ofMinutes(10));
+        stored.delete(newestHistory().logs().getLast().name());
+        member.advanceTime(HOUR.multipliedBy(13));
+        assertGapRepaired();
     }
 
     @Test
     void aNewLeaderKnowsOfDamageThatTheEarlierOneHasFound() throws Exception {
         start();
-        cut(middleLog());
-        member.refused = name -> name.endsWith(".db.lz4");
-        member.pass(HOUR.multipliedBy(13));
+        truncate(middleLog());
+        member.refusedNames = name -> name.endsWith(".db.lz4");
+        member.advanceTime(HOUR.multipliedBy(13));
         member.put(1, 10);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         electAgain();
         assertEquals(0, member.writer.metrics().revision());
-        assertEquals(0, member.writer.metrics().gaps(), "it has not found it again");
+        assertEquals(0, member.writer.metrics().gapCount(), "it has not found it again");
     }
 
     @Test
     void aWholePassIsReportedAndAnElectionDoesNotRepeatIt() throws Exception {
         start();
         long before = member.writer.metrics().report().checkedTimeMs();
-        member.pass(HOUR.multipliedBy(13));
+        member.advanceTime(HOUR.multipliedBy(13));
         long after = member.writer.metrics().report().checkedTimeMs();
         assertEquals(13, Duration.ofMillis(after - before).toHours());
-        store();
+        putAndAwaitBackup();
         electAgain();
         assertEquals(after, member.writer.metrics().report().checkedTimeMs());
-        assertEquals(1, newest().snapshots().size());
+        assertEquals(1, newestHistory().snapshots().size());
     }
 
     @Test
     void aSnapshotCanBeOrdered() throws Exception {
         start();
-        member.writer.orderSnapshot();
-        member.pass(Duration.ZERO);
-        assertEquals(List.of(1L, 3L), newest().snapshots().stream().map(Piece::revision).toList());
+        member.writer.requestSnapshot();
+        member.advanceTime(Duration.ZERO);
+        assertEquals(List.of(1L, 3L),
+                newestHistory().snapshots().stream().map(BackupPiece::revision).toList());
     }
 
     @Test
     void aHistorySaysWhereItComesFrom() throws Exception {
         start();
         assertEquals("founded empty", writer().notes().lineage().toString());
-        History first = newest();
-        member.absent = true;
+        BackupHistory first = newestHistory();
+        member.targetUnreachable = true;
         member.put(100, 4000);
-        member.pass(HOUR);
+        member.advanceTime(HOUR);
         electAgain();
-        member.absent = false;
+        member.targetUnreachable = false;
         member.awaitBackup();
         assertEquals("begun after a gap in history " + first.id() + " at index "
-                + first.logs().getLast().last(), writer().notes().lineage().toString());
+                + first.logs().getLast().lastIndex(), writer().notes().lineage().toString());
     }
 
     @Test
     void theHistoryBeforeADisasterOutlastsAnEmptyCluster() throws Exception {
         start("--backup-retention=1h");
-        History lost = newest();
+        BackupHistory lost = newestHistory();
         member = new BackedUpMember(stored, HOUR.multipliedBy(2), "--backup-retention=1h");
         for (int hour = 0; hour < 4; hour++) {
-            store();
-            member.pass(HOUR);
+            putAndAwaitBackup();
+            member.advanceTime(HOUR);
         }
         assertEquals(lost, archive.histories().getFirst());
     }
@@ -192,23 +195,23 @@ class BackupHealthTest {
         member.awaitBackup();
         member = new BackedUpMember(stored, HOUR.multipliedBy(2));
         member.awaitBackup();
-        String founded = newest().id();
-        member.absent = true;
+        String founded = newestHistory().id();
+        member.targetUnreachable = true;
         member.put(130, 4000);
-        member.pass(Duration.ZERO);
-        member.absent = false;
+        member.advanceTime(Duration.ZERO);
+        member.targetUnreachable = false;
         member.awaitBackup();
-        assertEquals(founded, writer().notes().lineage().parent());
+        assertEquals(founded, writer().notes().lineage().parentId());
     }
 
     @Test
     void aHistoryThatEndedBeforeTheFirstStartIsNoParent() throws Exception {
         start();
         member = new BackedUpMember(stored, HOUR.multipliedBy(2));
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(100, 4000);
-        member.pass(Duration.ZERO);
-        member.absent = false;
+        member.advanceTime(Duration.ZERO);
+        member.targetUnreachable = false;
         member.awaitBackup();
         assertEquals("begun with existing data", writer().notes().lineage().toString());
     }
@@ -218,7 +221,7 @@ class BackupHealthTest {
         start();
         Set<String> before = Set.copyOf(stored.objects().keySet());
         member.encrypted = true;
-        stored.write(newest().snapshots().getLast().name(), new byte[0]);
+        stored.write(newestHistory().snapshots().getLast().name(), new byte[0]);
         electAgain();
         assertEquals(before, stored.objects().keySet());
         assertEquals(Double.POSITIVE_INFINITY, member.writer.metrics().ageSeconds());
@@ -235,66 +238,69 @@ class BackupHealthTest {
         assertEquals(before, stored.objects().keySet());
         member.encrypted = false;
         electAgain();
-        assertMended();
-        assertEquals("", writer().notes().lineage().parent());
+        assertGapRepaired();
+        assertEquals("", writer().notes().lineage().parentId());
     }
 
     @Test
     void anEmptyTargetIsAGapForAClusterThatIsNotNew() throws Exception {
         start();
-        assertEquals(0, member.writer.metrics().gaps());
+        assertEquals(0, member.writer.metrics().gapCount());
         stored.objects().clear();
         electAgain();
-        assertMended();
+        assertGapRepaired();
     }
 
     @Test
     void leavesAHistoryToWhichACopyWrites() throws Exception {
         start();
-        Piece own = newest().logs().getLast();
-        stored.write(new Piece(own.history(), own.kind(), own.first(), own.last(), own.revision(),
-                own.timeMs(), own.fingerprint() + 1).name(), new byte[1]);
-        store();
-        member.pass(Duration.ofMinutes(10));
+        BackupPiece own = newestHistory().logs().getLast();
+        stored.write(new BackupPiece(own.historyId(), own.kind(), own.firstIndex(), own.lastIndex(),
+                own.revision(), own.timeMs(), own.fingerprint() + 1).name(), new byte[1]);
+        putAndAwaitBackup();
+        member.advanceTime(Duration.ofMinutes(10));
         assertEquals(2, archive.histories().size());
-        assertMended();
+        assertGapRepaired();
     }
 
     @Test
     void aShorterRetentionAppliesAfterADay() throws Exception {
         start("--backup-retention=1h");
-        LogPiece last = archive.readLog(newest().logs().getLast());
+        LogPiece last = archive.readLog(newestHistory().logs().getLast());
         long weekMs = Duration.ofDays(7).toMillis();
         archive.writeLog(new LogPiece(last.piece(),
-                last.origin().with(weekMs, last.origin().notes()), last.moments(), last.previous(),
-                last.entries()));
+                last.origin().with(weekMs, last.origin().notes()), last.moments(),
+                last.previousFingerprint(), last.entries()));
         electAgain();
-        member.pass(HOUR.multipliedBy(23));
+        member.advanceTime(HOUR.multipliedBy(23));
         electAgain();
         assertEquals(weekMs, writer().retentionMs());
-        member.pass(HOUR.multipliedBy(2));
+        member.advanceTime(HOUR.multipliedBy(2));
         assertEquals(HOUR.toMillis(), writer().retentionMs());
     }
 
     @Test
     void writesThatAnotherTermStoresHaveNoTime() throws Exception {
         start();
-        Moment known = newest().logs().getLast().end();
-        member.absent = true;
+        BackupMoment known = newestHistory().logs().getLast().endMoment();
+        member.targetUnreachable = true;
         member.put(2, 10);
-        member.pass(HOUR);
+        member.advanceTime(HOUR);
         member.world.loseAndRestorePower();
-        member.absent = false;
+        member.targetUnreachable = false;
         member.start();
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         long timeMs = known.timeMs() + HOUR.toMillis() / 2;
-        assertEquals(known.index(), archive.momentAt(newest(), timeMs).orElseThrow().index());
-        assertEquals(5, archive.untimedAfter(newest(), known, timeMs).orElseThrow().revision());
+        assertEquals(known.index(),
+                archive.momentAt(newestHistory(), timeMs).orElseThrow().index());
+        assertEquals(5, archive.uncertainMomentAfter(newestHistory(), known, timeMs).orElseThrow()
+                .revision());
 
-        member.pass(HOUR);
-        Moment idle = newest().logs().getLast().end();
-        member.pass(Duration.ofMinutes(5));
-        store();
-        assertEquals(Optional.empty(), archive.untimedAfter(newest(), idle, idle.timeMs() + 5000));
+        member.advanceTime(HOUR);
+        BackupMoment idle = newestHistory().logs().getLast().endMoment();
+        member.advanceTime(Duration.ofMinutes(5));
+        putAndAwaitBackup();
+        assertEquals(Optional.empty(),
+                archive.uncertainMomentAfter(newestHistory(), idle, idle.timeMs() + 5000));
     }
 }

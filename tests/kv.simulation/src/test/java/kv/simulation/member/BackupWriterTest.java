@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import kv.member.backup.archive.Archive;
-import kv.member.backup.archive.History;
-import kv.member.backup.archive.Piece;
+import kv.member.backup.archive.BackupArchive;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
+import kv.simulation.backup.BackupRestorer;
 import kv.simulation.backup.MapTarget;
-import kv.simulation.backup.Restored;
-import kv.store.engine.Digest;
+import kv.store.engine.CompactionDigest;
 import kv.store.mvcc.ReadView;
 import kv.store.wal.EncodedEntry;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class BackupWriterTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final MapTarget stored = new MapTarget(new TreeMap<>());
-    private final Archive archive = new Archive(stored);
+    private final BackupArchive archive = new BackupArchive(stored);
 
     private BackedUpMember start(Duration clock, String... flags) throws Exception {
         BackedUpMember member = new BackedUpMember(stored, clock, flags);
@@ -36,27 +36,28 @@ class BackupWriterTest {
         return member;
     }
 
-    private History only() throws IOException {
+    private BackupHistory onlyHistory() throws IOException {
         assertEquals(1, archive.histories().size());
         return archive.histories().getFirst();
     }
 
-    private ReadView restore(History history) throws IOException {
-        return Restored.view(archive, history, history.snapshots().getFirst(), Long.MAX_VALUE);
+    private ReadView restore(BackupHistory history) throws IOException {
+        return BackupRestorer.view(archive, history, history.snapshots().getFirst(),
+                Long.MAX_VALUE);
     }
 
     @Test
     void continuesItsHistoryAfterACrash() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(3, 10);
         member.world.loseAndRestorePower();
-        member.absent = false;
+        member.targetUnreachable = false;
         member.start();
         member.awaitBackup();
 
-        assertEquals(1, only().snapshots().size());
-        assertEquals(5, restore(only()).keyCount());
+        assertEquals(1, onlyHistory().snapshots().size());
+        assertEquals(5, restore(onlyHistory()).keyCount());
     }
 
     /// The second cluster has the same ids, indexes, terms and commands, as after a restore; only
@@ -69,7 +70,7 @@ class BackupWriterTest {
         BackedUpMember other = start(HOUR.multipliedBy(2));
 
         assertEquals(2, archive.histories().size());
-        assertEquals(1, other.writer.metrics().gaps());
+        assertEquals(1, other.writer.metrics().gapCount());
         assertTrue(stored.objects().entrySet().containsAll(before.entrySet()));
         assertEquals(before.size(), archive.histories().getFirst().pieces().count());
     }
@@ -82,7 +83,7 @@ class BackupWriterTest {
         member.awaitBackup();
 
         assertEquals(2, archive.histories().size());
-        assertEquals(0, member.writer.metrics().gaps());
+        assertEquals(0, member.writer.metrics().gapCount());
     }
 
     @Test
@@ -99,17 +100,17 @@ class BackupWriterTest {
     @Test
     void catchesUpAfterHoursWithoutATargetAndTellsTheAge() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(80, 1000);
-        member.pass(HOUR.multipliedBy(5));
+        member.advanceTime(HOUR.multipliedBy(5));
         assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
         assertEquals("no route", member.writer.metrics().report().error());
 
-        member.absent = false;
+        member.targetUnreachable = false;
         member.awaitBackup();
-        member.pass(Duration.ofMinutes(1));
+        member.advanceTime(Duration.ofMinutes(1));
 
-        assertEquals(82, restore(only()).keyCount());
+        assertEquals(82, restore(onlyHistory()).keyCount());
         assertEquals(0, member.writer.metrics().ageMs());
         assertEquals("", member.writer.metrics().report().error());
     }
@@ -117,31 +118,31 @@ class BackupWriterTest {
     private static void electAgain(BackedUpMember member) throws Exception {
         member.world.loseAndRestorePower();
         member.start();
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
     }
 
     @Test
     void aNewLeaderDoesNotKnowTheAgeUntilItHasReadTheTarget() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(1, 10);
-        member.pass(HOUR.multipliedBy(5));
+        member.advanceTime(HOUR.multipliedBy(5));
         electAgain(member);
         assertTrue(member.writer.metrics().report().ageUnknown());
         assertEquals(Double.POSITIVE_INFINITY, member.writer.metrics().ageSeconds());
 
-        member.absent = false;
-        member.refused = _ -> true;
-        member.pass(Duration.ofMinutes(1));
+        member.targetUnreachable = false;
+        member.refusedNames = _ -> true;
+        member.advanceTime(Duration.ofMinutes(1));
         assertEquals(5, (int) member.writer.metrics().ageSeconds() / HOUR.toSeconds());
     }
 
     @Test
     void withoutASnapshotTheAgeGoesOnThroughElections() throws Exception {
         BackedUpMember member = new BackedUpMember(stored, HOUR);
-        member.refused = name -> name.endsWith(".db.lz4");
-        member.pass(Duration.ZERO);
-        member.pass(HOUR.multipliedBy(5));
+        member.refusedNames = name -> name.endsWith(".db.lz4");
+        member.advanceTime(Duration.ZERO);
+        member.advanceTime(HOUR.multipliedBy(5));
         electAgain(member);
 
         assertEquals(5, Duration.ofMillis(member.writer.metrics().ageMs()).toHours());
@@ -150,11 +151,11 @@ class BackupWriterTest {
     @Test
     void afterAGapTheAgeIsThatOfTheEarlierHistory() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(100, 4000);
-        member.pass(HOUR.multipliedBy(5));
-        member.absent = false;
-        member.refused = name -> name.endsWith(".db.lz4");
+        member.advanceTime(HOUR.multipliedBy(5));
+        member.targetUnreachable = false;
+        member.refusedNames = name -> name.endsWith(".db.lz4");
         for (int election = 0; election < 2; election++) {
             electAgain(member);
             assertEquals(2, archive.histories().size());
@@ -168,39 +169,40 @@ class BackupWriterTest {
                 "--backup-retention=30m", "--max-learners=2");
         member.addLearner("http://127.0.0.1:1");
         member.addLearner("http://127.0.0.1:2");
-        member.pass(Duration.ZERO);
-        member.pass(HOUR);
-        final List<Piece> good = only().snapshots();
+        member.advanceTime(Duration.ZERO);
+        member.advanceTime(HOUR);
+        final List<BackupPiece> good = onlyHistory().snapshots();
         assertEquals(2, good.size());
-        Digest own = member.compact();
+        CompactionDigest own = member.compact();
         member.digestsOfOthers =
-                List.of(new Digest(own.value() + 1, own.compactRevision(), own.revision()));
+                List.of(new CompactionDigest(own.value() + 1, own.compactRevision(),
+                        own.revision()));
 
         member.put(1, 10);
-        member.pass(HOUR);
-        member.pass(HOUR);
-        assertEquals(good, only().snapshots());
-        assertEquals(3, restore(only()).keyCount(), "the log goes on");
+        member.advanceTime(HOUR);
+        member.advanceTime(HOUR);
+        assertEquals(good, onlyHistory().snapshots());
+        assertEquals(3, restore(onlyHistory()).keyCount(), "the log goes on");
         assertTrue(member.writer.metrics().report().differs());
 
         member.digestsOfOthers = List.of(own);
-        member.pass(HOUR);
-        assertEquals(member.revision(), only().snapshots().getLast().revision());
+        member.advanceTime(HOUR);
+        assertEquals(member.revision(), onlyHistory().snapshots().getLast().revision());
         assertFalse(member.writer.metrics().report().differs());
     }
 
     @Test
     void doesNotKeepTheLogForEverAndClosesTheGapWithASnapshot() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(100, 4000);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         assertTrue(member.world.member().state().recoveredLog().wal().sizeBytes() < 250_000);
 
-        member.absent = false;
+        member.targetUnreachable = false;
         member.awaitBackup();
 
-        assertEquals(1, member.writer.metrics().gaps());
+        assertEquals(1, member.writer.metrics().gapCount());
         assertEquals(2, restore(archive.histories().get(0)).keyCount());
         assertEquals(102, restore(archive.histories().get(1)).keyCount());
     }
@@ -213,20 +215,20 @@ class BackupWriterTest {
             member.put(5, 10);
             member.awaitBackup();
         };
-        member.pass(HOUR);
+        member.advanceTime(HOUR);
 
-        assertEquals(4, only().snapshots().get(1).revision());
-        assertEquals(9, only().spans().getLast().to().revision());
+        assertEquals(4, onlyHistory().snapshots().get(1).revision());
+        assertEquals(9, onlyHistory().spans().getLast().to().revision());
     }
 
     @Test
     void anIdleClusterStoresOnePieceAnHourAndStaysCurrent() throws Exception {
         BackedUpMember member = start(HOUR, "--backup-snapshot-interval=1h");
-        member.pass(HOUR);
+        member.advanceTime(HOUR);
         int before = stored.objects().size();
 
         for (int i = 0; i < 6; i++) {
-            member.pass(HOUR.dividedBy(2));
+            member.advanceTime(HOUR.dividedBy(2));
         }
 
         assertEquals(before + 3, stored.objects().size());
@@ -236,13 +238,13 @@ class BackupWriterTest {
     @Test
     void startsAgainWhenTheTargetWasEmptied() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         stored.objects().clear();
-        member.pass(Duration.ofMinutes(10));
-        member.await(() -> member.writer.metrics().gaps() == 1);
+        member.advanceTime(Duration.ofMinutes(10));
+        member.await(() -> member.writer.metrics().gapCount() == 1);
         member.awaitBackup();
 
-        assertEquals(2, restore(only()).keyCount());
+        assertEquals(2, restore(onlyHistory()).keyCount());
     }
 
     /// Pieces vanish as when a volume is unmounted for a while, and they go to its bare mount
@@ -250,19 +252,19 @@ class BackupWriterTest {
     @Test
     void noticesLostPiecesAndClosesTheGapWithASnapshot() throws Exception {
         BackedUpMember member = start(HOUR);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         final Map<String, byte[]> before = Map.copyOf(stored.objects());
         member.put(2, 10);
         member.awaitBackup();
         stored.objects().keySet().retainAll(before.keySet());
         member.put(2, 10);
         member.awaitBackup();
-        member.pass(Duration.ofMinutes(10));
-        member.pass(Duration.ofMinutes(10));
+        member.advanceTime(Duration.ofMinutes(10));
+        member.advanceTime(Duration.ofMinutes(10));
 
-        assertEquals(member.revision(), only().spans().getLast().to().revision());
+        assertEquals(member.revision(), onlyHistory().spans().getLast().to().revision());
         assertEquals(member.revision(), member.writer.metrics().revision());
-        assertEquals(1, member.writer.metrics().gaps());
+        assertEquals(1, member.writer.metrics().gapCount());
     }
 
     @Test
@@ -270,33 +272,33 @@ class BackupWriterTest {
         BackedUpMember member =
                 start(HOUR, "--backup-snapshot-interval=30m", "--backup-retention=30m");
         member.put(1, 10);
-        member.pass(HOUR);
-        assertEquals(2, only().snapshots().size());
+        member.advanceTime(HOUR);
+        assertEquals(2, onlyHistory().snapshots().size());
 
-        member.refused = _ -> true;
+        member.refusedNames = _ -> true;
         member.put(1, 10);
-        member.pass(HOUR);
+        member.advanceTime(HOUR);
 
-        assertEquals(1, only().snapshots().size());
-        assertEquals(3, restore(only()).keyCount());
+        assertEquals(1, onlyHistory().snapshots().size());
+        assertEquals(3, restore(onlyHistory()).keyCount());
     }
 
     @Test
     void aFlushStoresAtOnceAndEndsAtAFailure() throws Exception {
         BackedUpMember member = start(HOUR, "--backup-max-lag=20m");
         member.put(2, 10);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         member.put(1, 10);
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
         assertTrue(member.writer.metrics().revision() < member.revision());
         long startNs = member.world.nowNs();
 
         CompletableFuture<Boolean> flushed = member.writer.flush();
         member.await(flushed::isDone);
         assertTrue(member.world.nowNs() - startNs < Duration.ofMinutes(1).toNanos());
-        assertEquals(5, restore(only()).keyCount());
+        assertEquals(5, restore(onlyHistory()).keyCount());
 
-        member.absent = true;
+        member.targetUnreachable = true;
         member.put(1, 10);
         CompletableFuture<Boolean> failed = member.writer.flush();
         member.await(failed::isDone);
@@ -308,15 +310,15 @@ class BackupWriterTest {
         BackedUpMember member = start(HOUR);
         member.users.add();
         String token = member.users.logIn("ann").split("\\.")[0];
-        member.pass(Duration.ZERO);
+        member.advanceTime(Duration.ZERO);
 
-        for (Piece piece : only().logs()) {
+        for (BackupPiece piece : onlyHistory().logs()) {
             for (EncodedEntry entry : archive.readLog(piece).entries()) {
                 assertFalse(new String(entry.content(), ISO_8859_1).contains(token));
             }
         }
         ReadView running = member.world.member().state().store().view();
-        ReadView restored = restore(only());
+        ReadView restored = restore(onlyHistory());
         assertEquals(running.appliedIndex(), restored.appliedIndex());
         assertEquals(running.users().revision(), restored.users().revision());
         assertEquals(running.users().account("ann").orElseThrow().roles(),

@@ -1,7 +1,7 @@
 package kv.simulation.member;
 
-import static kv.simulation.member.QueueFixture.NAME;
-import static kv.simulation.member.QueueFixture.text;
+import static kv.simulation.member.LockQueueFixture.NAME;
+import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -27,10 +27,11 @@ import org.junit.jupiter.api.Test;
 class ElectionServiceTest {
 
     private static final String END = "the end";
-    private static final LeaderRequest WHO = LeaderRequest.newBuilder().setName(NAME).build();
+    private static final LeaderRequest LEADER_REQUEST =
+            LeaderRequest.newBuilder().setName(NAME).build();
 
     private final Observer observer = new Observer();
-    private QueueFixture queue;
+    private LockQueueFixture queue;
 
     /// Records the value of each leader that the stream reports, and the end of the stream.
     private static final class Observer implements ReplyStream<LeaderResponse> {
@@ -67,7 +68,7 @@ class ElectionServiceTest {
 
     @BeforeEach
     void start() throws Exception {
-        queue = new QueueFixture();
+        queue = new LockQueueFixture();
     }
 
     @Test
@@ -166,7 +167,7 @@ class ElectionServiceTest {
 
         observer.reads = true;
         observer.onReady.run();
-        queue.settle();
+        queue.runUntilIdle();
 
         assertEquals(List.of("one", "uno", "eins"), observer.seen);
     }
@@ -185,7 +186,7 @@ class ElectionServiceTest {
         campaign(1, "one");
         queue.holdNext((_, request) -> request instanceof RangeRequest);
         ServedCall call = observe();
-        QueueFixture.HeldRequest read = queue.takeHeld();
+        LockQueueFixture.HeldRequest read = queue.takeHeld();
         observer.onReady.run();
         call.leave();
 
@@ -207,14 +208,14 @@ class ElectionServiceTest {
 
     private ServedCall observe() {
         ServedCall call = queue.newCall();
-        queue.elections().observe(call, WHO, observer);
-        queue.settle();
+        queue.elections().observe(call, LEADER_REQUEST, observer);
+        queue.runUntilIdle();
         return call;
     }
 
     /// The leader's value, or the error.
     private String leader() {
-        ServedCall call = queue.call(queue.elections(), ElectionService::leader, WHO);
+        ServedCall call = queue.call(queue.elections(), ElectionService::leader, LEADER_REQUEST);
         return call.message() instanceof LeaderResponse response
                 ? response.getKv().getValue().toStringUtf8() : call.refusal();
     }

@@ -21,7 +21,7 @@ import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.service.ClientCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.storage.growth.DataRoom;
+import kv.member.storage.growth.DataCapacity;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,14 +38,14 @@ class GrowthTest {
     /// Requests get a long timeout, because simulated time passes quickly.
     private final SimulatedMember world = new SimulatedMember(1, "--election-timeout", "50000");
     private final Random random = new Random(1);
-    private long keys;
+    private long keyCount;
 
     @BeforeEach
     void fill() throws Exception {
         start(HEAP_BYTES);
         KvException refusal;
         while ((refusal = propose(this::put)) == null) {
-            assertTrue(++keys < HEAP_BYTES / KEY_BYTES, "there is no limit");
+            assertTrue(++keyCount < HEAP_BYTES / KEY_BYTES, "there is no limit");
         }
         assertEquals(ErrorCode.NO_SPACE.status(), refusal.status(), refusal.getMessage());
         assertTrue(refusal.getMessage().startsWith(ErrorCode.NO_SPACE.text() + ": the stored data"),
@@ -66,10 +66,10 @@ class GrowthTest {
     void aStoreAboveThePlanStartsAndCanBeEmptied() throws Exception {
         world.loseAndRestorePower();
         start(HEAP_BYTES / 4);
-        assertEquals(keys, world.member().state().store().view().keyCount());
-        assertTrue(room().fault().orElseThrow().contains("Next: delete keys and compact"));
+        assertEquals(keyCount, world.member().state().store().view().keyCount());
+        assertTrue(room().putRefusal().orElseThrow().contains("Next: delete keys and compact"));
         deleteAndCompact();
-        assertTrue(room().fault().isEmpty());
+        assertTrue(room().putRefusal().isEmpty());
     }
 
     @Test
@@ -92,7 +92,7 @@ class GrowthTest {
         world.awaitReady();
     }
 
-    private DataRoom room() {
+    private DataCapacity room() {
         return world.member().services().room();
     }
 
@@ -126,7 +126,7 @@ class GrowthTest {
     private KvException propose(Consumer<InternalRaftRequest.Builder> content) {
         InternalRaftRequest.Builder command = InternalRaftRequest.newBuilder();
         content.accept(command);
-        Outcome outcome = new Outcome();
+        ProposalResult outcome = new ProposalResult();
         try {
             world.member().services().context().proposer()
                     .propose(ClientCall.unlimited(), command, outcome);
@@ -144,7 +144,7 @@ class GrowthTest {
         }
     }
 
-    private static final class Outcome implements PendingProposal.Waiter {
+    private static final class ProposalResult implements PendingProposal.Waiter {
 
         boolean done;
         KvException refusal;

@@ -20,7 +20,7 @@ import kv.api.service.KvService;
 import kv.member.consensus.RecoveredLog;
 import kv.member.loop.Wakeup;
 import kv.member.storage.IndexFile;
-import kv.member.storage.IndexSaver;
+import kv.member.storage.KeyIndexSaver;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.memory.MemberMemory;
@@ -36,17 +36,17 @@ class IndexSaverTest {
 
     private static final Path DATA = Path.of("/data");
     private static final Path FILE = DataDirectory.savedIndex(DATA);
-    private static final Path NEXT = DataDirectory.unfinishedIndex(DATA);
+    private static final Path UNFINISHED_FILE = DataDirectory.unfinishedIndex(DATA);
     private static final int UNSAVED_BYTES = 200_000;
     private static final int VALUE_BYTES = UNSAVED_BYTES / 10;
 
     private SimulatedMember world;
-    private int keys;
+    private int keyCount;
 
     private void start(long seed) throws Exception {
         world = new SimulatedMember(seed);
         world.saveIndexAfter(UNSAVED_BYTES);
-        keys = 0;
+        keyCount = 0;
         restart();
     }
 
@@ -59,20 +59,20 @@ class IndexSaverTest {
     void onlyWhenAStartWouldReadMuch() throws Exception {
         start(1);
         put(5);
-        rest();
+        outlastSaverPauses();
         assertFalse(world.disk().exists(FILE));
         put(6);
-        rest();
+        outlastSaverPauses();
         byte[] first = world.disk().bytes(FILE);
         put(6);
-        rest();
+        outlastSaverPauses();
         assertArrayEquals(first, world.disk().bytes(FILE));
 
         world.loseAndRestorePower();
         restart();
         assertArrayEquals(first, world.disk().bytes(FILE));
         put(6); // the rows from before the restart count too
-        rest();
+        outlastSaverPauses();
         assertTrue(read().later().rows() < 6);
     }
 
@@ -80,10 +80,10 @@ class IndexSaverTest {
     void afterACompactionHasPassedTheFile() throws Exception {
         start(2);
         put(12);
-        rest();
+        outlastSaverPauses();
         put(1);
         long revision = compact(0);
-        rest();
+        outlastSaverPauses();
         assertEquals(revision, read().origin().compactRevision());
     }
 
@@ -91,10 +91,10 @@ class IndexSaverTest {
     void beforeTheNextCompactionOfKubernetesPassesTheFile() throws Exception {
         start(2);
         put(12);
-        rest();
+        outlastSaverPauses();
         put(2);
         compact(10);
-        rest();
+        outlastSaverPauses();
         assertEquals(store().view().revision(), read().origin().revision());
     }
 
@@ -117,10 +117,10 @@ class IndexSaverTest {
         start(3);
         leaveFree(3 * UNSAVED_BYTES);
         put(12);
-        rest();
+        outlastSaverPauses();
         assertFalse(world.disk().exists(FILE));
         world.disk().capacityBytes(Long.MAX_VALUE);
-        rest();
+        outlastSaverPauses();
         assertEquals(12, read().index().current().liveKeys());
     }
 
@@ -146,48 +146,48 @@ class IndexSaverTest {
             boolean finished) throws Exception {
         startWithoutSaver();
         put(32, VALUE_BYTES, 0);
-        rest();
+        outlastSaverPauses();
         world.loseAndRestorePower();
         world.start(new MemberMemory(new MemoryPlan(2L << 30, heapMegabytes << 20, 1)));
         world.awaitReady();
-        rest();
+        outlastSaverPauses();
         IndexFile file = openedFile(beforeOpeningNext(() -> {
             if (age == 0) {
                 put(1);
             }
             compact(age);
         }));
-        var saver = new IndexSaver(new IndexSaver.Parts(
+        var saver = new KeyIndexSaver(new KeyIndexSaver.Dependencies(
                 file, store(), store()::sizeBytes, Runnable::run, Wakeup.NONE), UNSAVED_BYTES);
         saver.doWork(world.nowNs()); // begins
         saver.doWork(world.nowNs()); // writes
         assertTrue(store().view().compactRevision() > 0);
-        assertEquals(finished, world.disk().exists(NEXT));
+        assertEquals(finished, world.disk().exists(UNFINISHED_FILE));
 
         for (int turn = 0; turn < 1_000; turn++) {
             world.turn();
             world.rest(turn == 250 ? TimeUnit.MINUTES.toNanos(2) : 0);
             saver.doWork(world.nowNs());
         }
-        assertEquals(keys, read().index().current().liveKeys());
+        assertEquals(keyCount, read().index().current().liveKeys());
     }
 
     @Test
     void afterAPauseIfACompactionHasPassedTheWriting() throws Exception {
         startWithoutSaver();
         put(32, VALUE_BYTES, 0);
-        rest();
+        outlastSaverPauses();
         IndexFile file = openedFile(beforeOpeningNext(() -> {
             put(1);
             compact(0);
         }));
-        var saver = new IndexSaver(new IndexSaver.Parts(
+        var saver = new KeyIndexSaver(new KeyIndexSaver.Dependencies(
                 file, store(), store()::sizeBytes, Runnable::run, Wakeup.NONE), UNSAVED_BYTES);
         long secondNs = TimeUnit.SECONDS.toNanos(1);
         saver.doWork(0); // begins
         saver.doWork(0); // writes
         saver.doWork(secondNs); // discards
-        rest();
+        outlastSaverPauses();
 
         assertEquals(0, saver.doWork(32 * secondNs));
         assertEquals(1, saver.doWork(saver.nextDeadlineNs()));
@@ -198,7 +198,7 @@ class IndexSaverTest {
         AtomicReference<Runnable> once = new AtomicReference<>(task);
         return (FileAccess) Proxy.newProxyInstance(FileAccess.class.getClassLoader(),
                 new Class<?>[] {FileAccess.class}, (_, method, arguments) -> {
-                    if (method.getName().equals("open") && NEXT.equals(arguments[0])) {
+                    if (method.getName().equals("open") && UNFINISHED_FILE.equals(arguments[0])) {
                         once.getAndSet(() -> { }).run();
                     }
                     return method.invoke(world.disk(), arguments);
@@ -209,12 +209,12 @@ class IndexSaverTest {
     void inTheRoomOfAUselessFile() throws Exception {
         start(5);
         put(12, VALUE_BYTES, 0);
-        rest();
+        outlastSaverPauses();
         put(1, 0, 0);
         leaveFree(4 * UNSAVED_BYTES + store().footprint().usedBytes()
                 - world.disk().bytes(FILE).length / 2);
         long revision = compact(0);
-        rest();
+        outlastSaverPauses();
         assertEquals(revision, read().origin().compactRevision());
     }
 
@@ -222,12 +222,12 @@ class IndexSaverTest {
     void inTheRoomOfAUselessFileAtAStop() throws Exception {
         startWithoutSaver();
         put(17, VALUE_BYTES, 1 << 20);
-        rest();
+        outlastSaverPauses();
         IndexFile file = openedFile(world.disk());
         file.save(store());
         put(1);
         long revision = compact(0);
-        rest();
+        outlastSaverPauses();
         leaveFree(world.disk().bytes(FILE).length / 2);
         file.save(store());
         assertEquals(revision, read().origin().compactRevision());
@@ -286,15 +286,15 @@ class IndexSaverTest {
     private void put(int count, int paddingBytes, int valueBytes) {
         for (int i = 0; i < count; i++) {
             service().put(ClientCall.unlimited(), PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("key" + keys++ + "x".repeat(paddingBytes)))
+                    .setKey(ByteString.copyFromUtf8("key" + keyCount++ + "x".repeat(paddingBytes)))
                     .setValue(ByteString.copyFrom(new byte[valueBytes])).build(),
                     new AwaitedReply<>());
-            await(() -> store().view().keyCount() == keys);
+            await(() -> store().view().keyCount() == keyCount);
         }
     }
 
     /// Runs the member for longer than any pause of the index saver.
-    private void rest() {
+    private void outlastSaverPauses() {
         for (int turn = 1; turn <= 1_000; turn++) {
             world.turn();
             world.rest(turn % 250 == 0 ? TimeUnit.MINUTES.toNanos(2) : 0);

@@ -27,14 +27,14 @@ class KeyQueueTest {
     private final MemberUsers users = new MemberUsers(world);
     private String token;
 
-    private enum Kind {
+    private enum CallType {
         LOCK("mutex: session is expired"),
         CAMPAIGN("election: not leader");
 
-        private final String lost;
+        private final String lostPlaceError;
 
-        Kind(String lost) {
-            this.lost = lost;
+        CallType(String lostPlaceError) {
+            this.lostPlaceError = lostPlaceError;
         }
     }
 
@@ -52,38 +52,38 @@ class KeyQueueTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWaiterWhoseLeaseHasEndedDoesNotWin(Kind kind) throws Exception {
+    void aWaiterWhoseLeaseHasEndedDoesNotWin(CallType kind) throws Exception {
         assertEquals("", users.end(ask(kind, 1)));
-        ServedCall second = await(kind, 2);
-        ServedCall third = await(kind, 3);
+        ServedCall second = askAndExpectWait(kind, 2);
+        ServedCall third = askAndExpectWait(kind, 3);
         revoke(2);
         revoke(1);
 
-        assertEquals(kind.lost, users.end(second));
+        assertEquals(kind.lostPlaceError, users.end(second));
         assertEquals("", users.end(third));
     }
 
     @ParameterizedTest
     @EnumSource
-    void aWaiterWhoseKeyWasCreatedAgainBehindAnotherDoesNotWin(Kind kind) throws Exception {
+    void aWaiterWhoseKeyWasCreatedAgainBehindAnotherDoesNotWin(CallType kind) throws Exception {
         assertEquals("", users.end(ask(kind, 1)));
-        ServedCall second = await(kind, 2);
-        ServedCall third = await(kind, 3);
+        ServedCall second = askAndExpectWait(kind, 2);
+        ServedCall third = askAndExpectWait(kind, 3);
         assertEquals("", users.call("etcdserverpb.KV/DeleteRange", DeleteRangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("k/2")).build(), token));
-        await(kind, 2);
+        askAndExpectWait(kind, 2);
         revoke(1);
 
-        assertEquals(kind.lost, users.end(second));
+        assertEquals(kind.lostPlaceError, users.end(second));
         assertEquals("", users.end(third));
         assertEquals(List.of("k/2", "k/3"), keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aWaiterThatGivesUpLeavesTheQueue(Kind kind) throws Exception {
+    void aWaiterThatGivesUpLeavesTheQueue(CallType kind) throws Exception {
         assertEquals("", users.end(ask(kind, 1)));
-        ServedCall second = await(kind, 2);
+        ServedCall second = askAndExpectWait(kind, 2);
         assertEquals(List.of("k/1", "k/2"), keys());
         second.leave();
 
@@ -92,7 +92,7 @@ class KeyQueueTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClientThatGivesUpAtOnceNeverEntersTheQueue(Kind kind) throws Exception {
+    void aClientThatGivesUpAtOnceNeverEntersTheQueue(CallType kind) throws Exception {
         long before = queue().getHeader().getRevision();
         ask(kind, 1).leave();
 
@@ -102,7 +102,7 @@ class KeyQueueTest {
     /// The client gives up while its entry is on its way, as on a slow disk, and asks again.
     @ParameterizedTest
     @EnumSource
-    void aCancelledCallDoesNotDeleteTheKeyOfItsRetry(Kind kind) throws Exception {
+    void aCancelledCallDoesNotDeleteTheKeyOfItsRetry(CallType kind) throws Exception {
         giveUpWithTheKeyCreated(kind, 1);
         assertEquals("", users.end(ask(kind, 1)));
 
@@ -111,14 +111,14 @@ class KeyQueueTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCancelledCallWithoutALeaseLeavesNoKey(Kind kind) throws Exception {
+    void aCancelledCallWithoutALeaseLeavesNoKey(CallType kind) throws Exception {
         giveUpWithTheKeyCreated(kind, 0);
 
         assertEquals(List.of(), keys());
     }
 
     /// Cancels a call after its key was created, but before the call has learned of that.
-    private void giveUpWithTheKeyCreated(Kind kind, long lease) throws Exception {
+    private void giveUpWithTheKeyCreated(CallType kind, long lease) throws Exception {
         ServedCall call = ask(kind, lease);
         while (world.member().state().store().view().keyCount() == 0) {
             world.turn();
@@ -127,9 +127,9 @@ class KeyQueueTest {
         call.leave();
     }
 
-    private ServedCall ask(Kind kind, long lease) throws Exception {
+    private ServedCall ask(CallType kind, long lease) throws Exception {
         ServedCall call = new ServedCall(world, token);
-        if (kind == Kind.LOCK) {
+        if (kind == CallType.LOCK) {
             users.start("v3lockpb.Lock/Lock",
                     LockRequest.newBuilder().setName(NAME).setLease(lease).build(), call);
         } else {
@@ -139,9 +139,9 @@ class KeyQueueTest {
         return call;
     }
 
-    private ServedCall await(Kind kind, long lease) throws Exception {
+    private ServedCall askAndExpectWait(CallType kind, long lease) throws Exception {
         ServedCall call = ask(kind, lease);
-        settle();
+        runUntilIdle();
         assertFalse(call.ended(), call.refusal());
         return call;
     }
@@ -151,7 +151,7 @@ class KeyQueueTest {
                 LeaseRevokeRequest.newBuilder().setID(lease).build(), token));
     }
 
-    private void settle() {
+    private void runUntilIdle() {
         for (int turn = 0; turn < TURNS; turn++) {
             world.turn();
         }
@@ -162,7 +162,7 @@ class KeyQueueTest {
     }
 
     private RangeResponse queue() throws Exception {
-        settle();
+        runUntilIdle();
         ServedCall call = new ServedCall(world, token);
         assertEquals("", users.call("etcdserverpb.KV/Range",
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k/"))

@@ -1,7 +1,7 @@
 package kv.simulation.member;
 
-import static kv.simulation.member.QueueFixture.NAME;
-import static kv.simulation.member.QueueFixture.text;
+import static kv.simulation.member.LockQueueFixture.NAME;
+import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +17,7 @@ import kv.api.pb.v3lockpb.LockRequest;
 import kv.api.pb.v3lockpb.UnlockRequest;
 import kv.api.service.LockService;
 import kv.member.call.CleanUpCall;
-import kv.simulation.member.QueueFixture.HeldRequest;
+import kv.simulation.member.LockQueueFixture.HeldRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// How a `Lock` call waits and ends. The client with lease 1 holds the lock at first.
 class LockServiceTest {
 
-    private QueueFixture queue;
+    private LockQueueFixture queue;
 
     @BeforeEach
     void start() throws Exception {
-        queue = new QueueFixture();
+        queue = new LockQueueFixture();
         assertEquals("", lock(1).refusal());
     }
 
@@ -60,7 +60,7 @@ class LockServiceTest {
                 && txn.getSuccess(0).getRequestPut().getLease() != 0);
         lock(0);
 
-        assertTrue(queue.holdsARequest());
+        assertTrue(queue.hasHeldRequest());
     }
 
     @Test
@@ -132,7 +132,7 @@ class LockServiceTest {
 
         call.leave();
 
-        assertFalse(queue.holdsARequest());
+        assertFalse(queue.hasHeldRequest());
     }
 
     private ServedCall lock(long lease) {

@@ -20,7 +20,7 @@ class OneThreadTest {
 
     private static final long SECOND_MS = 1_000;
 
-    private final List<Long> renewed = new ArrayList<>();
+    private final List<Long> renewedTtlsSeconds = new ArrayList<>();
     private final SimulatedMember world = new SimulatedMember(1);
     private final MemberUsers users = new MemberUsers(world);
 
@@ -31,12 +31,12 @@ class OneThreadTest {
         world.awaitReady();
         assertEquals("", users.call("etcdserverpb.Lease/LeaseGrant",
                 LeaseGrantRequest.newBuilder().setID(1).setTTL(5).build(), ""));
-        rounds(3, 100, () -> { });
+        runRounds(3, 100, () -> { });
     }
 
     /// Runs `count` rounds of the member's loops, in each of which the log sync takes `logMs`. The
     /// lease loop runs meanwhile.
-    private void rounds(int count, long logMs, Runnable eachSecond) {
+    private void runRounds(int count, long logMs, Runnable eachSecond) {
         for (int i = 0; i < count; i++) {
             long startNs = world.nowNs();
             for (Loop loop : world.member().loopsOfOneThread()) {
@@ -55,7 +55,7 @@ class OneThreadTest {
                 new Renewal(1, Runnable::run, new Renewal.Outcome() {
                     @Override
                     public void renewed(long ttlSeconds) {
-                        renewed.add(ttlSeconds);
+                        renewedTtlsSeconds.add(ttlSeconds);
                     }
 
                     @Override
@@ -65,21 +65,21 @@ class OneThreadTest {
                 }));
     }
 
-    private boolean lives() {
+    private boolean leaseExists() {
         return world.member().state().store().lessor().find(1).isPresent();
     }
 
     @Test
     void aLeaseIsRenewedDuringASync() {
-        rounds(1, 20_000, this::renew);
-        assertEquals(Collections.nCopies(20, 5L), renewed);
-        rounds(10, 1, () -> { });
-        assertTrue(lives());
+        runRounds(1, 20_000, this::renew);
+        assertEquals(Collections.nCopies(20, 5L), renewedTtlsSeconds);
+        runRounds(10, 1, () -> { });
+        assertTrue(leaseExists());
     }
 
     @Test
     void aLeaseExpiresAlthoughEachRoundIsLongerThanARequestMayTake() {
-        rounds(3, 20_000, () -> { });
-        assertFalse(lives());
+        runRounds(3, 20_000, () -> { });
+        assertFalse(leaseExists());
     }
 }

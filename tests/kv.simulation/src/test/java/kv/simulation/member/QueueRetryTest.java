@@ -1,7 +1,7 @@
 package kv.simulation.member;
 
-import static kv.simulation.member.QueueFixture.NAME;
-import static kv.simulation.member.QueueFixture.text;
+import static kv.simulation.member.LockQueueFixture.NAME;
+import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -16,7 +16,7 @@ import kv.api.pb.v3lockpb.LockRequest;
 import kv.api.service.ElectionService;
 import kv.api.service.LockService;
 import kv.member.call.CleanUpCall;
-import kv.simulation.member.QueueFixture.HeldRequest;
+import kv.simulation.member.LockQueueFixture.HeldRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,49 +27,49 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// first.
 class QueueRetryTest {
 
-    private QueueFixture queue;
+    private LockQueueFixture queue;
 
-    private enum Kind { LOCK, CAMPAIGN }
+    private enum CallType { LOCK, CAMPAIGN }
 
     @BeforeEach
     void start() throws Exception {
-        queue = new QueueFixture();
-        assertEquals("", ask(Kind.LOCK, 1).refusal());
+        queue = new LockQueueFixture();
+        assertEquals("", ask(CallType.LOCK, 1).refusal());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aLateCleanUpSparesTheKeyThatTheRetryWasGranted(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
+    void aLateCleanUpSparesTheKeyThatTheRetryWasGranted(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");
         assertEquals("", ask(kind, 2).refusal());
 
-        cleanUp.arrive().run();
+        cleanUp.delivery().run();
 
         assertEquals(List.of("k/2"), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aLateCleanUpSparesTheGrantedKeyAlsoIfItsHistoryIsCompacted(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
+    void aLateCleanUpSparesTheGrantedKeyAlsoIfItsHistoryIsCompacted(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");
         queue.compact();
         assertEquals("", ask(kind, 2).refusal());
 
-        cleanUp.arrive().run();
+        cleanUp.delivery().run();
 
         assertEquals(List.of("k/2"), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aLateCleanUpLeavesTheRetryInItsPlace(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
-        ServedCall retry = await(kind);
+    void aLateCleanUpLeavesTheRetryInItsPlace(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
+        ServedCall retry = askAndExpectWait(kind);
 
-        cleanUp.arrive().run();
-        queue.settle();
+        cleanUp.delivery().run();
+        queue.runUntilIdle();
         queue.delete("k/1");
 
         assertEquals("", retry.refusal());
@@ -78,24 +78,24 @@ class QueueRetryTest {
     /// The first call has travelled slowly, so it adopts the key of its own retry.
     @ParameterizedTest
     @EnumSource
-    void aCancelledCallThatArrivesAfterItsRetrySparesTheGrantedKey(Kind kind) {
-        ServedCall retry = await(kind);
-        HeldRequest cleanUp = giveUp(await(kind));
+    void aCancelledCallThatArrivesAfterItsRetrySparesTheGrantedKey(CallType kind) {
+        ServedCall retry = askAndExpectWait(kind);
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");
         assertEquals("", retry.refusal());
 
-        cleanUp.arrive().run();
+        cleanUp.delivery().run();
 
         assertEquals(List.of("k/2"), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aRetryThatGivesUpTooLeavesTheQueue(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
-        ServedCall retry = await(kind);
-        cleanUp.arrive().run();
-        queue.settle();
+    void aRetryThatGivesUpTooLeavesTheQueue(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
+        ServedCall retry = askAndExpectWait(kind);
+        cleanUp.delivery().run();
+        queue.runUntilIdle();
 
         retry.leave();
 
@@ -104,11 +104,11 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRetryThatGivesUpDuringItsClaimLeavesTheQueue(Kind kind) {
-        giveUp(await(kind));
+    void aRetryThatGivesUpDuringItsClaimLeavesTheQueue(CallType kind) {
+        giveUp(askAndExpectWait(kind));
         holdNextClaim();
-        ServedCall retry = await(kind);
-        queue.takeHeld().arrive().run();
+        ServedCall retry = askAndExpectWait(kind);
+        queue.takeHeld().delivery().run();
         queue.runUntilWritten();
 
         retry.leave();
@@ -118,41 +118,41 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
-    void theLateCleanUpOfARetryLeavesTheNextRetryInItsPlace(Kind kind) {
-        giveUp(await(kind));
-        HeldRequest cleanUp = giveUp(await(kind));
-        await(kind);
+    void theLateCleanUpOfARetryLeavesTheNextRetryInItsPlace(CallType kind) {
+        giveUp(askAndExpectWait(kind));
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
+        askAndExpectWait(kind);
 
-        cleanUp.arrive().run();
+        cleanUp.delivery().run();
 
         assertEquals(List.of("k/1", "k/2"), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aCleanUpRemovesAKeyThatHasBecomeFirstIfNobodyHasAdoptedIt(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
+    void aCleanUpRemovesAKeyThatHasBecomeFirstIfNobodyHasAdoptedIt(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");
 
-        cleanUp.arrive().run();
+        cleanUp.delivery().run();
 
         assertEquals(List.of(), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aRetryWhoseKeyIsRemovedBeforeItsClaimQueuesAgain(Kind kind) {
-        HeldRequest cleanUp = giveUp(await(kind));
+    void aRetryWhoseKeyIsRemovedBeforeItsClaimQueuesAgain(CallType kind) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");
         holdNextClaim();
-        ServedCall retry = await(kind);
+        ServedCall retry = askAndExpectWait(kind);
         HeldRequest claim = queue.takeHeld();
         ServedCall third = ask(kind, 3);
 
-        cleanUp.arrive().run();
-        queue.settle();
-        claim.arrive().run();
-        queue.settle();
+        cleanUp.delivery().run();
+        queue.runUntilIdle();
+        claim.delivery().run();
+        queue.runUntilIdle();
 
         assertEquals("", third.refusal());
         assertFalse(retry.ended());
@@ -162,7 +162,7 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClientThatAsksAgainForAnUncontendedLockMakesNoRevision(Kind kind) {
+    void aClientThatAsksAgainForAnUncontendedLockMakesNoRevision(CallType kind) {
         queue.put("other", "", 0);
         long before = queue.revision();
 
@@ -173,7 +173,7 @@ class QueueRetryTest {
     @Test
     void aLockKeepsTheValueAndTheLeaseOfTheKeyThatItAdopts() {
         queue.put("k/2", "note", 3);
-        await(Kind.LOCK);
+        askAndExpectWait(CallType.LOCK);
 
         KeyValue adopted = queue.rows().getLast();
         assertEquals(List.of(text("note"), 3L, 2L),
@@ -184,29 +184,29 @@ class QueueRetryTest {
     @Test
     void aCampaignWithANewValueAttachesTheKeyToItsLeaseAsInEtcd() {
         queue.put("k/2", "proclaimed", 3);
-        await(Kind.CAMPAIGN);
+        askAndExpectWait(CallType.CAMPAIGN);
 
         assertEquals(2, queue.rows().getLast().getLease());
     }
 
     @Test
     void aLockThatFailsWhileItWaitsRemovesItsKey() {
-        failWhileWaiting(Kind.LOCK);
+        failWhileWaiting(CallType.LOCK);
 
         assertEquals(List.of("k/1"), queue.keys());
     }
 
     @Test
     void aCampaignThatFailsWhileItWaitsLeavesItsKeyAsInEtcd() {
-        failWhileWaiting(Kind.CAMPAIGN);
+        failWhileWaiting(CallType.CAMPAIGN);
 
         assertEquals(List.of("k/1", "k/2"), queue.keys());
     }
 
     @ParameterizedTest
     @EnumSource
-    void aCallThatWasGrantedKeepsItsKeyWhenItsClientDisconnects(Kind kind) {
-        ServedCall call = await(kind);
+    void aCallThatWasGrantedKeepsItsKeyWhenItsClientDisconnects(CallType kind) {
+        ServedCall call = askAndExpectWait(kind);
         queue.delete("k/1");
         assertEquals("", call.refusal());
 
@@ -219,18 +219,18 @@ class QueueRetryTest {
     /// clean-up.
     @ParameterizedTest
     @EnumSource
-    void aCallWhoseKeyIsFirstFromItsCreationIsGrantedWithoutAnotherStep(Kind kind) {
+    void aCallWhoseKeyIsFirstFromItsCreationIsGrantedWithoutAnotherStep(CallType kind) {
         queue.delete("k/1");
         queue.holdNext((_, request) -> request instanceof RangeRequest);
 
         assertEquals("", ask(kind, 2).refusal());
     }
 
-    private void failWhileWaiting(Kind kind) {
+    private void failWhileWaiting(CallType kind) {
         queue.holdNext((_, request) -> request instanceof RangeRequest);
-        ServedCall call = await(kind);
+        ServedCall call = askAndExpectWait(kind);
         queue.takeHeld().reply().fail(new KvException(ErrorCode.TIMEOUT));
-        queue.settle();
+        queue.runUntilIdle();
         assertEquals(ErrorCode.TIMEOUT.text(), call.refusal());
     }
 
@@ -246,14 +246,14 @@ class QueueRetryTest {
         return queue.takeHeld();
     }
 
-    private ServedCall await(Kind kind) {
+    private ServedCall askAndExpectWait(CallType kind) {
         ServedCall call = ask(kind, 2);
         assertFalse(call.ended(), call.refusal());
         return call;
     }
 
-    private ServedCall ask(Kind kind, long lease) {
-        return kind == Kind.LOCK
+    private ServedCall ask(CallType kind, long lease) {
+        return kind == CallType.LOCK
                 ? queue.call(queue.locks(), LockService::lock,
                         LockRequest.newBuilder().setName(NAME).setLease(lease).build())
                 : queue.call(queue.elections(), ElectionService::campaign,

@@ -15,7 +15,7 @@ import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
-import kv.store.memory.Share;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ReplayMemoryTest {
 
     private static final MemoryPlan PLAN = new MemoryPlan(1L << 30, 4 << 20, 1);
-    private static final long SHARE_BYTES = PLAN.bytes(Share.DATA);
+    private static final long SHARE_BYTES = PLAN.bytes(MemoryShare.DATA);
     private static final int KEYS = 140;
     private static final int KEY_BYTES = 4_000;
     private static final int QUOTA_BYTES = 2_000_000;
@@ -200,7 +200,7 @@ class ReplayMemoryTest {
         for (int turn = 0; !condition.getAsBoolean(); turn++) {
             assertTrue(turn < MAX_TURNS, "the member makes no progress");
             world.turn();
-            peakBytes = Math.max(peakBytes, store().footprint().neededBytes());
+            peakBytes = Math.max(peakBytes, store().footprint().worstCaseBytes());
         }
     }
 }

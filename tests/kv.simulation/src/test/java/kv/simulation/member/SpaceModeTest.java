@@ -72,7 +72,7 @@ class SpaceModeTest {
         return world.services().find(KvService.class).orElseThrow();
     }
 
-    private boolean alarmed() {
+    private boolean hasNoSpaceAlarm() {
         return world.member().state().alarms().raised(AlarmType.NOSPACE);
     }
 
@@ -83,7 +83,7 @@ class SpaceModeTest {
         }
     }
 
-    private void rest(int seconds) {
+    private void runFor(int seconds) {
         long endNs = world.nowNs() + TimeUnit.SECONDS.toNanos(seconds);
         await(() -> world.nowNs() > endNs);
     }
@@ -114,15 +114,15 @@ class SpaceModeTest {
 
     private void fillWithCurrentValues() {
         assertNull(put("large", 97 * PERCENT_BYTES));
-        rest(5);
+        runFor(5);
         assertEquals(ErrorCode.NO_SPACE.text(), put("more", 5 * PERCENT_BYTES));
-        await(this::alarmed);
-        rest(90);
-        assertTrue(alarmed());
+        await(this::hasNoSpaceAlarm);
+        runFor(90);
+        assertTrue(hasNoSpaceAlarm());
         assertEquals(-1, store().view().compactRevision());
     }
 
-    private void deleteThem() {
+    private void deleteLargeKeys() {
         var reply = new AwaitedReply<DeleteRangeResponse>();
         kv().deleteRange(ClientCall.unlimited(), DeleteRangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("large"))
@@ -134,9 +134,9 @@ class SpaceModeTest {
     private void fillWithLongKeys() {
         for (int i = 0; put("large" + i + "x".repeat(PERCENT_BYTES), 1) == null; i++) {
             assertTrue(i < 200, "the quota does not hold");
-            rest(1);
+            runFor(1);
         }
-        await(this::alarmed);
+        await(this::hasNoSpaceAlarm);
     }
 
     private void compactAll() {
@@ -144,32 +144,32 @@ class SpaceModeTest {
         kv().compact(ClientCall.unlimited(), CompactionRequest.newBuilder()
                 .setRevision(store().view().revision()).setPhysical(true).build(), reply);
         await(reply.future()::isDone);
-        rest(2);
+        runFor(2);
     }
 
     @Test
     void deletedKeysThatOutweighTheirValuesEndTheAlarm() {
         fillWithLongKeys();
-        deleteThem();
-        await(() -> !alarmed());
+        deleteLargeKeys();
+        await(() -> !hasNoSpaceAlarm());
         assertNull(put("more", 50 * PERCENT_BYTES));
         await(() -> store().sizeBytes() < 55 * PERCENT_BYTES);
-        assertFalse(alarmed());
+        assertFalse(hasNoSpaceAlarm());
     }
 
     @Test
     void theQuotaLeavesOutKeptTombstonesAlsoAfterARestartButNotForEver() throws Exception {
         restartWith(PERIODIC, 100);
         fillWithLongKeys();
-        deleteThem();
+        deleteLargeKeys();
         compactAll();
         alarmAsOperator(AlarmRequest.AlarmAction.DEACTIVATE);
-        rest(90);
+        runFor(90);
         restartWith(PERIODIC, 100);
         assertNull(put("more", 50 * PERCENT_BYTES));
         compactAll();
         assertTrue(store().tombstones().storedBytes() > 90 * PERCENT_BYTES);
-        rest(70);
+        runFor(70);
         assertEquals(ErrorCode.NO_SPACE.text(), put("most", 60 * PERCENT_BYTES));
     }
 
@@ -183,7 +183,7 @@ class SpaceModeTest {
 
     @Test
     void writesAreSyncedEarlyOnlyNearTheQuota() {
-        rest(70);
+        runFor(70);
         assertTrue(secondsUntilSync("first", 40) > 40);
         assertTrue(secondsUntilSync("second", 20) < 20);
     }
@@ -226,21 +226,21 @@ class SpaceModeTest {
         fillWithCurrentValues();
         world.loseAndRestorePower();
         start();
-        assertTrue(alarmed());
-        deleteThem();
-        await(() -> !alarmed());
+        assertTrue(hasNoSpaceAlarm());
+        deleteLargeKeys();
+        await(() -> !hasNoSpaceAlarm());
         assertNull(put("more", 5 * PERCENT_BYTES));
     }
 
     @Test
     void theAlarmOfAnOperatorStays() {
         fillWithCurrentValues();
-        deleteThem();
-        await(() -> !alarmed());
-        rest(10);
+        deleteLargeKeys();
+        await(() -> !hasNoSpaceAlarm());
+        runFor(10);
         alarmAsOperator(AlarmRequest.AlarmAction.ACTIVATE);
-        rest(90);
-        assertTrue(alarmed());
+        runFor(90);
+        assertTrue(hasNoSpaceAlarm());
     }
 
     @Test
@@ -248,10 +248,10 @@ class SpaceModeTest {
         restartWith(PERIODIC, 100);
         fillWithCurrentValues();
         restartWith(PERIODIC, 200);
-        rest(10);
-        assertTrue(alarmed());
+        runFor(10);
+        assertTrue(hasNoSpaceAlarm());
         restartWith(SPACE, 200);
-        await(() -> !alarmed());
+        await(() -> !hasNoSpaceAlarm());
     }
 
     @Test
@@ -259,11 +259,11 @@ class SpaceModeTest {
         restartWith(PERIODIC, 100);
         fillWithCurrentValues();
         alarmAsOperator(AlarmRequest.AlarmAction.DEACTIVATE);
-        rest(10);
+        runFor(10);
         alarmAsOperator(AlarmRequest.AlarmAction.ACTIVATE);
         restartWith(SPACE, 200);
-        rest(90);
-        assertTrue(alarmed());
+        runFor(90);
+        assertTrue(hasNoSpaceAlarm());
     }
 
     @Test
@@ -274,7 +274,7 @@ class SpaceModeTest {
             assertNull(put("k", 42 * PERCENT_BYTES));
             await(store()::compactionWaits);
             long patientUntilNs = world.nowNs() + TimeUnit.SECONDS.toNanos(55);
-            rest(2);
+            runFor(2);
             assertTrue(store().compactionWaits());
             assertNull(put("other", 25 * PERCENT_BYTES));
             await(() -> !store().compactionWaits());

@@ -47,7 +47,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
     private final Mailbox<Runnable> tasks;
     private final Outbox outbox = new Outbox();
     private final LeaseTimers timers;
-    private final LeaderLog log;
+    private final LeaseLogTracker log;
     private final LeaseProposals proposals;
     /// Renewals that arrived after their lease had expired, by its id. They are answered when the
     /// lease is revoked.
@@ -83,7 +83,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
         this.grantedSeconds = grantedSeconds;
         this.tasks = new Mailbox<>(wakeup);
         this.timers = new LeaseTimers(lessor, timing.extensionNs());
-        this.log = new LeaderLog(gate);
+        this.log = new LeaseLogTracker(gate);
         this.proposals = new LeaseProposals(gate, timers, log, tasks::put);
     }
 
@@ -100,7 +100,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     /// Renews a lease, after the leadership has been confirmed. Any thread.
     public void renew(Renewal renewal) {
-        tasks.put(new Pending(renewal)::done);
+        tasks.put(new Pending(renewal)::onIndexReached);
     }
 
     /// Notes the entries that this member appends to its log, before they can be committed. Decodes
@@ -111,7 +111,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
                     ? payload.decoded() : InternalRaftRequest.getDefaultInstance();
             boolean beginsTerm = entry.payload() == Payload.EMPTY;
             if (beginsTerm || command.hasLeaseRevoke() || command.hasLeaseCheckpoint()) {
-                tasks.put(() -> log.appended(entry.term(), entry.index(), command));
+                tasks.put(() -> log.onAppend(entry.term(), entry.index(), command));
             }
         }
     }
@@ -181,7 +181,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
 
     @Override
     public long nextDeadlineNs() {
-        boolean polls = log.awaited() || term == 0 && gate.leads();
+        boolean polls = log.hasIndexWaiters() || term == 0 && gate.leads();
         long dueNs = term == 0 ? DeadlineQueue.NEVER : proposals.nextDueNs();
         return timing.originNs() + Math.min(turnNs + (polls ? LOG_CHECK_NS : TERM_CHECK_NS), dueNs);
     }
@@ -213,7 +213,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
         timers.stop();
         late.values().forEach(waiting -> waiting.forEach(renewal -> refuse(renewal, reason)));
         late.clear();
-        log.stop(reason);
+        log.refuseAll(reason);
         proposals.stop(reason);
     }
 
@@ -242,7 +242,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
     }
 
     /// A confirmed renewal, which is judged again after each wait for the log.
-    private final class Pending implements LeaderLog.Waiter {
+    private final class Pending implements LeaseLogTracker.Waiter {
 
         private final Renewal renewal;
         /// Whether all that was committed at its arrival is applied.
@@ -258,7 +258,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
         }
 
         @Override
-        public void done() {
+        public void onIndexReached() {
             followLeadership();
             long commitIndex = gate.commitIndex();
             if (term != 0) {
@@ -281,7 +281,7 @@ public final class LeaseLoop implements Loop, LeaseListener {
         }
 
         private void renew(Lease lease) {
-            long revocation = log.revocation(lease.id());
+            long revocation = log.pendingRevocationIndex(lease.id());
             if (revocation != 0 && spared != lease.serial()) {
                 spared = lease.serial();
                 current = true;

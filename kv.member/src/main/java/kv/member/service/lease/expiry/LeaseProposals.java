@@ -31,7 +31,7 @@ final class LeaseProposals {
 
     private final LeaderGate gate;
     private final LeaseTimers timers;
-    private final LeaderLog log;
+    private final LeaseLogTracker log;
     private final Executor loop;
     private final List<Request> resets = new ArrayList<>();
     private int revoking;
@@ -42,11 +42,11 @@ final class LeaseProposals {
     private long nowNs;
     private volatile long expiredTotal;
 
-    private record Request(Lease lease, long mark, LeaderLog.Waiter waiter) {
+    private record Request(Lease lease, long mark, LeaseLogTracker.Waiter waiter) {
     }
 
     /// @param loop the executor that runs the callbacks of proposals
-    LeaseProposals(LeaderGate gate, LeaseTimers timers, LeaderLog log, Executor loop) {
+    LeaseProposals(LeaderGate gate, LeaseTimers timers, LeaseLogTracker log, Executor loop) {
         this.gate = gate;
         this.timers = timers;
         this.log = log;
@@ -59,7 +59,7 @@ final class LeaseProposals {
     }
 
     /// Resets the checkpoint of a lease. All resets of one turn are proposed in the same log entry.
-    void resetCheckpoint(Lease lease, LeaderLog.Waiter waiter) {
+    void resetCheckpoint(Lease lease, LeaseLogTracker.Waiter waiter) {
         resets.add(new Request(lease, timers.checkpointMark(lease), waiter));
     }
 
@@ -95,7 +95,7 @@ final class LeaseProposals {
             revoking++;
             proposed++;
             // Behind a client's revocation, this one could hit a new lease with the same id.
-            log.afterApply(log.revocation(expired.id()), new Revocation(term, expired));
+            log.afterApply(log.pendingRevocationIndex(expired.id()), new Revocation(term, expired));
         }
         return proposed;
     }
@@ -127,7 +127,7 @@ final class LeaseProposals {
         int proposed = 0;
         while (nowNs >= nextCheckpointsNs && checkpointing < MAX_CHECKPOINTING) {
             List<LeaseCheckpoint> due = timers.takeCheckpoints(
-                    nowNs, MAX_CHECKPOINTS, id -> log.revocation(id) != 0);
+                    nowNs, MAX_CHECKPOINTS, id -> log.pendingRevocationIndex(id) != 0);
             if (due.size() < MAX_CHECKPOINTS) {
                 nextCheckpointsNs = nowNs + ROUND_NS;
             }
@@ -153,7 +153,7 @@ final class LeaseProposals {
                         .setID(request.lease().id()).build());
             }
             proposed++;
-            log.commit(term, loop, request(reset), new Resets(timers, batch));
+            log.proposeAndAwaitCommit(term, loop, request(reset), new Resets(timers, batch));
         }
         resets.clear();
         return proposed;
@@ -173,7 +173,7 @@ final class LeaseProposals {
         }
     }
 
-    private final class Revocation implements LeaderLog.Waiter, PendingProposal.Waiter {
+    private final class Revocation implements LeaseLogTracker.Waiter, PendingProposal.Waiter {
 
         private final long term;
         private final Lease lease;
@@ -184,7 +184,7 @@ final class LeaseProposals {
         }
 
         @Override
-        public void done() {
+        public void onIndexReached() {
             if (timers.exists(lease)) {
                 propose(term, InternalRaftRequest.newBuilder().setLeaseRevoke(
                         LeaseRevokeRequest.newBuilder().setID(lease.id())), this);
@@ -222,10 +222,10 @@ final class LeaseProposals {
     }
 
     /// Resets a checkpoint without a renewal, because an etcd member has joined.
-    private final class ResetWithoutRenewal implements LeaderLog.Waiter {
+    private final class ResetWithoutRenewal implements LeaseLogTracker.Waiter {
 
         @Override
-        public void done() {
+        public void onIndexReached() {
             // no renewal waits for this reset
         }
 
@@ -237,13 +237,14 @@ final class LeaseProposals {
 
     /// The resets of one entry. They count from its commit, because each later leader applies the
     /// entry before it starts the timers.
-    private record Resets(LeaseTimers timers, List<Request> batch) implements LeaderLog.Waiter {
+    private record Resets(LeaseTimers timers, List<Request> batch)
+            implements LeaseLogTracker.Waiter {
 
         @Override
-        public void done() {
+        public void onIndexReached() {
             for (Request request : batch) {
                 timers.noteReset(request.lease(), request.mark());
-                request.waiter().done();
+                request.waiter().onIndexReached();
             }
         }
 

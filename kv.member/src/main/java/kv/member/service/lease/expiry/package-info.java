@@ -3,9 +3,9 @@
 ///
 /// Read [LeaseLoop] first. [LeaseTimers] keeps the remaining time of each lease and finds those
 /// that have expired. [LeaseProposals] proposes their revocation, and the checkpoints, through
-/// [LeaderGate]. [LeaderLog] knows the revocations that are not yet applied, and lets requests wait
-/// for a commit or for apply. [DeadlineQueue] orders the deadlines, so that a renewal takes
-/// constant time.
+/// [LeaderGate]. [LeaseLogTracker] knows the revocations that are not yet applied, and lets
+/// requests wait for a commit or for apply. [DeadlineQueue] orders the deadlines, so that a renewal
+/// takes constant time.
 ///
 /// After a restart or a change of the leader, a lease gets its full time, or the time of its last
 /// checkpoint, plus one election timeout. So a lease may last longer than granted by a limited

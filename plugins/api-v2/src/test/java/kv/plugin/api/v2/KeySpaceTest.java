@@ -44,7 +44,7 @@ class KeySpaceTest {
     }
 
     private static TestExchange form(String method, String target, String fields) {
-        return new TestExchange(method, target, fields).with("Content-Type", FORM);
+        return new TestExchange(method, target, fields).withHeader("Content-Type", FORM);
     }
 
     private static TestExchange put(String target, String value) {
@@ -57,7 +57,7 @@ class KeySpaceTest {
     }
 
     private static String body(V2Handler member, TestExchange exchange) {
-        return send(member, exchange).ended().text();
+        return send(member, exchange).awaitEnd().text();
     }
 
     @AfterEach
@@ -74,7 +74,7 @@ class KeySpaceTest {
         }
         var indexes = new TreeSet<Long>();
         for (TestExchange post : posts) {
-            assertEquals(201, post.ended().status(), post.text());
+            assertEquals(201, post.awaitEnd().status(), post.text());
             Matcher index = INDEX.matcher(post.text());
             assertTrue(index.find());
             indexes.add(Long.parseLong(index.group(1)));
@@ -94,7 +94,7 @@ class KeySpaceTest {
             puts.add(send(member, put("/v2/keys/a", "" + i)));
         }
         for (int i = 1; i < 50; i++) {
-            String text = puts.get(i).ended().text();
+            String text = puts.get(i).awaitEnd().text();
             assertTrue(text.contains("\"prevNode\":{\"key\":\"/a\",\"value\":\"" + (i - 1) + "\""),
                     text);
         }
@@ -109,7 +109,7 @@ class KeySpaceTest {
         Runnable leaveQueued = sendLeaving(member, put("/v2/keys/queued", "1"));
         Runnable leaveHeld = sendLeaving(member, put("/v2/keys/held", "1"));
         TestExchange patient = send(member, put("/v2/keys/patient", "1"));
-        send(member, TestExchange.get("/v2/keys/")).ended(); // the commands before it are queued
+        send(member, TestExchange.get("/v2/keys/")).awaitEnd(); // the commands before it are queued
         leaveQueued.run();
         synchronized (cluster) {
             cluster.elect();
@@ -119,8 +119,8 @@ class KeySpaceTest {
         leaveHeld.run();
         cluster.elect();
 
-        assertEquals(201, first.ended().status());
-        assertEquals(201, patient.ended().status());
+        assertEquals(201, first.awaitEnd().status());
+        assertEquals(201, patient.awaitEnd().status());
         assertEquals(List.of("_kvd/v2/keys/first", "_kvd/v2/keys/patient", "_kvd/v2/log"),
                 cluster.dump().lines().map(line -> line.split(" ")[0]).toList());
     }
@@ -141,8 +141,8 @@ class KeySpaceTest {
     @Test
     void aRestartedMemberHasTheSameTree() {
         V2Handler before = member();
-        send(before, put("/v2/keys/dir/a?ttl=100", "1")).ended();
-        send(before, put("/v2/keys/dir/b", "2")).ended();
+        send(before, put("/v2/keys/dir/a?ttl=100", "1")).awaitEnd();
+        send(before, put("/v2/keys/dir/b", "2")).awaitEnd();
         String tree = body(before, TestExchange.get("/v2/keys?recursive=true"));
         before.close();
         assertEquals(tree, body(member(), TestExchange.get("/v2/keys?recursive=true")));
@@ -151,9 +151,9 @@ class KeySpaceTest {
     @Test
     void aWatcherSeesTheChangesOfOtherMembers() {
         V2Handler here = member();
-        TestExchange watch = send(here, TestExchange.get("/v2/keys/a?wait=true")).begun();
+        TestExchange watch = send(here, TestExchange.get("/v2/keys/a?wait=true")).awaitHeaders();
         String put = body(member(), put("/v2/keys/a", "1"));
-        assertEquals(put, watch.ended().text());
+        assertEquals(put, watch.awaitEnd().text());
     }
 
     @Test
@@ -162,24 +162,24 @@ class KeySpaceTest {
         for (int i = 0; i < 1_005; i++) {
             send(member, put("/v2/keys/a", "" + i));
         }
-        send(member, TestExchange.get("/v2/keys/a?quorum=true")).ended();
+        send(member, TestExchange.get("/v2/keys/a?quorum=true")).awaitEnd();
         TestExchange late = send(member, TestExchange.get("/v2/keys/a?wait=true&waitIndex=5"));
         assertEquals("{\"errorCode\":401,\"message\":\"The event in requested index is outdated and"
                 + " cleared\",\"cause\":\"the requested history has been cleared [9/5]\","
-                + "\"index\":1008}\n", late.ended().text());
+                + "\"index\":1008}\n", late.awaitEnd().text());
     }
 
     @Test
     void reportsATransactionThatFailed() {
         V2Handler member = member();
-        send(member, put("/v2/keys/a", "1")).ended();
+        send(member, put("/v2/keys/a", "1")).awaitEnd();
         cluster.refuse(true);
-        TestExchange put = send(member, put("/v2/keys/a", "2")).ended();
+        TestExchange put = send(member, put("/v2/keys/a", "2")).awaitEnd();
         assertEquals(500, put.status());
         assertEquals("{\"errorCode\":300,\"message\":\"Raft Internal Error\","
                 + "\"cause\":\"etcdserver: request timed out\",\"index\":0}\n", put.text());
         cluster.refuse(false);
-        assertEquals(200, send(member, put("/v2/keys/a", "3")).ended().status());
+        assertEquals(200, send(member, put("/v2/keys/a", "3")).awaitEnd().status());
     }
 
     @Test
@@ -199,7 +199,7 @@ class KeySpaceTest {
                 throw new AssertionError("only a wait is a stream at the gate");
             }
         };
-        send(member(), put("/v2/keys/a", "secret")).ended();
+        send(member(), put("/v2/keys/a", "secret")).awaitEnd();
         String stored = cluster.dump();
         var late = new V2Handler(
                 MemberServices.over(cluster).with(CallGate.class, catchingUp), clock);
@@ -207,24 +207,24 @@ class KeySpaceTest {
         for (TestExchange request : List.of(put("/v2/keys/a", "changed"),
                 TestExchange.get("/v2/keys/a?quorum=true"))) {
             checksWhileBehind.set(2); // the client and its request pass, the command does not
-            assertEquals(401, send(late, request).ended().status(), request.text());
+            assertEquals(401, send(late, request).awaitEnd().status(), request.text());
         }
         checksWhileBehind.set(1);
-        assertEquals(401, send(late, put("/v2/keys/a", "changed")).ended().status());
+        assertEquals(401, send(late, put("/v2/keys/a", "changed")).awaitEnd().status());
         assertEquals(stored, cluster.dump());
     }
 
     @Test
     void storesTheTreeAsV3Keys() {
         V2Handler member = member();
-        send(member, put("/v2/keys/dir/a", "1")).ended();
+        send(member, put("/v2/keys/dir/a", "1")).awaitEnd();
         assertEquals("""
                 _kvd/v2/keys/dir {"dir":true,"modifiedIndex":4,"createdIndex":4}
                 _kvd/v2/keys/dir/a {"value":"1","modifiedIndex":4,"createdIndex":4}
                 _kvd/v2/log {"index":4,"events":[{"action":"set","node":{"key":"/dir/a",\
                 "value":"1","modifiedIndex":4,"createdIndex":4}}]}
                 """, cluster.dump());
-        send(member, new TestExchange("DELETE", "/v2/keys/dir?recursive=true", "")).ended();
+        send(member, new TestExchange("DELETE", "/v2/keys/dir?recursive=true", "")).awaitEnd();
         assertEquals("_kvd/v2/log", cluster.dump().lines()
                 .map(line -> line.split(" ")[0]).collect(Collectors.joining(",")));
     }
@@ -232,11 +232,12 @@ class KeySpaceTest {
     @Test
     void anExpiredDirectoryTakesItsContentWithIt() {
         V2Handler member = member();
-        send(member, form("PUT", "/v2/keys/d?dir=true", "ttl=5")).ended();
-        send(member, put("/v2/keys/d/a", "1")).ended();
-        TestExchange watch = send(member, TestExchange.get("/v2/keys/d/a?wait=true")).begun();
+        send(member, form("PUT", "/v2/keys/d?dir=true", "ttl=5")).awaitEnd();
+        send(member, put("/v2/keys/d/a", "1")).awaitEnd();
+        TestExchange watch =
+                send(member, TestExchange.get("/v2/keys/d/a?wait=true")).awaitHeaders();
         clock.advance(Duration.ofSeconds(6));
-        assertTrue(watch.ended().text().startsWith("{\"action\":\"expire\""), watch.text());
+        assertTrue(watch.awaitEnd().text().startsWith("{\"action\":\"expire\""), watch.text());
         assertFalse(cluster.dump().contains("/d/a "), cluster.dump());
     }
 }

@@ -46,23 +46,23 @@ class RecordedSessionTest {
         JsonObject request = recorded.getAsJsonObject("request");
         TestExchange exchange = send(handler, request);
         if (recorded.has("during")) {
-            exchange.begun();
+            exchange.awaitHeaders();
             for (JsonElement other : recorded.getAsJsonArray("during")) {
                 replay(handler, other.getAsJsonObject());
             }
         } else if (text(request, "path").equals("/v2/keys/gonedir/a?wait=true")) {
-            exchange.begun();
+            exchange.awaitHeaders();
             clock.advance(PAST_ITS_TIME);
         }
         if (!text(request, "path").contains("stream=true")) {
-            exchange.ended();
+            exchange.awaitEnd();
         }
         compare(request, recorded.getAsJsonObject("response"), exchange);
     }
 
     private static TestExchange send(V2Handler handler, JsonObject request) {
         var exchange = new TestExchange(text(request, "method"), text(request, "path"),
-                text(request, "body")).with("Content-Type", text(request, "ctype"));
+                text(request, "body")).withHeader("Content-Type", text(request, "ctype"));
         handler.handle(exchange);
         return exchange;
     }

@@ -12,11 +12,11 @@ import kv.api.spi.authentication.Verdict;
 ///
 /// @param audiences the token must be meant for one of them
 /// @param usernameClaim the claim that names the user
-/// @param prefix the text that is put before the user's name
-/// @param required claims that a token must have, with their values
+/// @param usernamePrefix the text that is put before the user's name
+/// @param requiredClaims claims that a token must have, with their values
 /// @param clockSkew how far the issuer's clock may be ahead. The skew never prolongs a token
-record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
-        Map<String, String> required, Duration clockSkew) {
+record ClaimRules(List<String> audiences, String usernameClaim, String usernamePrefix,
+        Map<String, String> requiredClaims, Duration clockSkew) {
 
     private static final String EMAIL_VERIFIED = "email_verified";
 
@@ -24,13 +24,14 @@ record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
         if (!(claims.getClaim(usernameClaim) instanceof String name) || name.isEmpty()) {
             return new Verdict.Invalid("the token has no text in the claim " + usernameClaim);
         }
-        return wrongTime(claims, now).or(() -> wrongClaim(claims))
+        return findTimeError(claims, now).or(() -> findClaimError(claims))
                 .<Verdict>map(why -> new Verdict.Invalid("the token of " + name + " " + why))
                 .orElseGet(() ->
-                        new Verdict.Valid(prefix + name, claims.getExpirationTime().toInstant()));
+                        new Verdict.Valid(usernamePrefix + name,
+                                claims.getExpirationTime().toInstant()));
     }
 
-    private Optional<String> wrongTime(JWTClaimsSet claims, Instant now) {
+    private Optional<String> findTimeError(JWTClaimsSet claims, Instant now) {
         if (claims.getExpirationTime() == null) {
             return Optional.of("has no claim exp");
         }
@@ -43,7 +44,7 @@ record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
                 .map(start -> "is not valid before " + start + "; compare the clocks");
     }
 
-    private Optional<String> wrongClaim(JWTClaimsSet claims) {
+    private Optional<String> findClaimError(JWTClaimsSet claims) {
         if (audiences.stream().noneMatch(claims.getAudience()::contains)) {
             return Optional.of("is for " + claims.getAudience() + ", not for one of " + audiences);
         }
@@ -52,7 +53,7 @@ record ClaimRules(List<String> audiences, String usernameClaim, String prefix,
                 && !Boolean.TRUE.equals(claims.getClaim(EMAIL_VERIFIED))) {
             return Optional.of("has an address that is not verified");
         }
-        return required.entrySet().stream()
+        return requiredClaims.entrySet().stream()
                 .filter(claim -> !claim.getValue().equals(claims.getClaim(claim.getKey())))
                 .findFirst().map(claim -> "lacks the required claim " + claim);
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import kv.api.text.SavedText;
+import kv.api.text.TextFileReader;
 import kv.transport.netty.EventLoops;
 import kv.transport.peer.client.Dialer;
 import kv.transport.peer.client.PeerAnswer;
@@ -33,17 +33,17 @@ import kv.transport.tls.file.TlsFile;
 /// Fetches are rare, so nothing is kept between them: no thread, no connection, and not the content
 /// of the files, which Kubernetes replaces. Redirects are not followed.
 ///
-/// @param discovery the URL of the discovery document
+/// @param discoveryUrl the URL of the discovery document
 /// @param keys the URL of the keys; empty to use the URL in the discovery document
 /// @param caFile the authorities to trust; empty for those of the system
 /// @param tokenFile contains a bearer token for both requests
-record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<Path> caFile,
+record IssuerClient(String issuer, URI discoveryUrl, Optional<URI> keys, Optional<Path> caFile,
         Optional<Path> tokenFile) {
 
     static final int MAX_DOCUMENT_BYTES = 1 << 20;
 
     /// kube-apiserver serves its keys only with the type of RFC 7517, and other issuers as JSON.
-    private static final String TYPES = "application/json, application/jwk-set+json";
+    private static final String ACCEPTED_TYPES = "application/json, application/jwk-set+json";
     private static final int TIMEOUT_MS = 10_000;
     /// Limits the issuer's keys, because a token without a key id is verified with each key.
     private static final int MAX_KEYS = 100;
@@ -68,12 +68,12 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
         try (EventLoops loops = EventLoops.open(1)) {
             var client = new PeerClient(
                     new Dialer(loops, TIMEOUT_MS, () -> tls).throughSystemProxies());
-            URI url = keys.isPresent() ? keys.get() : keysUrl(get(client, discovery));
+            URI url = keys.isPresent() ? keys.get() : keysUrl(get(client, discoveryUrl));
             if (!(get(client, url).get("keys") instanceof List<?> listed)
                     || listed.size() > MAX_KEYS) {
                 throw new IOException(url + " has no list of at most " + MAX_KEYS + " keys");
             }
-            return listed.stream().flatMap(IssuerClient::usable).toList();
+            return listed.stream().flatMap(IssuerClient::parseIfUsable).toList();
         } finally {
             tls.stopReloading();
         }
@@ -81,19 +81,19 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
 
     private URI keysUrl(Map<String, Object> document) throws IOException {
         if (!issuer.equals(document.get("issuer"))) {
-            throw new IOException(discovery + " is for the issuer " + document.get("issuer")
+            throw new IOException(discoveryUrl + " is for the issuer " + document.get("issuer")
                     + ", not " + issuer + "; correct the setting issuer");
         }
         try {
-            return OidcProvider.https(String.valueOf(document.get("jwks_uri")));
+            return OidcProvider.parseHttpsUrl(String.valueOf(document.get("jwks_uri")));
         } catch (IllegalArgumentException e) {
-            throw new IOException(discovery + " has no https URL in jwks_uri", e);
+            throw new IOException(discoveryUrl + " has no https URL in jwks_uri", e);
         }
     }
 
     /// Parses a signing key. An unusable key is skipped, so that the others still work (RFC 7517
     /// §5).
-    private static Stream<JWK> usable(Object listed) {
+    private static Stream<JWK> parseIfUsable(Object listed) {
         try {
             Map<String, Object> fields = JSONObjectUtils.getJSONObject(Map.of("", listed), "");
             JWK key = JWK.parse(fields);
@@ -129,7 +129,7 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
     }
 
     private Map<String, String> headers() throws IOException {
-        Map<String, String> headers = new HashMap<>(Map.of("Accept", TYPES));
+        Map<String, String> headers = new HashMap<>(Map.of("Accept", ACCEPTED_TYPES));
         if (tokenFile.isPresent()) {
             headers.put("Authorization", "Bearer " + token(tokenFile.get()));
         }
@@ -139,7 +139,7 @@ record IssuerClient(String issuer, URI discovery, Optional<URI> keys, Optional<P
     private static String token(Path file) throws IOException {
         String token;
         try {
-            token = SavedText.read(file).strip();
+            token = TextFileReader.read(file).strip();
         } catch (IOException e) {
             throw new IOException("cannot read oidc.token-file " + file + ": " + e, e);
         }

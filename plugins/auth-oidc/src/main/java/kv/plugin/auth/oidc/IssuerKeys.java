@@ -24,7 +24,7 @@ import kv.api.spi.plugin.PluginLog;
 final class IssuerKeys {
 
     static final Duration MAX_AGE = Duration.ofMinutes(5);
-    static final Duration PAUSE = Duration.ofSeconds(10);
+    static final Duration MIN_FETCH_INTERVAL = Duration.ofSeconds(10);
 
     /// The longest wait for a fetch. It is below a member's default request timeout, so that old
     /// keys can still serve the call.
@@ -35,17 +35,17 @@ final class IssuerKeys {
     private final Executor afterPause;
     private final InstantSource clock;
     private final PluginLog log;
-    private volatile Fetch last = new Fetch(List.of(), Instant.EPOCH, Optional.empty());
-    private CompletableFuture<Fetch> running = CompletableFuture.completedFuture(last);
+    private volatile Fetch lastFetch = new Fetch(List.of(), Instant.EPOCH, Optional.empty());
+    private CompletableFuture<Fetch> runningFetch = CompletableFuture.completedFuture(lastFetch);
     private boolean closed;
 
     /// @param keys the keys of the last fetch that succeeded
     /// @param failure why this fetch has failed; empty if it has succeeded
-    private record Fetch(List<JWK> keys, Instant ended, Optional<String> failure) {
+    private record Fetch(List<JWK> keys, Instant endTime, Optional<String> failure) {
     }
 
     /// @param source fetches the keys, and blocks for a limited time
-    /// @param afterPause runs a task when the [#PAUSE] has passed
+    /// @param afterPause runs a task when the [#MIN_FETCH_INTERVAL] has passed
     IssuerKeys(Callable<List<JWK>> source, Executor executor, Executor afterPause,
             InstantSource clock, PluginLog log) {
         this.source = source;
@@ -64,9 +64,9 @@ final class IssuerKeys {
     ///
     /// @throws CompletionException if no known key fits and the issuer cannot be asked
     boolean anyMatch(Predicate<JWK> fits) {
-        Fetch known = last;
+        Fetch known = lastFetch;
         boolean found = known.keys().stream().anyMatch(fits);
-        if (found && !older(known, MAX_AGE)) {
+        if (found && !isOlderThan(known, MAX_AGE)) {
             return true;
         }
         CompletableFuture<Fetch> next = refresh();
@@ -74,7 +74,7 @@ final class IssuerKeys {
             return true;
         }
         Fetch latest = next.copy().completeOnTimeout(
-                new Fetch(known.keys(), known.ended(), Optional.of("the issuer is slow")),
+                new Fetch(known.keys(), known.endTime(), Optional.of("the issuer is slow")),
                 MAX_WAIT_MS, TimeUnit.MILLISECONDS).join();
         if (latest.keys() == known.keys() ? found : latest.keys().stream().anyMatch(fits)) {
             return true;
@@ -86,25 +86,26 @@ final class IssuerKeys {
     }
 
     /// Uses the absolute age, because a clock that is set back must not stop the fetches.
-    private boolean older(Fetch fetch, Duration age) {
-        return Duration.between(fetch.ended(), clock.instant()).abs().compareTo(age) >= 0;
+    private boolean isOlderThan(Fetch fetch, Duration age) {
+        return Duration.between(fetch.endTime(), clock.instant()).abs().compareTo(age) >= 0;
     }
 
     /// Starts a fetch if one is allowed, and returns the one that is worth waiting for.
     private synchronized CompletableFuture<Fetch> refresh() {
-        if (!running.isDone()) {
-            return last.failure().isPresent() ? CompletableFuture.completedFuture(last) : running;
+        if (!runningFetch.isDone()) {
+            return lastFetch.failure().isPresent()
+                    ? CompletableFuture.completedFuture(lastFetch) : runningFetch;
         }
-        if (older(last, PAUSE)) {
-            running = CompletableFuture.supplyAsync(this::fetch, executor);
+        if (isOlderThan(lastFetch, MIN_FETCH_INTERVAL)) {
+            runningFetch = CompletableFuture.supplyAsync(this::fetch, executor);
         }
-        return running;
+        return runningFetch;
     }
 
     /// Retries a failed fetch, unless another fetch has run since, which has its own retry.
-    private synchronized void repeat(Fetch failed) {
-        if (!closed && last == failed && running.isDone()) {
-            running = CompletableFuture.supplyAsync(this::fetch, executor);
+    private synchronized void retry(Fetch failed) {
+        if (!closed && lastFetch == failed && runningFetch.isDone()) {
+            runningFetch = CompletableFuture.supplyAsync(this::fetch, executor);
         }
     }
 
@@ -114,23 +115,23 @@ final class IssuerKeys {
     }
 
     private Fetch fetch() {
-        Fetch before = last;
+        Fetch before = lastFetch;
         try {
-            last = new Fetch(source.call(), clock.instant(), Optional.empty());
-            if (before.failure().isPresent() || !last.keys().equals(before.keys())) {
+            lastFetch = new Fetch(source.call(), clock.instant(), Optional.empty());
+            if (before.failure().isPresent() || !lastFetch.keys().equals(before.keys())) {
                 log.info("fetched the keys of the issuer",
-                        "key-ids", last.keys().stream().map(JWK::getKeyID).toList());
+                        "key-ids", lastFetch.keys().stream().map(JWK::getKeyID).toList());
             }
         } catch (Exception e) {
             String failure = e instanceof IOException ? e.getMessage() : e.toString();
             var failed = new Fetch(before.keys(), clock.instant(), Optional.of(failure));
-            last = failed;
-            afterPause.execute(() -> repeat(failed));
+            lastFetch = failed;
+            afterPause.execute(() -> retry(failed));
             if (!failed.failure().equals(before.failure())) {
                 log.warn("failed to fetch the keys of the issuer",
                         "error", failure, "keys-in-use", before.keys().size());
             }
         }
-        return last;
+        return lastFetch;
     }
 }

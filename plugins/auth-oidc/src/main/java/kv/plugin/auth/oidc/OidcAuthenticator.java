@@ -34,14 +34,14 @@ record OidcAuthenticator(String issuer, List<String> algorithms, IssuerKeys keys
 
     /// The form of a JWT: header, claims and signature in base64url. The Nimbus library would skip
     /// other characters.
-    private static final Pattern FORM = Pattern.compile("[\\w-]++\\.([\\w-]++)\\.[\\w-]*+");
+    private static final Pattern JWT_PATTERN = Pattern.compile("[\\w-]++\\.([\\w-]++)\\.[\\w-]*+");
 
     @Override
     public boolean handles(Credential credential) {
         if (!(credential instanceof Credential.Token(String text))) {
             return false;
         }
-        Matcher parts = FORM.matcher(text);
+        Matcher parts = JWT_PATTERN.matcher(text);
         try {
             Map<String, Object> claims = parts.matches()
                     ? JSONObjectUtils.parse(new Base64URL(parts.group(1)).decodeToString()) : null;
@@ -77,11 +77,11 @@ record OidcAuthenticator(String issuer, List<String> algorithms, IssuerKeys keys
             return new Verdict.Invalid("the token is not signed with one of " + algorithms
                     + "; see the setting algorithms");
         }
-        return keys.anyMatch(key -> signed(token, key)) ? rules.judge(claims, clock.instant())
+        return keys.anyMatch(key -> isSignedBy(token, key)) ? rules.judge(claims, clock.instant())
                 : new Verdict.Invalid("no key of the issuer has signed the token");
     }
 
-    private static boolean signed(SignedJWT token, JWK key) {
+    private static boolean isSignedBy(SignedJWT token, JWK key) {
         JWSHeader header = token.getHeader();
         if (header.getKeyID() != null && !header.getKeyID().equals(key.getKeyID())
                 || key.getAlgorithm() != null

@@ -39,10 +39,10 @@ public final class OidcProvider implements AuthenticatorProvider {
             "how far the claim nbf may be in the future").orElse("1m");
     private static final Setting<Optional<URI>> DISCOVERY_URL = Setting.of("discovery-url",
             "whole URL of the discovery document, if it is not below the issuer",
-            OidcProvider::https).optional();
+            OidcProvider::parseHttpsUrl).optional();
     private static final Setting<Optional<URI>> KEYS_URL = Setting.of("keys-url",
             "URL of the issuer's keys, which are then fetched without discovery",
-            OidcProvider::https).optional();
+            OidcProvider::parseHttpsUrl).optional();
     private static final Setting<Optional<Path>> CA_FILE = Setting.<Path>of("ca-file",
             "CAs of the issuer's certificate, instead of the system's", Path::of)
             .optional();
@@ -68,7 +68,8 @@ public final class OidcProvider implements AuthenticatorProvider {
     @Override
     public Authenticator create(PluginContext context) {
         return create(context, FileThreads.serial("kvd-oidc"),
-                CompletableFuture.delayedExecutor(IssuerKeys.PAUSE.toSeconds(), TimeUnit.SECONDS),
+                CompletableFuture.delayedExecutor(IssuerKeys.MIN_FETCH_INTERVAL.toSeconds(),
+                        TimeUnit.SECONDS),
                 InstantSource.system());
     }
 
@@ -81,7 +82,7 @@ public final class OidcProvider implements AuthenticatorProvider {
         }
         String issuer = context.setting(ISSUER);
         URI discovery = context.setting(DISCOVERY_URL).orElseGet(() ->
-                https(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration"));
+                parseHttpsUrl(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration"));
         var client = new IssuerClient(issuer, discovery, context.setting(KEYS_URL),
                 context.setting(CA_FILE), context.setting(TOKEN_FILE));
         client.checkFiles();
@@ -96,7 +97,7 @@ public final class OidcProvider implements AuthenticatorProvider {
 
     /// Requires https, because keys that arrive without TLS would let anybody on the network path
     /// sign tokens.
-    static URI https(String text) {
+    static URI parseHttpsUrl(String text) {
         Url url = Url.parse(text);
         if (!url.scheme().equals("https") || url.host().isEmpty() || url.user().isPresent()) {
             throw new IllegalArgumentException("it must be an https URL without a user");
@@ -105,7 +106,7 @@ public final class OidcProvider implements AuthenticatorProvider {
     }
 
     private static String issuer(String text) {
-        URI url = https(text);
+        URI url = parseHttpsUrl(text);
         if (url.getRawQuery() != null || url.getRawFragment() != null) {
             throw new IllegalArgumentException("it must have no query and no fragment");
         }

@@ -42,11 +42,11 @@ final class LoopbackIssuer implements AutoCloseable {
                 .getServerSocketFactory()
                 .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
         url = "https://127.0.0.1:" + port.getLocalPort();
-        describe(url, url + "/keys");
+        publishDiscovery(url, url + "/keys");
         Thread.startVirtualThread(this::serve);
     }
 
-    void describe(String issuer, String keysUrl) {
+    void publishDiscovery(String issuer, String keysUrl) {
         documents.put(DISCOVERY, "{\"issuer\":\"%s\",\"jwks_uri\":\"%s\"}"
                 .formatted(issuer, keysUrl));
     }

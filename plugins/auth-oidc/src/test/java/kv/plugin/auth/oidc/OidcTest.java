@@ -81,7 +81,7 @@ class OidcTest {
 
     private void start() {
         plugin = OidcProvider.create(
-                new GivenSettings(settings), Runnable::run, timers::add, () -> now);
+                new FakePluginContext(settings), Runnable::run, timers::add, () -> now);
     }
 
     /// @param changes names and values; null removes a claim
@@ -199,7 +199,7 @@ class OidcTest {
         issuer.publish(rsa, next);
         assertRefused("no key", tokenOfNextKey());
         assertEquals(2, issuer.requests.size());
-        now = now.plus(IssuerKeys.PAUSE);
+        now = now.plus(IssuerKeys.MIN_FETCH_INTERVAL);
         assertEquals(ANN, check(tokenOfNextKey()));
         issuer.publish(next);
         assertEquals(ANN, check(token()));
@@ -214,7 +214,7 @@ class OidcTest {
         start();
         assertNoVerdict("status 503", token());
         issuer.publish(rsa);
-        now = now.plus(IssuerKeys.PAUSE);
+        now = now.plus(IssuerKeys.MIN_FETCH_INTERVAL);
         assertEquals(ANN, check(token()));
         issuer.close();
         now = now.plus(IssuerKeys.MAX_AGE);
@@ -239,7 +239,7 @@ class OidcTest {
     void repeatsOnlyTheLastFailedFetchAndNoneAfterTheEnd() throws Exception {
         issuer.documents.clear();
         start();
-        now = now.plus(IssuerKeys.PAUSE);
+        now = now.plus(IssuerKeys.MIN_FETCH_INTERVAL);
         assertNoVerdict("status 503", token());
         timers.remove().run();
         plugin.close();
@@ -260,10 +260,10 @@ class OidcTest {
 
     @Test
     void takesKeysOnlyFromTheIssuer() throws Exception {
-        issuer.describe(issuer.url + "/other", issuer.url + "/keys");
+        issuer.publishDiscovery(issuer.url + "/other", issuer.url + "/keys");
         start();
         assertNoVerdict("is for the issuer", token());
-        issuer.describe(issuer.url, issuer.url.replace("https", "http") + "/keys");
+        issuer.publishDiscovery(issuer.url, issuer.url.replace("https", "http") + "/keys");
         start();
         assertNoVerdict("no https URL", token());
         settings.put("ca-file", OwnCertificate.files("test", directory.resolve("other"),
@@ -309,7 +309,7 @@ class OidcTest {
                     Map<String, String> wrong = new HashMap<>(settings);
                     wrong.put(key, text);
                     assertThrows(IllegalArgumentException.class,
-                            () -> new OidcProvider().create(new GivenSettings(wrong)), key);
+                            () -> new OidcProvider().create(new FakePluginContext(wrong)), key);
                 });
     }
 }

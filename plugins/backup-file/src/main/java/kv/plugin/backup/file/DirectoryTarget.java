@@ -31,15 +31,15 @@ import kv.api.spi.backup.StoredObject;
 /// disk below the mount point. Any thread.
 record DirectoryTarget(Path root) implements BackupTarget {
 
-    private static final Pattern PART = Pattern.compile("[\\w-][\\w.-]*");
-    private static final String UNFINISHED = ".unfinished";
+    private static final Pattern NAME_SEGMENT = Pattern.compile("[\\w-][\\w.-]*");
+    private static final String UNFINISHED_FOLDER = ".unfinished";
 
     /// An unfinished file that has not grown for this long was left by a crash.
-    private static final Duration ABANDONED = Duration.ofHours(1);
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     /// Maximum number of attempts to move a file into its folder, which a concurrent deletion may
     /// remove.
-    private static final int MOVES = 10;
+    private static final int MAX_MOVE_ATTEMPTS = 10;
 
     @Override
     public void write(String name, Content content) throws IOException {
@@ -47,7 +47,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
         Path unfinished = createUnfinished();
         try {
             deleteAbandoned(unfinished);
-            fill(unfinished, content);
+            writeAndSync(unfinished, content);
             publish(unfinished, file);
         } finally {
             Files.deleteIfExists(unfinished);
@@ -56,8 +56,8 @@ record DirectoryTarget(Path root) implements BackupTarget {
 
     private Path createUnfinished() throws IOException {
         try {
-            createFolder(root.resolve(UNFINISHED));
-            return Files.createTempFile(root.resolve(UNFINISHED), "", "");
+            createFolder(root.resolve(UNFINISHED_FOLDER));
+            return Files.createTempFile(root.resolve(UNFINISHED_FOLDER), "", "");
         } catch (AccessDeniedException e) {
             throw new IOException("this user may not write to the backup directory " + root, e);
         }
@@ -66,7 +66,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
     /// Deletes unfinished files that a crash has left. Takes the current time from a new file,
     /// because the clock of a file server may differ from ours.
     private static void deleteAbandoned(Path created) throws IOException {
-        Instant limit = Files.getLastModifiedTime(created).toInstant().minus(ABANDONED);
+        Instant limit = Files.getLastModifiedTime(created).toInstant().minus(ABANDONED_AFTER);
         for (Path file : entries(created.getParent())) {
             try {
                 if (Files.getLastModifiedTime(file).toInstant().isBefore(limit)) {
@@ -78,7 +78,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
         }
     }
 
-    private static void fill(Path file, Content content) throws IOException {
+    private static void writeAndSync(Path file, Content content) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             var out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16) {
                 @Override
@@ -99,7 +99,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
                 Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
                 break;
             } catch (NoSuchFileException e) {
-                if (attempt == MOVES) {
+                if (attempt == MAX_MOVE_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -146,7 +146,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
             throws IOException {
         // With its slash, a folder sorts as the names in it do.
         List<String> names = entries(root.resolve(folder)).stream()
-                .filter(path -> isPart(path.getFileName().toString()))
+                .filter(path -> isNameSegment(path.getFileName().toString()))
                 .map(path -> folder + path.getFileName())
                 .filter(name -> name.compareTo(after) > 0 || after.startsWith(name + "/"))
                 .map(name -> Files.isDirectory(root.resolve(name)) ? name + "/" : name)
@@ -197,7 +197,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
     }
 
     private Path file(String name) throws IOException {
-        if (!Stream.of(name.split("/", -1)).allMatch(DirectoryTarget::isPart)) {
+        if (!Stream.of(name.split("/", -1)).allMatch(DirectoryTarget::isNameSegment)) {
             throw new IOException("not the name of an object: " + name);
         }
         requireRoot();
@@ -206,8 +206,8 @@ record DirectoryTarget(Path root) implements BackupTarget {
 
     /// Whether a text is a valid segment of an object's name. Excludes what file systems keep in a
     /// directory, such as `lost+found` and `.snapshot`.
-    private static boolean isPart(String part) {
-        return PART.matcher(part).matches();
+    private static boolean isNameSegment(String part) {
+        return NAME_SEGMENT.matcher(part).matches();
     }
 
     private void requireRoot() throws IOException {

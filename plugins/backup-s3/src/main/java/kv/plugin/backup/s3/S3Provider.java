@@ -44,6 +44,6 @@ public final class S3Provider implements BackupProvider {
         if (timeout.isZero()) {
             throw new IllegalArgumentException("s3.timeout must be above 0");
         }
-        return new S3Target(new Bucket(S3Url.parse(url), timeout, caFile));
+        return new S3Target(new S3Bucket(S3Url.parse(url), timeout, caFile));
     }
 }

@@ -11,13 +11,13 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /// Stores backup objects below one path of an S3 bucket. Any thread.
-record S3Target(Bucket bucket) implements BackupTarget {
+record S3Target(S3Bucket bucket) implements BackupTarget {
 
-    private static final int PAGE = 1000;
+    private static final int MAX_PAGE_KEYS = 1000;
 
     @Override
     public void write(String name, Content content) throws IOException {
-        var upload = new Upload(bucket, name);
+        var upload = new S3Upload(bucket, name);
         try {
             content.writeTo(upload);
             upload.complete();
@@ -28,7 +28,7 @@ record S3Target(Bucket bucket) implements BackupTarget {
 
     @Override
     public InputStream read(String name) throws IOException {
-        return new Download(bucket, name);
+        return new S3Download(bucket, name);
     }
 
     @Override
@@ -42,7 +42,7 @@ record S3Target(Bucket bucket) implements BackupTarget {
         boolean more;
         do {
             ListObjectsV2Request next =
-                    request.maxKeys(Math.min(PAGE, limit - found.size())).build();
+                    request.maxKeys(Math.min(MAX_PAGE_KEYS, limit - found.size())).build();
             ListObjectsV2Response page = bucket.call("list", prefix, s3 -> s3.listObjectsV2(next));
             // Other tools mark folders with empty objects.
             page.contents().stream().filter(object -> !object.key().endsWith("/")).forEach(object ->

@@ -29,7 +29,7 @@ final class LoopbackS3 implements AutoCloseable {
     final Map<String, ByteArrayOutputStream> uploads = new ConcurrentHashMap<>();
 
     /// How many of the next responses with an object end in the middle.
-    final AtomicInteger breaks = new AtomicInteger();
+    final AtomicInteger responsesToBreak = new AtomicInteger();
 
     /// Whether a truncated list omits its continuation token, and whether the server ignores
     /// `start-after`.
@@ -114,7 +114,7 @@ final class LoopbackS3 implements AutoCloseable {
                     "bytes " + from + "-" + (end - 1) + "/" + object.length);
             exchange.sendResponseHeaders(206, end - from);
             exchange.getResponseBody().write(Arrays.copyOfRange(object, from,
-                    breaks.getAndDecrement() > 0 ? (from + end) / 2 : end));
+                    responsesToBreak.getAndDecrement() > 0 ? (from + end) / 2 : end));
         }
     }
 

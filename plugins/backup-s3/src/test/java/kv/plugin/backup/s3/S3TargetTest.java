@@ -26,7 +26,7 @@ import org.junit.jupiter.api.function.Executable;
 
 class S3TargetTest extends BackupTargetContract {
 
-    private static final Duration AMPLE = Duration.ofMinutes(1);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(1);
 
     private LoopbackS3 server;
 
@@ -49,17 +49,17 @@ class S3TargetTest extends BackupTargetContract {
         if (server == null) {
             server = new LoopbackS3();
         }
-        return open("b/kvd", server.port(), AMPLE);
+        return open("b/kvd", server.port(), LONG_TIMEOUT);
     }
 
     private static BackupTarget open(String place, int port, Duration timeout) {
         URI url = URI.create("s3://" + place + "?region=test&endpoint=http://127.0.0.1:" + port);
-        return new S3Target(new Bucket(S3Url.parse(url), timeout, Optional.empty()));
+        return new S3Target(new S3Bucket(S3Url.parse(url), timeout, Optional.empty()));
     }
 
     @Override
     protected int largeSize() {
-        return Part.MAX_BYTES + 1;
+        return UploadPartBuffer.MAX_BYTES + 1;
     }
 
     @Test
@@ -80,7 +80,7 @@ class S3TargetTest extends BackupTargetContract {
         try (BackupTarget target = open()) {
             assertThrows(IOException.class, () -> target.write("a", out -> {
                 out.write(new byte[largeSize()]);
-                assertEquals(Part.MAX_BYTES, server.uploads.get("kvd/a").size());
+                assertEquals(UploadPartBuffer.MAX_BYTES, server.uploads.get("kvd/a").size());
                 throw new IOException();
             }));
         }
@@ -105,7 +105,7 @@ class S3TargetTest extends BackupTargetContract {
         server.objects.put("kvd/a", content);
         try (BackupTarget target = open(); InputStream first = target.read("a");
                 InputStream second = target.read("a")) {
-            server.breaks.set(1);
+            server.responsesToBreak.set(1);
             assertArrayEquals(content, first.readAllBytes());
             server.objects.put("kvd/a", new byte[content.length]);
             assertFails("Precondition", () -> second.transferTo(OutputStream.nullOutputStream()));
@@ -114,7 +114,7 @@ class S3TargetTest extends BackupTargetContract {
 
     @Test
     void aMissingBucketIsNoMissingObject() throws IOException {
-        try (BackupTarget target = open("absent", server.port(), AMPLE)) {
+        try (BackupTarget target = open("absent", server.port(), LONG_TIMEOUT)) {
             assertFails("cannot read s3://absent/a: status 404, NoSuchBucket",
                     () -> target.read("a"));
             assertFails("NoSuchBucket", () -> target.list(""));
@@ -126,7 +126,8 @@ class S3TargetTest extends BackupTargetContract {
     void aServerThatDoesNotReadEndsAWriteInTime() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 BackupTarget target = open("b", silent.getLocalPort(), Duration.ofMillis(300))) {
-            assertFails("s3.timeout", () -> target.write("a", new byte[Part.MAX_BYTES]));
+            assertFails("s3.timeout",
+                    () -> target.write("a", new byte[UploadPartBuffer.MAX_BYTES]));
         }
     }
 

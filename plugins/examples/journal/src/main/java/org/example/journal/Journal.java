@@ -28,7 +28,7 @@ final class Journal implements Closeable {
     private final FileChannel file;
     private final CRC32C checksum = new CRC32C();
     private final DataOutputStream out;
-    private volatile long end = HEADER_BYTES;
+    private volatile long endOffset = HEADER_BYTES;
 
     /// Opens or creates the file. Changes are written after the header, or after the changes that
     /// [#replay] has read.
@@ -40,7 +40,7 @@ final class Journal implements Closeable {
     }
 
     /// Reads the synced changes, and returns their commit point.
-    CommitPoint replay(Consumer<Change> reader) throws IOException {
+    CommitPoint replay(Consumer<RowChange> reader) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         file.read(header, 0);
         if (header.getInt(HEADER_BYTES - Integer.BYTES) != checksumOf(header)) {
@@ -50,21 +50,21 @@ final class Journal implements Closeable {
         long synced = header.getLong();
         DataInputStream in = new DataInputStream(new CheckedInputStream(
                 new BufferedInputStream(Channels.newInputStream(file), 1 << 16), checksum));
-        while (end < synced) {
-            Change change = Change.read(in);
-            end += change.size();
+        while (endOffset < synced) {
+            RowChange change = RowChange.read(in);
+            endOffset += change.sizeBytes();
             reader.accept(change);
         }
-        if (end != synced || header.getInt() != (int) checksum.getValue()) {
+        if (endOffset != synced || header.getInt() != (int) checksum.getValue()) {
             throw new IOException("the changes are damaged");
         }
-        file.position(end);
+        file.position(endOffset);
         return point;
     }
 
-    void append(Change change) throws IOException {
+    void append(RowChange change) throws IOException {
         change.write(out);
-        end += change.size();
+        endOffset += change.sizeBytes();
     }
 
     /// Syncs the changes before the header, which must never be ahead of them.
@@ -72,7 +72,8 @@ final class Journal implements Closeable {
         out.flush();
         file.force(false);
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).putLong(point.sequence())
-                .putLong(point.consistentIndex()).putLong(end).putInt((int) checksum.getValue());
+                .putLong(point.consistentIndex()).putLong(endOffset)
+                .putInt((int) checksum.getValue());
         header.putInt(checksumOf(header)).flip();
         while (header.hasRemaining()) {
             file.write(header, header.position());
@@ -80,8 +81,8 @@ final class Journal implements Closeable {
         file.force(false);
     }
 
-    long size() {
-        return end;
+    long sizeBytes() {
+        return endOffset;
     }
 
     @Override

@@ -15,28 +15,28 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 
-/// Keeps [Rows] and their [Journal] in step. Methods that write are synchronized; reads use the
-/// state of the last commit.
+/// Keeps [ImmutableRows] and their [Journal] in step. Methods that write are synchronized; reads
+/// use the state of the last commit.
 final class JournalEngine implements StorageEngine {
 
     private final Path path;
-    private final int growth;
+    private final int growthFactor;
     private final FileChannel lock;
     private volatile Journal journal;
-    private volatile State state = new State(CommitPoint.NONE, Rows.NONE);
+    private volatile State state = new State(CommitPoint.NONE, ImmutableRows.NONE);
     private volatile IOException failure;
     private volatile boolean closed;
 
-    private record State(CommitPoint point, Rows rows) {
+    private record State(CommitPoint point, ImmutableRows rows) {
     }
 
     private interface FileWork {
         void run() throws IOException;
     }
 
-    private JournalEngine(Path directory, int growth) throws IOException {
+    private JournalEngine(Path directory, int growthFactor) throws IOException {
         this.path = directory.resolve("rows.journal");
-        this.growth = growth;
+        this.growthFactor = growthFactor;
         this.lock = FileChannel.open(directory.resolve("lock"),
                 StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
@@ -66,7 +66,7 @@ final class JournalEngine implements StorageEngine {
                     change -> state = new State(state.point(), change.applyTo(state.rows())));
             state = new State(point, state.rows());
         } else {
-            switchTo(draft());
+            switchTo(writeDraft());
         }
     }
 
@@ -81,8 +81,8 @@ final class JournalEngine implements StorageEngine {
             throw new IllegalArgumentException("batch " + batch.sequence() + " is out of order");
         }
         perform(() -> {
-            Rows rows = state.rows();
-            for (Change change : Change.of(batch)) {
+            ImmutableRows rows = state.rows();
+            for (RowChange change : RowChange.of(batch)) {
                 journal.append(change);
                 rows = change.applyTo(rows);
             }
@@ -93,8 +93,8 @@ final class JournalEngine implements StorageEngine {
     @Override
     public synchronized CommitPoint sync() {
         perform(() -> {
-            if (journal.size() > growth * state.rows().bytes() + (1 << 20)) {
-                switchTo(draft());
+            if (journal.sizeBytes() > growthFactor * state.rows().bytes() + (1 << 20)) {
+                switchTo(writeDraft());
             } else {
                 journal.sync(state.point());
             }
@@ -106,7 +106,7 @@ final class JournalEngine implements StorageEngine {
     public synchronized void defragment() {
         state();
         try {
-            Journal draft = draft();
+            Journal draft = writeDraft();
             perform(() -> switchTo(draft));
         } catch (IOException e) {
             // The old file is untouched, so the engine remains usable.
@@ -115,12 +115,12 @@ final class JournalEngine implements StorageEngine {
     }
 
     /// Writes and syncs a new file with only the current rows.
-    private Journal draft() throws IOException {
+    private Journal writeDraft() throws IOException {
         Files.deleteIfExists(draftPath());
         Journal draft = new Journal(draftPath());
         try {
             for (Map.Entry<byte[], byte[]> row : state.rows().map().entrySet()) {
-                draft.append(new Change(true, row.getKey(), row.getValue()));
+                draft.append(new RowChange(true, row.getKey(), row.getValue()));
             }
             draft.sync(state.point());
             return draft;
@@ -190,7 +190,7 @@ final class JournalEngine implements StorageEngine {
     @Override
     public Sizes sizes() {
         long inUse = state().rows().bytes();
-        return new Sizes(Math.max(inUse, journal.size()), inUse);
+        return new Sizes(Math.max(inUse, journal.sizeBytes()), inUse);
     }
 
     @Override

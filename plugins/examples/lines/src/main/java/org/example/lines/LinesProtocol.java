@@ -18,8 +18,8 @@ import kv.transport.netty.ReadGate;
 /// `error TEXT`. Then the server closes the connection.
 final class LinesProtocol implements NettyProtocol {
 
-    private static final byte[] START = "get ".getBytes(StandardCharsets.US_ASCII);
-    private static final int LONGEST_LINE = 8_192;
+    private static final byte[] REQUEST_PREFIX = "get ".getBytes(StandardCharsets.US_ASCII);
+    private static final int MAX_LINE_BYTES = 8_192;
     private static final int IDLE_SECONDS = 30;
 
     private final KvService keys;
@@ -43,23 +43,24 @@ final class LinesProtocol implements NettyProtocol {
 
     @Override
     public int neededBytes() {
-        return START.length;
+        return REQUEST_PREFIX.length;
     }
 
     @Override
     public Claim claim(ByteBuffer firstBytes) {
-        int known = Math.min(START.length, firstBytes.remaining());
-        if (!firstBytes.slice().limit(known).equals(ByteBuffer.wrap(START, 0, known))) {
+        int known = Math.min(REQUEST_PREFIX.length, firstBytes.remaining());
+        if (!firstBytes.slice().limit(known).equals(ByteBuffer.wrap(REQUEST_PREFIX, 0, known))) {
             return Claim.NO;
         }
-        return known == START.length ? Claim.YES : Claim.NEED_MORE;
+        return known == REQUEST_PREFIX.length ? Claim.YES : Claim.NEED_MORE;
     }
 
     @Override
     public void adopt(Channel channel, ByteBuf firstBytes) {
         connections.add(channel);
         channel.pipeline().addLast(new ReadTimeoutHandler(IDLE_SECONDS),
-                new LineBasedFrameDecoder(LONGEST_LINE, true, true), new Lookup(keys, channel));
+                new LineBasedFrameDecoder(MAX_LINE_BYTES, true, true),
+                new LookupHandler(keys, channel));
         ReadGate.of(channel).replay(firstBytes);
     }
 

@@ -138,6 +138,6 @@ class PrometheusMetricsTest {
     private static String scraped(PrometheusMetrics metrics) {
         var exchange = TestExchange.get("/metrics");
         metrics.handler().handle(exchange);
-        return exchange.ended().text();
+        return exchange.awaitEnd().text();
     }
 }

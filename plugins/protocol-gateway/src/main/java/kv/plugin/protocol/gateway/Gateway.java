@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.CallCounts;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcCallMetrics;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.Dispatcher;
 import kv.api.method.Route;
 import kv.api.spi.http.HttpExchange;
@@ -33,11 +33,11 @@ final class Gateway implements HttpHandler {
 
     private final Dispatcher dispatcher;
     private final MemoryBudget memory;
-    private final CallCounts metrics;
-    private final Map<String, MethodCounts> byMethod = new ConcurrentHashMap<>();
+    private final GrpcCallMetrics metrics;
+    private final Map<String, GrpcMethodMetrics> byMethod = new ConcurrentHashMap<>();
 
     Gateway(Dispatcher dispatcher, MemoryBudget memory, MetricRegistry metrics) {
-        this.metrics = new CallCounts(metrics);
+        this.metrics = new GrpcCallMetrics(metrics);
         this.dispatcher = dispatcher;
         this.memory = memory;
     }
@@ -72,7 +72,7 @@ final class Gateway implements HttpHandler {
             if (route.method().mayIdle()) {
                 exchange.mayIdle();
             }
-            MethodCounts counts = byMethod.computeIfAbsent(method, _ -> metrics.of(route));
+            GrpcMethodMetrics counts = byMethod.computeIfAbsent(method, _ -> metrics.of(route));
             switch (route) {
                 case Route.OfUnary<?, ?, ?> unary ->
                         UnaryCall.serve(exchange, unary, counts, memory);

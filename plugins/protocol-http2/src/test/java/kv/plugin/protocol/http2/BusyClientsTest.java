@@ -41,19 +41,19 @@ class BusyClientsTest {
             frames.writeBytes(second.apply(id));
         }
         client.send(frames.toByteArray());
-        client.run();
+        client.exchangeFrames();
     }
 
     @Test
     void aClientMayCancelAllItsCalls() {
         forEachCall(BusyClientsTest::open, _ -> new byte[0]);
         forEachCall(BusyClientsTest::cancel, _ -> new byte[0]);
-        assertFalse(client.wentAway);
+        assertFalse(client.receivedGoAway);
     }
 
     @Test
     void aFloodOfCallsThatAreCancelledAtOnceEndsTheConnection() {
         forEachCall(BusyClientsTest::open, BusyClientsTest::cancel);
-        assertTrue(client.wentAway);
+        assertTrue(client.receivedGoAway);
     }
 }

@@ -26,10 +26,10 @@ final class EmbeddedClient {
             }
         }
     };
-    private final ByteBuf arrived = Unpooled.buffer();
+    private final ByteBuf inbound = Unpooled.buffer();
     private final Map<Integer, Call> calls = new HashMap<>();
     private int initialWindow;
-    boolean wentAway;
+    boolean receivedGoAway;
     boolean socketFull;
 
     /// The client's view of one stream.
@@ -50,7 +50,7 @@ final class EmbeddedClient {
         protocol.adopt(channel, Unpooled.wrappedBuffer(
                 Frames.latin(Frames.PREFACE), Frames.bytes(Frames.EMPTY_SETTINGS)));
         send(Frames.frame(8, 0, 0, Frames.bytes("40000000")));
-        run();
+        exchangeFrames();
     }
 
     /// Opens a stream, and sends the bytes as the server permits.
@@ -68,7 +68,7 @@ final class EmbeddedClient {
                 ":path", path, "content-type", type));
         head.addAll(List.of(fields));
         send(Frames.headers(call.id, false, head.toArray(String[]::new)));
-        run();
+        exchangeFrames();
         return call;
     }
 
@@ -79,15 +79,15 @@ final class EmbeddedClient {
     }
 
     /// Advances the server's clock by this many seconds.
-    void pass(int seconds) {
+    void advanceSeconds(int seconds) {
         for (int i = 0; i < seconds; i++) {
             channel.pipeline().get(Connection.class).tick();
-            run();
+            exchangeFrames();
         }
     }
 
     /// Exchanges frames until neither side has any.
-    void run() {
+    void exchangeFrames() {
         boolean sent = true;
         while (sent) {
             receive();
@@ -112,25 +112,25 @@ final class EmbeddedClient {
         channel.runPendingTasks();
         for (ByteBuf bytes = channel.readOutbound(); bytes != null;
                 bytes = channel.readOutbound()) {
-            arrived.writeBytes(bytes);
+            inbound.writeBytes(bytes);
             bytes.release();
         }
-        while (arrived.isReadable()) {
-            int length = arrived.readMedium();
-            frame(arrived.readByte(), arrived.readByte(), arrived.readInt(),
-                    arrived.readSlice(length));
+        while (inbound.isReadable()) {
+            int length = inbound.readMedium();
+            onFrame(inbound.readByte(), inbound.readByte(), inbound.readInt(),
+                    inbound.readSlice(length));
         }
-        arrived.clear();
+        inbound.clear();
     }
 
-    private void frame(int type, int flags, int stream, ByteBuf payload) {
+    private void onFrame(int type, int flags, int stream, ByteBuf payload) {
         Call call = calls.getOrDefault(stream, new Call());
         switch (type) {
             case 0 -> call.receivedBytes += payload.readableBytes();
             case 1 -> call.ended = (flags & 1) != 0;
             case 3 -> call.reset = payload.readInt() != 0;
             case 4 -> initialWindow = flags == 0 ? payload.getInt(2) : initialWindow;
-            case 7 -> wentAway = true;
+            case 7 -> receivedGoAway = true;
             case 8 -> call.window += payload.readInt();
             default -> { }
         }

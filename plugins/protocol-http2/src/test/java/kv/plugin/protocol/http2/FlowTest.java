@@ -46,10 +46,11 @@ import org.junit.jupiter.api.Test;
 /// for two large requests.
 class FlowTest {
 
-    private static final int LARGE = 1_000_000;
+    private static final int LARGE_BYTES = 1_000_000;
 
     private final ClientMemory memory = new ClientMemory(
-            new MemoryBudget(5 * LARGE), new MemoryBudget(LARGE), new MemoryBudget(8 * LARGE));
+            new MemoryBudget(5 * LARGE_BYTES), new MemoryBudget(LARGE_BYTES),
+            new MemoryBudget(8 * LARGE_BYTES));
     private final Queue<Reply<PutResponse>> puts = new ArrayDeque<>();
     private final List<ReplyStream<WatchResponse>> watches = new ArrayList<>();
     private final List<EmbeddedClient> clients = new ArrayList<>();
@@ -112,18 +113,18 @@ class FlowTest {
 
     private void respond() {
         puts.remove().complete(PutResponse.getDefaultInstance());
-        clients.forEach(EmbeddedClient::run);
+        clients.forEach(EmbeddedClient::exchangeFrames);
     }
 
     @Test
     void largeRequestsOfAllConnectionsWaitAndThenSucceed() {
         List<Call> calls = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            calls.add(put(client, LARGE));
-            calls.add(put(connect(), LARGE));
+            calls.add(put(client, LARGE_BYTES));
+            calls.add(put(connect(), LARGE_BYTES));
         }
-        assertTrue(calls.getLast().unsentBytes() > LARGE - 10_000);
-        client.pass(2 * Stall.LIMIT_S);
+        assertTrue(calls.getLast().unsentBytes() > LARGE_BYTES - 10_000);
+        client.advanceSeconds(2 * Stall.LIMIT_S);
         for (int left = calls.size(); left > 0; left--) {
             assertEquals(Math.min(2, left), puts.size());
             respond();
@@ -134,7 +135,7 @@ class FlowTest {
     @Test
     void smallRequestsPassThoseThatWait() {
         for (int i = 0; i < 20; i++) {
-            put(client, LARGE);
+            put(client, LARGE_BYTES);
         }
         put(client, 100);
         put(client, 20_000);
@@ -143,23 +144,23 @@ class FlowTest {
 
     @Test
     void aResetRequestMakesRoom() {
-        Call first = put(client, LARGE);
-        put(client, LARGE);
-        Call waiting = put(client, LARGE);
-        Call last = put(client, LARGE);
+        Call first = put(client, LARGE_BYTES);
+        put(client, LARGE_BYTES);
+        Call waiting = put(client, LARGE_BYTES);
+        Call last = put(client, LARGE_BYTES);
         for (Call call : List.of(waiting, first)) {
             client.send(Frames.frame(3, 0, call.id, Frames.bytes("00000008")));
         }
-        client.run();
+        client.exchangeFrames();
         assertEquals(3, puts.size());
         assertEquals(0, last.unsentBytes());
     }
 
     @Test
     void aCompressedRequestCountsWithItsRealSize() throws IOException {
-        put(client, LARGE);
-        put(client, LARGE);
-        for (int valueBytes : new int[] {LARGE, 100}) {
+        put(client, LARGE_BYTES);
+        put(client, LARGE_BYTES);
+        for (int valueBytes : new int[] {LARGE_BYTES, 100}) {
             var packed = new ByteArrayOutputStream();
             try (var out = new GZIPOutputStream(packed)) {
                 out.write(request(valueBytes));
@@ -170,22 +171,22 @@ class FlowTest {
         respond();
         respond();
         assertEquals(2, puts.size());
-        assertEquals(2, memory.requests().usedBytes() / LARGE);
+        assertEquals(2, memory.requests().usedBytes() / LARGE_BYTES);
     }
 
     @Test
     void aStalledSenderLosesItsMemoryOnlyIfOthersWait() {
-        byte[] half = Arrays.copyOf(framed(0, request(LARGE)), LARGE / 2);
+        byte[] half = Arrays.copyOf(framed(0, request(LARGE_BYTES)), LARGE_BYTES / 2);
         Call stalled = client.call("KV/Put", half);
         client.call("KV/Put", half);
-        client.pass(2 * Stall.LIMIT_S);
+        client.advanceSeconds(2 * Stall.LIMIT_S);
         assertFalse(stalled.ended);
 
         EmbeddedClient other = connect();
-        put(other, LARGE);
+        put(other, LARGE_BYTES);
         assertEquals(0, puts.size());
-        client.pass(Stall.LIMIT_S);
-        other.run();
+        client.advanceSeconds(Stall.LIMIT_S);
+        other.exchangeFrames();
         assertTrue(stalled.ended);
         assertEquals(1, puts.size());
     }
@@ -195,11 +196,11 @@ class FlowTest {
         var handler = new TestServer.Version();
         protocol.share(List.of(new HttpProtocol(HttpConfig.standard(AccessControl.none()),
                 List.of(handler), MetricRegistry.none())));
-        put(client, LARGE);
-        put(client, LARGE);
-        Call call = client.post("/version", "application/json", new byte[LARGE],
-                "content-length", Integer.toString(LARGE));
-        assertTrue(call.unsentBytes() > LARGE - 20_000);
+        put(client, LARGE_BYTES);
+        put(client, LARGE_BYTES);
+        Call call = client.post("/version", "application/json", new byte[LARGE_BYTES],
+                "content-length", Integer.toString(LARGE_BYTES));
+        assertTrue(call.unsentBytes() > LARGE_BYTES - 20_000);
         respond();
         respond();
         assertEquals(0, call.unsentBytes());
@@ -226,7 +227,7 @@ class FlowTest {
                 List.of(echo), MetricRegistry.none())));
         Call call = client.post("/echo", "text/plain", new byte[100]);
         client.send(Frames.frame(0, 1, call.id, new byte[0]));
-        client.run();
+        client.exchangeFrames();
         assertEquals(100, call.receivedBytes);
     }
 
@@ -237,10 +238,10 @@ class FlowTest {
             for (int frame = 0; frame < 32; frame++) {
                 sender.send(Frames.frame(frame == 0 ? 1 : 9, 0, 1, new byte[16_000]));
             }
-            sender.run();
+            sender.exchangeFrames();
         }
-        assertFalse(client.wentAway);
-        assertTrue(other.wentAway);
+        assertFalse(client.receivedGoAway);
+        assertTrue(other.receivedGoAway);
     }
 
     /// Opens a watch, and sends an event that its window does not permit.
@@ -248,7 +249,7 @@ class FlowTest {
         Call call = client.call("Watch/Watch", new byte[0]);
         watches.getLast().next(
                 WatchResponse.newBuilder().setCancelReason("x".repeat(eventBytes)).build());
-        client.run();
+        client.exchangeFrames();
         return call;
     }
 
@@ -256,16 +257,16 @@ class FlowTest {
     void pausedStreamsHoldUpNeitherCallsNorTheConnection() {
         List<Call> paused = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            paused.add(pausedWatch(LARGE));
+            paused.add(pausedWatch(LARGE_BYTES));
         }
-        assertTrue(memory.responses().usedBytes() > 5 * LARGE);
+        assertTrue(memory.responses().usedBytes() > 5 * LARGE_BYTES);
         for (int i = 0; i < 3; i++) { // more than the window of the connection
-            Call call = put(client, LARGE);
+            Call call = put(client, LARGE_BYTES);
             respond();
             assertTrue(call.ended);
         }
-        client.pass(1_000);
-        assertFalse(client.wentAway);
+        client.advanceSeconds(1_000);
+        assertFalse(client.receivedGoAway);
         assertTrue(paused.stream().noneMatch(call -> call.reset));
     }
 
@@ -274,38 +275,38 @@ class FlowTest {
         Call call = pausedWatch(70_000);
         assertFalse(watches.getLast().ready());
         client.send(Frames.frame(8, 0, call.id, Frames.bytes("00010000")));
-        client.run();
+        client.exchangeFrames();
         assertTrue(call.receivedBytes > 70_000);
         assertTrue(watches.getLast().ready());
     }
 
     @Test
     void aSlowReaderKeepsItsStreamWhileOthersWait() {
-        Call slow = pausedWatch(3 * LARGE);
+        Call slow = pausedWatch(3 * LARGE_BYTES);
         client.socketFull = true;
         client.send(Frames.frame(8, 0, slow.id, Frames.bytes("01000000")));
         try (Reservation other = memory.responses().reservation("other")) {
-            other.await(6 * LARGE, Runnable::run, () -> { });
+            other.await(6 * LARGE_BYTES, Runnable::run, () -> { });
             for (int second = 0; second < 3 * Stall.LIMIT_S; second++) {
                 client.channel.unsafe().outboundBuffer().removeBytes(4_000);
-                client.pass(1);
+                client.advanceSeconds(1);
             }
             assertEquals(0, other.bytes());
-            client.pass(Stall.LIMIT_S + 1);
-            assertEquals(6 * LARGE, other.bytes());
+            client.advanceSeconds(Stall.LIMIT_S + 1);
+            assertEquals(6 * LARGE_BYTES, other.bytes());
         }
     }
 
     @Test
     void aPausedStreamIsResetIfOthersWaitForItsMemory() {
-        Call paused = pausedWatch(3 * LARGE);
+        Call paused = pausedWatch(3 * LARGE_BYTES);
         Call quiet = client.call("Watch/Watch", new byte[0]);
         try (Reservation other = memory.responses().reservation("other")) {
-            other.await(6 * LARGE, Runnable::run, () -> { });
-            client.pass(Stall.LIMIT_S - 1);
+            other.await(6 * LARGE_BYTES, Runnable::run, () -> { });
+            client.advanceSeconds(Stall.LIMIT_S - 1);
             assertEquals(0, other.bytes());
-            client.pass(2);
-            assertEquals(6 * LARGE, other.bytes());
+            client.advanceSeconds(2);
+            assertEquals(6 * LARGE_BYTES, other.bytes());
         }
         assertTrue(paused.reset);
         assertFalse(quiet.reset);

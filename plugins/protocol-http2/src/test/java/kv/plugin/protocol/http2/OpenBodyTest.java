@@ -65,7 +65,7 @@ class OpenBodyTest implements HttpHandler {
 
     private void read(int keptBytes) {
         body.read(keptBytes, piece -> readBytes += piece.length);
-        client.run();
+        client.exchangeFrames();
     }
 
     @Test
@@ -90,6 +90,6 @@ class OpenBodyTest implements HttpHandler {
     void isResetIfTheHandlerKeepsMoreThanARequest() {
         read(BODY_BYTES);
         assertTrue(call.reset);
-        assertFalse(client.wentAway);
+        assertFalse(client.receivedGoAway);
     }
 }

@@ -38,8 +38,8 @@ class SplitFramesTest {
         }
         send(1, 0);
         assertEquals(0, memory.metric().usedHeapMemory());
-        client.run();
-        assertFalse(client.wentAway);
+        client.exchangeFrames();
+        assertFalse(client.receivedGoAway);
     }
 
     @Test
@@ -56,6 +56,6 @@ class SplitFramesTest {
         }
         EmbeddedClient.Call call = client.call("KV/Unknown", new byte[5]);
         assertTrue(call.ended);
-        assertFalse(client.wentAway);
+        assertFalse(client.receivedGoAway);
     }
 }

@@ -33,7 +33,7 @@ import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.ServiceRecord;
 import kv.api.spi.protocol.ProtocolLimits;
 import kv.net.Url;
-import kv.net.dns.SystemNames;
+import kv.net.dns.SystemResolver;
 import kv.plugin.proxy.grpc.cluster.ProxyCluster;
 import kv.plugin.proxy.grpc.cluster.Registration;
 import kv.plugin.proxy.grpc.keys.CachedKv;
@@ -182,7 +182,7 @@ final class GrpcProxy {
                         new SharedRenewals(thread, members), namespace))
                 .with(ClusterService.class, new ProxyCluster(
                         basic.find(ClusterService.class).orElseThrow(), keys,
-                        SystemNames.ownName(), flags.text("advertise-client-url"),
+                        SystemResolver.localHostName(), flags.text("advertise-client-url"),
                         flags.text("resolver-prefix")));
     }
 
@@ -190,7 +190,7 @@ final class GrpcProxy {
         String prefix = flags.text("resolver-prefix");
         if (!prefix.isEmpty()) {
             host.add(new Registration(thread, services, new Registration.Entry(prefix,
-                    SystemNames.ownName(), flags.text("advertise-client-url"),
+                    SystemResolver.localHostName(), flags.text("advertise-client-url"),
                     flags.number("resolver-ttl")), host.log(Registration.class))).start();
         }
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.api.spi.program.ProgramLog;
 import kv.api.spi.program.RemotePort.Connection;
 import kv.net.HostPort;
@@ -35,7 +35,7 @@ final class Gateway implements AutoCloseable {
     private final ProgramLog log;
     /// A client takes two descriptors. Without the second, a healthy endpoint would be deactivated.
     private final Semaphore room =
-            new Semaphore(Math.max(1, (OpenFiles.ofProcess().limit() - OWN_FILES) / 2));
+            new Semaphore(Math.max(1, (OpenFileLimit.ofProcess().limit() - OWN_FILES) / 2));
     private final RefusalLog repeats = new RefusalLog(System.getLogger(Gateway.class.getName()));
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(

@@ -10,7 +10,7 @@ record TcpConnection(Socket socket) implements RemotePort.Connection {
 
     /// Idle time after which TCP probes the other side, and interval between the probes, as in
     /// etcd. The system's default of two hours is longer than firewalls remember a connection.
-    private static final int KEEP_ALIVE_S = 15;
+    private static final int KEEP_ALIVE_SECONDS = 15;
 
     /// Sets the options of a connected socket, or closes it if that fails.
     static TcpConnection of(Socket socket) throws IOException {
@@ -18,8 +18,8 @@ record TcpConnection(Socket socket) implements RemotePort.Connection {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
             if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_S);
-                socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_S);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_SECONDS);
             }
             return new TcpConnection(socket);
         } catch (IOException e) {

@@ -158,7 +158,7 @@ final class MapStore {
                 return;
             }
         }
-        RowCheck rows = new RowCheck(bytes ->
+        RowOrderCheck rows = new RowOrderCheck(bytes ->
                 progress.reached(Math.min(total, count + bytes / Pages.PAGE_BYTES), total));
         if (Arrays.stream(Table.values()).allMatch(table -> rows.check(tables, table))) {
             progress.reached(total, total);

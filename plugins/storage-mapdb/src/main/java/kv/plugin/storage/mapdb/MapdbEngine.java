@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EngineGate;
@@ -287,7 +287,7 @@ final class MapdbEngine implements StorageEngine {
 
     private StorageException fail(Throwable e) {
         String message = "MapDB in " + directory + " failed: " + e.getMessage();
-        failure = e instanceof DBException && Shortage.in(e).isEmpty()
+        failure = e instanceof DBException && ResourceShortage.in(e).isEmpty()
                 ? new DamagedStorage(message, e) : new StorageException(message, e);
         return failure;
     }

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EmptyEngine;
@@ -63,7 +63,7 @@ public final class MapdbProvider implements StorageProvider {
             return opening.get();
         } catch (DBException e) {
             String store = "the MapDB store in " + directory;
-            throw Shortage.in(e).isPresent()
+            throw ResourceShortage.in(e).isPresent()
                     ? new StorageException(store + " cannot be opened: " + e.getMessage(), e)
                     : new DamagedStorage(store + " is damaged: " + e.getMessage(), e);
         }

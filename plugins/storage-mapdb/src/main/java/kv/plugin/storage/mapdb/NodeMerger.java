@@ -14,7 +14,7 @@ import org.mapdb.Store;
 record NodeMerger(Store store, long rootPointer) {
 
     /// Maximum size of a merged node, well below the size at which MapDB splits a node again.
-    private static final int MOST_RECORDS = 20;
+    private static final int MAX_MERGED_RECORDS = 20;
 
     /// Merges nodes along the paths to deleted keys. Ascending keys need one descent for each leaf.
     void mergeAround(List<byte[]> deleted) {
@@ -33,7 +33,7 @@ record NodeMerger(Store store, long rootPointer) {
             return node;
         }
         int child = node.childFor(key);
-        TreeNode leaf = mergeBelow(node.records().get(child), key);
+        TreeNode leaf = mergeBelow(node.recordIds().get(child), key);
         TreeNode merged = mergeWithNext(mergeWithNext(node, child), child - 1);
         if (merged != node) {
             store.update(record, merged, TreeNode.FORMAT);
@@ -45,21 +45,21 @@ record NodeMerger(Store store, long rootPointer) {
     ///
     /// @return the changed parent, which the caller must store, or else the same object
     private TreeNode mergeWithNext(TreeNode parent, int child) {
-        if (child < 0 || child + 1 >= parent.records().size()) {
+        if (child < 0 || child + 1 >= parent.recordIds().size()) {
             return parent;
         }
-        TreeNode left = read(parent.records().get(child));
-        TreeNode joined = left.joinedWith(read(left.next()));
+        TreeNode left = read(parent.recordIds().get(child));
+        TreeNode joined = left.joinedWith(read(left.nextRecordId()));
         // MapDB would take the only node of a level for the root.
-        if (joined.records().size() > MOST_RECORDS || joined.isRoot()) {
+        if (joined.recordIds().size() > MAX_MERGED_RECORDS || joined.isRoot()) {
             return parent;
         }
         if (joined.isBranch()) {
             // The two children that are now adjacent had different parents, and may merge too.
-            joined = mergeWithNext(joined, left.records().size() - 1);
+            joined = mergeWithNext(joined, left.recordIds().size() - 1);
         }
-        store.update(parent.records().get(child), joined, TreeNode.FORMAT);
-        store.delete(left.next(), TreeNode.FORMAT);
+        store.update(parent.recordIds().get(child), joined, TreeNode.FORMAT);
+        store.delete(left.nextRecordId(), TreeNode.FORMAT);
         return parent.withoutChildAfter(child);
     }
 

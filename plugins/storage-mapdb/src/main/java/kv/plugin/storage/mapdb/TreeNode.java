@@ -11,11 +11,11 @@ import org.mapdb.Serializer;
 
 /// A node of a MapDB tree, in MapDB's format. MapDB's own class for nodes is not accessible.
 ///
-/// @param next the record of the next node on this level; 0 for the last
+/// @param nextRecordId the record of the next node on this level; 0 for the last
 /// @param keys in ascending order. They begin with the node's lower bound, which is exclusive,
 ///     unless it is the first on its level. They end with its upper bound, unless it is the last
-/// @param records the record ids of the children, or in a leaf those of the values
-record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
+/// @param recordIds the record ids of the children, or in a leaf those of the values
+record TreeNode(int flags, long nextRecordId, List<byte[]> keys, List<Long> recordIds) {
 
     static final Serializer<TreeNode> FORMAT = new Format();
 
@@ -44,7 +44,7 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
     /// The position of the child that covers a key.
     int childFor(byte[] key) {
         int child = 0;
-        while (child < records.size() - 1
+        while (child < recordIds.size() - 1
                 && Arrays.compareUnsigned(key, keys.get(upperBoundOf(child))) > 0) {
             child++;
         }
@@ -56,18 +56,18 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
         boolean needsBound = isBranch() || has(BOUND_HAS_VALUE);
         List<byte[]> allKeys = new ArrayList<>(keys.subList(0, keys.size() - (needsBound ? 0 : 1)));
         allKeys.addAll(right.keys.subList(1, right.keys.size()));
-        List<Long> allRecords = new ArrayList<>(records);
-        allRecords.addAll(right.records);
-        return new TreeNode(flags & FIRST | right.flags, right.next, allKeys, allRecords);
+        List<Long> allRecords = new ArrayList<>(recordIds);
+        allRecords.addAll(right.recordIds);
+        return new TreeNode(flags & FIRST | right.flags, right.nextRecordId, allKeys, allRecords);
     }
 
     /// This branch after a child has absorbed its right sibling.
     TreeNode withoutChildAfter(int child) {
         List<byte[]> fewerKeys = new ArrayList<>(keys);
         fewerKeys.remove(upperBoundOf(child));
-        List<Long> fewerRecords = new ArrayList<>(records);
+        List<Long> fewerRecords = new ArrayList<>(recordIds);
         fewerRecords.remove(child + 1);
-        return new TreeNode(flags, next, fewerKeys, fewerRecords);
+        return new TreeNode(flags, nextRecordId, fewerKeys, fewerRecords);
     }
 
     private int upperBoundOf(int child) {
@@ -84,17 +84,17 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
         public void serialize(DataOutput2 out, TreeNode node) throws IOException {
             out.packInt(DataIO.parity1Set((node.keys.size() << FLAG_BITS | node.flags) << 1));
             if (!node.has(LAST)) {
-                out.packLong(node.next);
+                out.packLong(node.nextRecordId);
             }
             TableMaps.KEYS.valueArraySerialize(out,
                     TableMaps.KEYS.valueArrayFromArray(node.keys.toArray()));
             if (node.isBranch()) {
-                for (long child : node.records) {
+                for (long child : node.recordIds) {
                     out.packLong(child);
                 }
             } else {
                 TableMaps.RECORDS.valueArraySerialize(out,
-                        TableMaps.RECORDS.valueArrayFromArray(node.records.toArray()));
+                        TableMaps.RECORDS.valueArrayFromArray(node.recordIds.toArray()));
             }
         }
 
@@ -114,7 +114,7 @@ record TreeNode(int flags, long next, List<byte[]> keys, List<Long> records) {
             Object values =
                     node.isBranch() ? null : TableMaps.RECORDS.valueArrayDeserialize(in, count);
             for (int i = 0; i < count; i++) {
-                node.records.add(node.isBranch()
+                node.recordIds.add(node.isBranch()
                         ? in.unpackLong() : TableMaps.RECORDS.valueArrayGet(values, i));
             }
             return node;

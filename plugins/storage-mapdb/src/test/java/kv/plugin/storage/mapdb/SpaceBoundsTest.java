@@ -32,16 +32,16 @@ class SpaceBoundsTest {
     private static final int JOURNAL_BYTES = 4 * BUFFER_BYTES;
     private static final int SLACK_BYTES = 4 << 20;
     /// The least that MapDB adds to a value.
-    private static final int ROW_BYTES = 32;
+    private static final int ROW_OVERHEAD_BYTES = 32;
     /// What the files grow by for a deleted row, because MapDB never reuses its own free lists.
-    private static final int TRACE_BYTES = 50;
+    private static final int DELETED_ROW_BYTES = 50;
     /// MapDB rounds a record up to a multiple of this, and splits a long one into pieces.
     private static final int GRAIN_BYTES = 16;
     private static final int PIECE_BYTES = 64 << 10;
     private static final int ROUNDS = 20;
     /// How far one round of 4,000 rows moves the end of MapDB's data, which is the error of a
     /// measured minimum.
-    private static final int ROUND_BYTES = 4_000 * TRACE_BYTES;
+    private static final int ROUND_BYTES = 4_000 * DELETED_ROW_BYTES;
 
     @TempDir
     Path place;
@@ -97,10 +97,10 @@ class SpaceBoundsTest {
                 StorageEngine fresh = open("fresh" + seed)) {
             for (int round = 0; round < ROUNDS; round++) {
                 rows.write(engine);
-                note(rows, mostOfEachSize);
+                recordPeaks(rows, mostOfEachSize);
                 rows.compact(engine);
                 Sizes sizes = engine.sizes();
-                long slack = SLACK_BYTES + TRACE_BYTES * rows.writtenRows();
+                long slack = SLACK_BYTES + DELETED_ROW_BYTES * rows.writtenRows();
                 long most = Arrays.stream(mostOfEachSize).sum();
                 assertTrue(sizes.inUseBytes() <= 1.25 * freshBytes(rows) + SLACK_BYTES,
                         sizes::toString);
@@ -118,19 +118,19 @@ class SpaceBoundsTest {
     }
 
     /// Keeps, for each size of a record, the most bytes that such records ever had together.
-    private static void note(MixedRows rows, long[] mostOfEachSize) {
+    private static void recordPeaks(MixedRows rows, long[] mostOfEachSize) {
         long[] now = new long[mostOfEachSize.length];
         rows.liveSizes().forEach(bytes -> {
             int rest = bytes % PIECE_BYTES;
             now[now.length - 1] += bytes - rest;
-            now[rest / GRAIN_BYTES] += rest + ROW_BYTES;
+            now[rest / GRAIN_BYTES] += rest + ROW_OVERHEAD_BYTES;
         });
         Arrays.setAll(mostOfEachSize, size -> Math.max(mostOfEachSize[size], now[size]));
     }
 
     /// A lower bound for the size of the live rows in a freshly written store.
     private static long freshBytes(MixedRows rows) {
-        return rows.liveSizes().mapToLong(bytes -> bytes + ROW_BYTES).sum();
+        return rows.liveSizes().mapToLong(bytes -> bytes + ROW_OVERHEAD_BYTES).sum();
     }
 
     private StorageEngine open(String name) throws IOException {

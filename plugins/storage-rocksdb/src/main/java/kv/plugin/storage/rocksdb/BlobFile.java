@@ -29,7 +29,7 @@ final class BlobFile {
     private BlobFile() {
     }
 
-    static boolean is(Path file) {
+    static boolean isBlobFile(Path file) {
         return file.toString().endsWith(".blob");
     }
 
@@ -84,18 +84,18 @@ final class BlobFile {
             in.readFully(buffer, 0, length);
             checksum.update(buffer, 0, length);
         }
-        require(stored(checksum) == head.getInt(RECORD_HEAD_BYTES - 4), "checksum", at);
+        require(masked(checksum) == head.getInt(RECORD_HEAD_BYTES - 4), "checksum", at);
         return RECORD_HEAD_BYTES + rowBytes;
     }
 
     private static boolean checksumFollows(ByteBuffer bytes, int length) {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes.array(), 0, length);
-        return stored(checksum) == bytes.getInt(length);
+        return masked(checksum) == bytes.getInt(length);
     }
 
     /// A checksum in the masked form in which RocksDB stores it.
-    private static int stored(CRC32C checksum) {
+    private static int masked(CRC32C checksum) {
         return Integer.rotateRight((int) checksum.getValue(), 15) + 0xa282ead8;
     }
 

@@ -23,17 +23,17 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
     }
 
     static boolean hasRows(Path file) {
-        return isTable(file) || BlobFile.is(file);
+        return isTable(file) || BlobFile.isBlobFile(file);
     }
 
     /// The blob files, oldest first.
     List<Path> blobs() throws RocksDBException {
-        return live().stream().filter(BlobFile::is)
-                .sorted(Comparator.comparingLong(DataFiles::number)).toList();
+        return liveFiles().stream().filter(BlobFile::isBlobFile)
+                .sorted(Comparator.comparingLong(DataFiles::fileNumber)).toList();
     }
 
     /// The number in a file's name. A newer file has a higher number.
-    static long number(Path file) {
+    static long fileNumber(Path file) {
         String name = file.getFileName().toString();
         return Long.parseLong(name, 0, name.indexOf('.'), 10);
     }
@@ -41,13 +41,13 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
     /// Finds missing and truncated blob files. RocksDB checks only the table files when it opens.
     void requireWhole() throws RocksDBException {
         for (Path file : blobs()) {
-            unlessReplaced(file, () -> BlobFile.requireWhole(file));
+            checkUnlessReplaced(file, () -> BlobFile.requireWhole(file));
         }
     }
 
     /// Verifies all files, and reports the verified bytes after each file.
     void verify(Progress progress) throws RocksDBException {
-        List<Path> files = live();
+        List<Path> files = liveFiles();
         long[] sizes = files.stream().mapToLong(file -> file.toFile().length()).toArray();
         long total = Arrays.stream(sizes).sum();
         long done = 0;
@@ -89,23 +89,24 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
     }
 
     private void verify(Path file) throws RocksDBException {
-        unlessReplaced(file, isTable(file)
+        checkUnlessReplaced(file, isTable(file)
                 ? () -> verifyTable(file) : () -> BlobFile.verify(file, blobFamily.getID()));
     }
 
     /// Runs a check, and ignores its failure if a compaction has deleted the file meanwhile. That
     /// compaction has checked all rows that it kept.
-    private void unlessReplaced(Path file, RocksEngine.NativeCall check) throws RocksDBException {
+    private void checkUnlessReplaced(Path file, RocksEngine.NativeCall check)
+            throws RocksDBException {
         try {
             check.run();
         } catch (RocksDBException failed) {
-            if (Files.exists(file) || live().contains(file)) {
+            if (Files.exists(file) || liveFiles().contains(file)) {
                 throw failed;
             }
         }
     }
 
-    private List<Path> live() throws RocksDBException {
+    private List<Path> liveFiles() throws RocksDBException {
         String directory = db.getName();
         return db.getLiveFiles(false).files.stream().map(name -> Path.of(directory, name))
                 .filter(DataFiles::hasRows).toList();

@@ -23,8 +23,8 @@ final class Defragmentation {
         boolean holds() throws RocksDBException;
     }
 
-    /// Merges all levels of one table into the last, in steps of [Scale#stepBytes()]. Files that
-    /// overlap no others are only moved. Does nothing after [#cancel()].
+    /// Merges all levels of one table into the last, in steps of [FileSizeScale#stepBytes()]. Files
+    /// that overlap no others are only moved. Does nothing after [#cancel()].
     ///
     /// @throws RocksDBException if the compaction fails or is cancelled
     void run(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {

@@ -29,14 +29,14 @@ final class EmptyDatabase {
     private static final String CURRENT = "CURRENT";
     /// The folder into which the database is first copied. After a crash it may remain beside an
     /// unfinished database.
-    private static final String STAGING = "creating";
+    private static final String STAGING_FOLDER = "creating";
 
     private EmptyDatabase() {
     }
 
     /// Whether the directory is empty. If a crash has left files, RocksDB itself completes the
     /// database.
-    static boolean fits(Path directory) {
+    static boolean canCreateIn(Path directory) {
         String[] names = directory.toFile().list();
         return names != null && names.length == 0;
     }
@@ -45,7 +45,7 @@ final class EmptyDatabase {
     ///
     /// @throws StorageException if the directory cannot be written
     static void write(Path directory, RocksSettings settings) throws RocksDBException {
-        Path staging = directory.resolve(STAGING);
+        Path staging = directory.resolve(STAGING_FOLDER);
         try {
             Files.createDirectory(staging);
             copyFromMemory(staging, settings);

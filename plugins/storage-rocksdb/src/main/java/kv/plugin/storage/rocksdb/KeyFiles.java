@@ -13,7 +13,7 @@ import org.rocksdb.TableProperties;
 
 /// Measures and rewrites the files of the table `key`, which has nearly all data and the only blob
 /// files. Any thread.
-record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
+record KeyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
 
     private static final int LAST_LEVEL = 6;
 
@@ -45,7 +45,7 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
     }
 
     /// The bytes of replaced blob files that running scans keep on the disk.
-    long heldBytes() throws RocksDBException {
+    long pinnedBlobBytes() throws RocksDBException {
         return property("total-blob-file-size") - blobBytes();
     }
 
@@ -71,27 +71,27 @@ record KeyFiles(RocksDB db, ColumnFamilyHandle family, Scale scale) {
     }
 
     /// Whether flushed files are merged into a level above the last, where deletions can wait.
-    boolean layered() throws RocksDBException {
+    boolean hasUpperLevel() throws RocksDBException {
         return property("base-level") < LAST_LEVEL;
     }
 
     /// The number of files in level 0: flushed, but not yet merged into a lower level.
-    int flushed() throws RocksDBException {
+    int level0FileCount() throws RocksDBException {
         return Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
     }
 
     /// Whether RocksDB has automatic compactions pending or running.
-    boolean unsettled() throws RocksDBException {
+    boolean hasPendingCompaction() throws RocksDBException {
         return property("compaction-pending") + property("num-running-compactions") > 0;
     }
 
-    boolean compacting() {
+    boolean isCompacting() {
         return db.getColumnFamilyMetaData(family).levels().stream()
                 .flatMap(level -> level.files().stream()).anyMatch(SstFileMetaData::beingCompacted);
     }
 
-    FileMap map() throws RocksDBException {
-        return FileMap.parse(db.getProperty(family, "rocksdb.sstables"));
+    BlobReferences blobReferences() throws RocksDBException {
+        return BlobReferences.parse(db.getProperty(family, "rocksdb.sstables"));
     }
 
     /// Rewrites neighbouring table files within their level, on this thread. Does nothing if a

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.process.SystemErrors;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
@@ -28,7 +28,7 @@ final class OpenFailure {
     /// corruption if it cannot open a file that the manifest names.
     static boolean isDamage(RocksDBException e) {
         String lower = reason(e).toLowerCase(Locale.ROOT);
-        if (Shortage.in(e).isPresent() || isFull(e) || isLocked(lower)
+        if (ResourceShortage.in(e).isPresent() || isFull(e) || isLocked(lower)
                 || lower.contains("input/output error")) {
             return false;
         }
@@ -43,7 +43,8 @@ final class OpenFailure {
     /// The message, with the system's text in English. Only a full disk has a code of its own.
     static String reason(RocksDBException e) {
         return SystemErrors.inEnglish(String.valueOf(e.getMessage()))
-                + (isFull(e) && Shortage.in(e).isEmpty() ? " (No space left on device)" : "");
+                + (isFull(e) && ResourceShortage.in(e).isEmpty()
+                        ? " (No space left on device)" : "");
     }
 
     private static boolean isFull(RocksDBException e) {

@@ -37,16 +37,16 @@ final class RocksEngine implements StorageEngine {
     private final ReadOptions cached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
-    private final Upkeep upkeep;
+    private final SpaceReclaimer upkeep;
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
     RocksEngine(
-            DiskRoom room, RocksSettings settings, RocksDB db,
+            DiskHeadroom room, RocksSettings settings, RocksDB db,
             List<ColumnFamilyHandle> families) {
         this.settings = settings;
         this.reads = new RocksReads(db, families, new CacheOdds());
-        this.upkeep = new Upkeep(reads, room, this::rewrite);
+        this.upkeep = new SpaceReclaimer(reads, room, this::rewrite);
         for (Table table : Table.values()) {
             familyIds[table.ordinal()] = reads.family(table).getID();
         }
@@ -72,7 +72,7 @@ final class RocksEngine implements StorageEngine {
                     "batch " + batch.sequence() + " cannot follow " + point);
         }
         perform(() -> {
-            upkeep.committing(batch);
+            upkeep.onBeforeCommit(batch);
             try (org.rocksdb.WriteBatch one = copy(batch)) {
                 reads.db().write(write, one);
             }
@@ -90,7 +90,7 @@ final class RocksEngine implements StorageEngine {
         perform(() -> {
             flush();
             if (!settings.readOnly()) {
-                upkeep.synced(point);
+                upkeep.onSync(point);
             }
         });
         return point;
@@ -152,7 +152,7 @@ final class RocksEngine implements StorageEngine {
     }
 
     /// The size of the files and memory tables. The size in use includes deleted rows until their
-    /// deletions are merged with them; see [DeletedBytes].
+    /// deletions are merged with them; see [DeletedBytesEstimator].
     @Override
     public Sizes sizes() {
         long memory = property("rocksdb.cur-size-all-mem-tables");
@@ -204,7 +204,7 @@ final class RocksEngine implements StorageEngine {
         try {
             compactions.run();
         } catch (RocksDBException e) {
-            if (!upkeep.cancelled()) {
+            if (!upkeep.isCancelled()) {
                 failure = reads.broken(e);
                 throw failure;
             }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import kv.api.process.OpenFiles;
+import kv.api.process.OpenFileLimit;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.EmptyEngine;
@@ -70,7 +70,7 @@ public final class RocksProvider implements StorageProvider {
         options.requireNoSettings(name());
         requireWhole(directory);
         loadLibrary();
-        return open(directory, options, false, DiskRoom.of(directory));
+        return open(directory, options, false, DiskHeadroom.of(directory));
     }
 
     @Override
@@ -80,12 +80,12 @@ public final class RocksProvider implements StorageProvider {
         requireWhole(directory);
         loadLibrary();
         return Optional.of(isUnfinished(directory) ? new EmptyEngine()
-                : open(directory, options, true, DiskRoom.of(directory)));
+                : open(directory, options, true, DiskHeadroom.of(directory)));
     }
 
     static StorageEngine open(
-            Path directory, StorageOptions options, boolean readOnly, DiskRoom room) {
-        boolean create = !readOnly && EmptyDatabase.fits(directory);
+            Path directory, StorageOptions options, boolean readOnly, DiskHeadroom room) {
+        boolean create = !readOnly && EmptyDatabase.canCreateIn(directory);
         RocksSettings settings = new RocksSettings(
                 options, readOnly, openFiles(directory, readOnly), room.scale(), create);
         List<ColumnFamilyHandle> families = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class RocksProvider implements StorageProvider {
     /// With a limit, RocksDB opens most tables only at their first read. A read-only database does
     /// not grow, so it has none if its files fit, and a start finds a damaged table at once.
     private static int openFiles(Path directory, boolean readOnly) {
-        int limit = OpenFiles.ofProcess().forEngine();
+        int limit = OpenFileLimit.ofProcess().maxFilesPerEngine();
         return readOnly && dataFiles(directory) <= limit ? RocksSettings.ALL_FILES : limit;
     }
 

@@ -49,7 +49,7 @@ final class RocksSettings implements AutoCloseable {
     /// So high that all blocks of a file are looked up, even if few of them are in the cache.
     private static final String UNCACHE_AGGRESSIVENESS = "1000000";
     /// Number of flushed files that may wait for a compaction before writes are slowed. They pile
-    /// up during the work of [Upkeep], but hardly overlap, and so cost reads little.
+    /// up during the work of [SpaceReclaimer], but hardly overlap, and so cost reads little.
     private static final int WAITING_FILES = 64;
 
     private final Cache cache;
@@ -64,7 +64,8 @@ final class RocksSettings implements AutoCloseable {
     /// @param openFiles the most files to keep open; [#ALL_FILES] opens and checks every table
     /// @param created whether [EmptyDatabase] has just written the files
     RocksSettings(
-            StorageOptions options, boolean readOnly, int openFiles, Scale scale, boolean created) {
+            StorageOptions options, boolean readOnly, int openFiles, FileSizeScale scale,
+            boolean created) {
         this.readOnly = readOnly;
         cache = new LRUCache(options.cacheBytes(), CACHE_SHARD_BITS);
         database = database(options, created)
@@ -139,7 +140,7 @@ final class RocksSettings implements AutoCloseable {
     }
 
     private static ColumnFamilyOptions family(StorageOptions options, Cache cache,
-            List<TablePropertiesCollectorFactory> deletions, Scale scale) {
+            List<TablePropertiesCollectorFactory> deletions, FileSizeScale scale) {
         return compactingDeletions(deletions)
                 // There are two buffers: one is filled while the other is flushed.
                 .setWriteBufferSize(options.writeBufferBytes() / 2)
@@ -158,7 +159,7 @@ final class RocksSettings implements AutoCloseable {
 
     /// Puts large values into blob files, so that compactions move only references to them. They
     /// are cached by the operating system, compressed, and not by RocksDB.
-    private static ColumnFamilyOptions withBlobs(ColumnFamilyOptions family, Scale scale) {
+    private static ColumnFamilyOptions withBlobs(ColumnFamilyOptions family, FileSizeScale scale) {
         return family.setEnableBlobFiles(true)
                 .setMinBlobSize(BLOB_BYTES)
                 .setBlobFileSize(scale.fileBytes())

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.process.LibraryConflict;
-import kv.api.process.Shortage;
+import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class EmbeddedLibraryTest {
         var full = new RocksDBException("While appending: plein",
                 new Status(Status.Code.Corruption, Status.SubCode.NoSpace, ""));
         StorageException failure = OpenFailure.of(Path.of("db"), full);
-        assertEquals(Optional.of(Shortage.SPACE), Shortage.in(failure));
+        assertEquals(Optional.of(ResourceShortage.SPACE), ResourceShortage.in(failure));
         assertFalse(failure instanceof DamagedStorage);
     }
 

@@ -75,12 +75,12 @@ class LargeValuesTest {
     @Test
     void syncsOfFewValuesDoNotLeaveAFileEach() {
         try (StorageEngine engine = open()) {
-            for (int row = 0; row <= BlobCleaning.FEW_FILES; row++) {
+            for (int row = 0; row <= BlobCleaning.TOLERATED_FILE_COUNT; row++) {
                 engine.commit(RecordedBatch.after(engine.lastCommit())
                         .put(Table.KEY, key(row), new byte[VALUE_BYTES]));
                 engine.sync();
             }
-            await(() -> blobs().size() < BlobCleaning.FEW_FILES / 4);
+            await(() -> blobs().size() < BlobCleaning.TOLERATED_FILE_COUNT / 4);
         }
     }
 
@@ -143,7 +143,7 @@ class LargeValuesTest {
 
     private List<Path> blobs() throws IOException {
         try (Stream<Path> files = Files.list(place)) {
-            return files.filter(BlobFile::is).toList();
+            return files.filter(BlobFile::isBlobFile).toList();
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The files without rows, which [StorageEngine#sizes()] does not count.
 class OtherFilesTest {
 
-    private static final Scale SMALL = new Scale(64 << 10);
+    private static final FileSizeScale SMALL = new FileSizeScale(64 << 10);
     private static final byte[] KEY = {1};
     private static final int SYNCS = 120;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class SpaceBoundsTest {
 
-    private static final Scale SMALL = new Scale(256 << 10);
+    private static final FileSizeScale SMALL = new FileSizeScale(256 << 10);
     /// The manual's allowances, counted in files: 32 MB for the space in use and for the files at
     /// rest, and 256 MB for the disk.
     private static final int SLACK_FILES = 4;
@@ -32,9 +32,9 @@ class SpaceBoundsTest {
     /// A third of the bytes are small values, so the tables need more than one level.
     private static final int LIVE_FILES = 64;
     /// The least that RocksDB adds to a value.
-    private static final int ROW_BYTES = 12;
+    private static final int ROW_OVERHEAD_BYTES = 12;
     private static final int ROUNDS = 20;
-    private static final double MOST_WRITES_PER_BYTE = 4;
+    private static final double MAX_WRITE_AMPLIFICATION = 4;
 
     @TempDir
     Path place;
@@ -53,16 +53,16 @@ class SpaceBoundsTest {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> holdWithTheRealSizes() {
-        return seeds(1, 2, Scale.REAL);
+        return seeds(1, 2, FileSizeScale.PRODUCTION);
     }
 
-    private Stream<DynamicTest> seeds(long first, int count, Scale scale) {
+    private Stream<DynamicTest> seeds(long first, int count, FileSizeScale scale) {
         Long one = Long.getLong("kvd.seed");
         return (one == null ? LongStream.range(first, first + count) : LongStream.of(one))
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed, scale)));
     }
 
-    private void run(long seed, Scale scale) throws IOException {
+    private void run(long seed, FileSizeScale scale) throws IOException {
         MixedRows rows = new MixedRows(seed, LIVE_FILES * scale.fileBytes());
         long before = WatchedDisk.writtenBytes();
         try (WatchedDisk disk = new WatchedDisk(place.resolve("store" + seed), scale);
@@ -77,7 +77,8 @@ class SpaceBoundsTest {
                         disk.peakBytes() + " bytes of files for " + mostInUse + " in use");
             }
             double writes = (double) (WatchedDisk.writtenBytes() - before) / rows.writtenBytes();
-            assertTrue(writes < MOST_WRITES_PER_BYTE, "each byte was written " + writes + " times");
+            assertTrue(writes < MAX_WRITE_AMPLIFICATION,
+                    "each byte was written " + writes + " times");
             assertEquals(0, engine.garbage().missingBytes());
             rows.assertShownBy(engine);
         }
@@ -89,7 +90,7 @@ class SpaceBoundsTest {
     }
 
     private static void awaitRest(
-            StorageEngine engine, WatchedDisk disk, MixedRows rows, Scale scale) {
+            StorageEngine engine, WatchedDisk disk, MixedRows rows, FileSizeScale scale) {
         long fresh = freshBytes(rows);
         long slack = SLACK_FILES * scale.fileBytes();
         Supplier<String> state = () -> engine.sizes() + ", " + engine.garbage() + ", files "
@@ -101,6 +102,6 @@ class SpaceBoundsTest {
 
     /// A lower bound for the size of the live rows in a freshly written store.
     private static long freshBytes(MixedRows rows) {
-        return rows.liveSizes().mapToLong(bytes -> bytes + ROW_BYTES).sum();
+        return rows.liveSizes().mapToLong(bytes -> bytes + ROW_OVERHEAD_BYTES).sum();
     }
 }

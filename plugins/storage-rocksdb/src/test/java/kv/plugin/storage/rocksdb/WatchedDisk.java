@@ -26,17 +26,17 @@ final class WatchedDisk implements AutoCloseable {
     private static final long NS_PER_BYTE = 5;
 
     private final Path directory;
-    private final Scale scale;
-    private final AtomicLong peak = new AtomicLong();
+    private final FileSizeScale scale;
+    private final AtomicLong peakBytes = new AtomicLong();
     private volatile long sizeBytes = Long.MAX_VALUE;
     private volatile boolean closed;
 
-    WatchedDisk(Path directory, Scale scale) throws IOException {
+    WatchedDisk(Path directory, FileSizeScale scale) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.scale = scale;
         Thread.ofPlatform().daemon().start(() -> {
             while (!closed) {
-                peak.accumulateAndGet(usedBytes(), Math::max);
+                peakBytes.accumulateAndGet(usedBytes(), Math::max);
                 LockSupport.parkNanos(Math.max(POLL_NS, NS_PER_BYTE * scale.fileBytes()));
             }
         });
@@ -46,7 +46,7 @@ final class WatchedDisk implements AutoCloseable {
         RocksProvider.loadLibrary();
         return RocksProvider.open(directory,
                 new StorageOptions(8 << 20, Math.max(4 << 20, 2 * scale.fileBytes()), Map.of()),
-                false, new DiskRoom(scale, () -> sizeBytes - usedBytes()));
+                false, new DiskHeadroom(scale, () -> sizeBytes - usedBytes()));
     }
 
     /// Copies the files as a crash would leave them while the engine is idle.
@@ -64,7 +64,7 @@ final class WatchedDisk implements AutoCloseable {
     /// Makes the disk so large that this many files fit in addition, and returns its size.
     long leaveFree(int files) {
         sizeBytes = usedBytes() + files * scale.fileBytes();
-        peak.set(0);
+        peakBytes.set(0);
         return sizeBytes;
     }
 
@@ -74,7 +74,7 @@ final class WatchedDisk implements AutoCloseable {
     }
 
     long peakBytes() {
-        return peak.get();
+        return peakBytes.get();
     }
 
     /// The bytes that this process has written to any file. Linux only.

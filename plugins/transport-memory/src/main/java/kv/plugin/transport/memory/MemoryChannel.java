@@ -26,11 +26,11 @@ import java.util.concurrent.RejectedExecutionException;
 final class MemoryChannel extends AbstractChannel {
 
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
-    private static final int PIECE_BYTES = 16 * 1024;
-    private static final int PIECES = 64;
+    private static final int CHUNK_BYTES = 16 * 1024;
+    private static final int MAX_QUEUED_CHUNKS = 64;
 
     private final ChannelConfig config = new DefaultChannelConfig(this);
-    private final BlockingQueue<byte[]> unread = new ArrayBlockingQueue<>(PIECES);
+    private final BlockingQueue<byte[]> unread = new ArrayBlockingQueue<>(MAX_QUEUED_CHUNKS);
     private final MemoryNetwork network;
     private final String node;
     private volatile MemoryChannel peer;
@@ -47,7 +47,7 @@ final class MemoryChannel extends AbstractChannel {
     }
 
     /// Runs a task on a channel's event loop, if it has one that still runs.
-    static void later(Channel channel, Runnable task) {
+    static void runOnEventLoop(Channel channel, Runnable task) {
         try {
             if (channel.isRegistered()) {
                 channel.eventLoop().execute(task);
@@ -65,7 +65,7 @@ final class MemoryChannel extends AbstractChannel {
         return peer;
     }
 
-    void join(MemoryChannel other, SocketAddress own) {
+    void connectTo(MemoryChannel other, SocketAddress own) {
         address = own;
         peer = other;
     }
@@ -79,9 +79,9 @@ final class MemoryChannel extends AbstractChannel {
     /// Makes this end check for new bytes, for free space in its peer's queue, and for the end of
     /// the connection.
     private void wake() {
-        later(this, () -> {
+        runOnEventLoop(this, () -> {
             receive();
-            ((Transfer) unsafe()).resume();
+            ((ChannelUnsafe) unsafe()).resume();
         });
     }
 
@@ -116,7 +116,7 @@ final class MemoryChannel extends AbstractChannel {
         }
         boolean sent = false;
         while (peer.unread.remainingCapacity() > 0 && out.current() instanceof ByteBuf bytes) {
-            int length = Math.min(bytes.readableBytes(), PIECE_BYTES);
+            int length = Math.min(bytes.readableBytes(), CHUNK_BYTES);
             if (length > 0 && !peer.closed) {
                 sent = peer.unread.add(ByteBufUtil.getBytes(bytes, bytes.readerIndex(), length));
             }
@@ -195,11 +195,11 @@ final class MemoryChannel extends AbstractChannel {
 
     @Override
     protected AbstractUnsafe newUnsafe() {
-        return new Transfer();
+        return new ChannelUnsafe();
     }
 
     /// The operations that Netty allows only in a subclass of its own.
-    private final class Transfer extends AbstractUnsafe {
+    private final class ChannelUnsafe extends AbstractUnsafe {
 
         @Override
         public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {

@@ -21,8 +21,8 @@ import kv.transport.netty.NettyTransport;
 public final class MemoryNetwork {
 
     private final Map<SocketAddress, MemoryPort> ports = new HashMap<>();
-    private final Set<MemoryChannel> open = new HashSet<>();
-    private final Set<String> cutOff = new HashSet<>();
+    private final Set<MemoryChannel> openChannels = new HashSet<>();
+    private final Set<String> cutOffNodes = new HashSet<>();
 
     /// Creates a network without nodes.
     public MemoryNetwork() {
@@ -38,18 +38,18 @@ public final class MemoryNetwork {
     /// Cuts a node off from all others. Its open connections end at both sides, and lose the bytes
     /// that were not read. New ones are refused, whichever side dials. It still reaches itself.
     public synchronized void cut(String node) {
-        cutOff.add(node);
-        open.stream().filter(end -> separated(end.node(), end.peer().node())).toList()
+        cutOffNodes.add(node);
+        openChannels.stream().filter(end -> areSeparated(end.node(), end.peer().node())).toList()
                 .forEach(MemoryChannel::reset);
     }
 
     /// Lets a node connect with the others again, except with those that are cut off themselves.
     public synchronized void heal(String node) {
-        cutOff.remove(node);
+        cutOffNodes.remove(node);
     }
 
-    private boolean separated(String one, String other) {
-        return !one.equals(other) && (cutOff.contains(one) || cutOff.contains(other));
+    private boolean areSeparated(String one, String other) {
+        return !one.equals(other) && (cutOffNodes.contains(one) || cutOffNodes.contains(other));
     }
 
     synchronized void bind(SocketAddress address, MemoryPort port) throws BindException {
@@ -69,18 +69,18 @@ public final class MemoryNetwork {
         if (port == null) {
             throw new ConnectException("connection refused: " + address);
         }
-        if (separated(caller.node(), port.node())) {
+        if (areSeparated(caller.node(), port.node())) {
             throw new ConnectException("the link to " + address + " is cut");
         }
         var accepted = new MemoryChannel(this, port.node(), port);
-        accepted.join(caller, address);
-        caller.join(accepted, new MemoryAddress(caller.node()));
-        open.add(caller);
-        open.add(accepted);
+        accepted.connectTo(caller, address);
+        caller.connectTo(accepted, new MemoryAddress(caller.node()));
+        openChannels.add(caller);
+        openChannels.add(accepted);
         port.offer(accepted);
     }
 
     synchronized void forget(MemoryChannel end) {
-        open.remove(end);
+        openChannels.remove(end);
     }
 }

@@ -33,7 +33,7 @@ final class MemoryPort extends AbstractServerChannel {
     /// Queues a new connection. Any thread.
     void offer(MemoryChannel connection) {
         waiting.add(connection);
-        MemoryChannel.later(this, this::accept);
+        MemoryChannel.runOnEventLoop(this, this::accept);
     }
 
     private void accept() {
@@ -53,7 +53,7 @@ final class MemoryPort extends AbstractServerChannel {
     @Override
     protected void doBeginRead() {
         reading = true;
-        MemoryChannel.later(this, this::accept);
+        MemoryChannel.runOnEventLoop(this, this::accept);
     }
 
     @Override

@@ -38,7 +38,7 @@ record ClientCheck(CallGate gate, AuthService users, MemberAccess member) {
 
     /// The receivers of a check's result. One is called, possibly later, on the request's event
     /// loop.
-    record Result(Consumer<Client> allowed, BiConsumer<Client, KvException> refused) {
+    record Result(Consumer<GatedClient> allowed, BiConsumer<GatedClient, KvException> refused) {
     }
 
     void check(HttpExchange exchange, Result result) {
@@ -84,8 +84,8 @@ record ClientCheck(CallGate gate, AuthService users, MemberAccess member) {
                 () -> result.allowed().accept(client(call)));
     }
 
-    private Client client(CallContext call) {
-        return new Client(gate, call, () -> refusal(call).isEmpty());
+    private GatedClient client(CallContext call) {
+        return new GatedClient(gate, call, () -> refusal(call).isEmpty());
     }
 
     private Optional<KvException> refusal(CallContext call) {

@@ -42,8 +42,8 @@ final class KeyWatch implements Watcher {
     /// @param like the v3 request that is most like it
     /// @param remove runs when the client has left, or its token has ended
     /// @throws KvException if the gate refuses
-    void open(Client client, MessageLite like, Runnable remove) {
-        gate = client.gate().open(client.call(), Client.name(exchange), new Lines(), _ -> {
+    void open(GatedClient client, MessageLite like, Runnable remove) {
+        gate = client.gate().open(client.call(), GatedClient.callName(exchange), new Lines(), _ -> {
             revoked = true;
             remove.run();
         });
@@ -92,7 +92,7 @@ final class KeyWatch implements Watcher {
             return false;
         }
         boolean more = request.stream() && gate.reply().ready();
-        gate.reply().next(Client.message(KeyResponses.line(event, false)));
+        gate.reply().next(GatedClient.responseMessage(KeyResponses.line(event, false)));
         if (!more) {
             end();
         }

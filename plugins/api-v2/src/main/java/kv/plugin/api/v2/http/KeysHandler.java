@@ -23,7 +23,7 @@ record KeysHandler(KeySpace keys) {
     static final String PREFIX = "/v2/keys";
 
     /// Handles a request whose client is allowed to use the API.
-    void handle(HttpExchange exchange, Client client) {
+    void handle(HttpExchange exchange, GatedClient client) {
         KeyRequest request;
         try {
             request = KeyRequest.read(exchange, PREFIX, keys.nowNs());
@@ -36,7 +36,7 @@ record KeysHandler(KeySpace keys) {
         switch (request) {
             case KeyRequest.Wait wait -> withStatus(exchange, status -> exchange.loop().execute(
                     () -> watch(exchange, new KeyWatch(exchange, wait, status), client, refuse)));
-            case KeyRequest.Run run -> client.pass(exchange, like(exchange, request),
+            case KeyRequest.Run run -> client.serveThroughGate(exchange, like(exchange, request),
                     gate -> run(run, new Response(exchange, client, run.quiet(), gate)), refuse);
         }
     }
@@ -55,7 +55,7 @@ record KeysHandler(KeySpace keys) {
     }
 
     private static MessageLite like(HttpExchange exchange, KeyRequest request) {
-        return Client.like(exchange, KeyRequest.key(exchange, PREFIX),
+        return GatedClient.equivalentV3Request(exchange, KeyRequest.key(exchange, PREFIX),
                 request instanceof KeyRequest.Run run && run.command().alone());
     }
 
@@ -69,9 +69,11 @@ record KeysHandler(KeySpace keys) {
 
     /// A wait is a stream at the gate, so that it ends with its token and its events are limited.
     private void watch(
-            HttpExchange exchange, KeyWatch watch, Client client, Consumer<KvException> refuse) {
+            HttpExchange exchange, KeyWatch watch, GatedClient client,
+            Consumer<KvException> refuse) {
         try {
-            watch.open(client, Client.like(exchange, watch.interest().key(), false),
+            watch.open(client,
+                    GatedClient.equivalentV3Request(exchange, watch.interest().key(), false),
                     () -> keys.unwatch(watch));
         } catch (KvException refusal) {
             refuse.accept(refusal);
@@ -101,11 +103,11 @@ record KeysHandler(KeySpace keys) {
     private final class Response implements Caller {
 
         private final HttpExchange exchange;
-        private final Client client;
+        private final GatedClient client;
         private final boolean quiet;
         private final Reply<BytesValue> gate;
 
-        Response(HttpExchange exchange, Client client, boolean quiet, Reply<BytesValue> gate) {
+        Response(HttpExchange exchange, GatedClient client, boolean quiet, Reply<BytesValue> gate) {
             this.exchange = exchange;
             this.client = client;
             this.quiet = quiet;
@@ -125,7 +127,7 @@ record KeysHandler(KeySpace keys) {
         @Override
         public void done(Result result) {
             byte[] body = KeyResponses.line(result.event(), quiet);
-            gate.complete(Client.message(body));
+            gate.complete(GatedClient.responseMessage(body));
             withStatus(exchange, status -> KeyResponses.answer(exchange, status, result, body));
         }
 

@@ -64,17 +64,18 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         return path.equals(prefix) || path.startsWith(prefix + "/");
     }
 
-    private void checked(HttpExchange exchange, Consumer<Client> handler) {
+    private void checked(HttpExchange exchange, Consumer<GatedClient> handler) {
         clients.check(exchange, new ClientCheck.Result(
                 handler, (client, refusal) -> refuse(exchange, client, refusal)));
     }
 
     /// Shows the request to the gate, so that its audit has the attempt.
-    private void refuse(HttpExchange exchange, Client client, KvException refusal) {
+    private void refuse(HttpExchange exchange, GatedClient client, KvException refusal) {
         Optional<MessageLite> like = below(exchange.path(), KeysHandler.PREFIX)
                 ? keys.like(exchange) : MembersHandler.like(exchange);
         like.ifPresent(
-                request -> client.pass(exchange, request, gate -> gate.fail(refusal), _ -> { }));
+                request -> client.serveThroughGate(exchange, request, gate -> gate.fail(refusal),
+                        _ -> { }));
         keys.refuse(exchange, refusal.status() == StatusCode.RESOURCE_EXHAUSTED
                 ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
                 : KeysHandler.unauthorized());

@@ -4,12 +4,12 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.util.Optional;
 import kv.api.KvException;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.Route;
 import kv.api.service.RequestSink;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.OpenBody;
-import kv.plugin.protocol.gateway.json.ObjectCutter;
+import kv.plugin.protocol.gateway.json.JsonObjectSplitter;
 import kv.plugin.protocol.gateway.json.RequestReader;
 
 /// A call with many requests and many responses. As in etcd, a malformed JSON object ends the
@@ -25,14 +25,14 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
     private final Parser<Q> type;
     /// Null if the body is complete.
     private final OpenBody open;
-    private ObjectCutter objects = new ObjectCutter();
+    private JsonObjectSplitter objects = new JsonObjectSplitter();
     /// Null while the call waits for a message of its WebSocket, or for more of its open body.
     private RequestReader requests;
     private RequestSink<Q> sink;
     private boolean reading;
     private volatile boolean readAll;
 
-    private BidirectionalCall(HttpExchange exchange, Parser<Q> type, MethodCounts counts) {
+    private BidirectionalCall(HttpExchange exchange, Parser<Q> type, GrpcMethodMetrics counts) {
         super(exchange, counts);
         this.type = type;
         open = exchange.openBody().orElse(null);
@@ -43,7 +43,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
     ///
     /// @throws KvException if the headers are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
-            HttpExchange exchange, Route.OfBidirectional<?, Q, R> route, MethodCounts counts) {
+            HttpExchange exchange, Route.OfBidirectional<?, Q, R> route, GrpcMethodMetrics counts) {
         var call = new BidirectionalCall<Q, R>(exchange, route.method().requests(), counts);
         call.serve(() -> {
             call.sink = route.open(call, call);
@@ -74,14 +74,14 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
             return;
         }
         if (request.isPresent()) {
-            counts.received(request.get().getSerializedSize());
+            counts.onMessageReceived(request.get().getSerializedSize());
             sink.next(request.get());
         } else if (exchange instanceof SocketExchange messages) {
             requests = null;
             messages.socket().read(this::continueWith);
         } else if (open != null) {
             requests = null;
-            open.read(objects.keptBytes(), this::arrived);
+            open.read(objects.bufferedBytes(), this::arrived);
         } else {
             endRequests();
         }

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
 
@@ -21,7 +21,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
     private static final System.Logger LOG = System.getLogger(GatewayCall.class.getName());
 
     final HttpExchange exchange;
-    final MethodCounts counts;
+    final GrpcMethodMetrics counts;
     private final long startNs = System.nanoTime();
     private final long deadlineNs;
     private final CompletableFuture<Void> deadline = new CompletableFuture<>();
@@ -31,7 +31,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
     private Runnable cancellation;
 
     /// @throws KvException if the request's headers are malformed
-    GatewayCall(HttpExchange exchange, MethodCounts counts) {
+    GatewayCall(HttpExchange exchange, GrpcMethodMetrics counts) {
         this.counts = counts;
         this.exchange = exchange;
         long timeoutNs = CallHeaders.timeoutNs(exchange);
@@ -41,7 +41,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
     /// Calls the service, unless the deadline has passed. Must be called on the connection's event
     /// loop.
     final void serve(Runnable service) {
-        counts.started().increment();
+        counts.startedCalls().increment();
         exchange.onClose(this::clientLeft);
         if (deadlineNs != Long.MAX_VALUE) {
             long leftNs = deadlineNs - System.nanoTime();
@@ -107,7 +107,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
 
     private void count(StatusCode status) {
         if (!ended && !cancelled) {
-            counts.ended(status, System.nanoTime() - startNs);
+            counts.onCallEnd(status, System.nanoTime() - startNs);
         }
     }
 

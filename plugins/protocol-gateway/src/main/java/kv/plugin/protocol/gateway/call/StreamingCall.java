@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.util.Map;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.StreamCall;
 import kv.api.service.ReplyStream;
 import kv.api.spi.http.HttpExchange;
@@ -25,7 +25,7 @@ abstract sealed class StreamingCall<R extends MessageLite> extends GatewayCall
     private Runnable whenReady = () -> guarded(this::sent);
     private Runnable exit;
 
-    StreamingCall(HttpExchange exchange, MethodCounts counts) {
+    StreamingCall(HttpExchange exchange, GrpcMethodMetrics counts) {
         super(exchange, counts);
     }
 
@@ -62,7 +62,7 @@ abstract sealed class StreamingCall<R extends MessageLite> extends GatewayCall
                 body = exchange.stream(200, Responses.SERVED);
                 body.onReady(whenReady);
             }
-            counts.sent(message.getSerializedSize());
+            counts.onMessageSent(message.getSerializedSize());
             body.write(line);
         }
         sent();

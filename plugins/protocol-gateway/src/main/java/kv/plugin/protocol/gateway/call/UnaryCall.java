@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.Route;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
@@ -31,7 +31,7 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
     private final AtomicLong counted = new AtomicLong();
     private volatile boolean left;
 
-    private UnaryCall(HttpExchange exchange, MethodCounts counts, MemoryBudget memory) {
+    private UnaryCall(HttpExchange exchange, GrpcMethodMetrics counts, MemoryBudget memory) {
         super(exchange, counts);
         this.memory = memory;
     }
@@ -41,11 +41,11 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
     /// @param memory the memory for all responses
     /// @throws KvException if the headers or the body are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
-            HttpExchange exchange, Route.OfUnary<?, Q, R> route, MethodCounts counts,
+            HttpExchange exchange, Route.OfUnary<?, Q, R> route, GrpcMethodMetrics counts,
             MemoryBudget memory) {
         var call = new UnaryCall<R>(exchange, counts, memory);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
-        counts.received(request.getSerializedSize());
+        counts.onMessageReceived(request.getSerializedSize());
         call.ignoreMessages();
         call.serve(() -> route.call(call, request, call));
     }
@@ -75,7 +75,7 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
                     + " but its response needs too much memory as JSON; request fewer keys, or use"
                     + " gRPC"));
         } else if (end(StatusCode.OK)) {
-            counts.sent(sizeBytes);
+            counts.onMessageSent(sizeBytes);
             if (sizeBytes <= WHOLE_BYTES) {
                 Responses.answer(exchange, message.get());
             } else {

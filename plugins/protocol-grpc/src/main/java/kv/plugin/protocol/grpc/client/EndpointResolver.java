@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import kv.net.HostPort;
 import kv.net.HttpProxies;
 import kv.net.Url;
-import kv.net.dns.Resolver;
+import kv.net.dns.DnsResolver;
 import kv.transport.netty.EventLoops;
 
 /// Lets gRPC connect to an endpoint, with all addresses of its host. After a connection is lost,
@@ -32,17 +32,17 @@ final class EndpointResolver extends NameResolverProvider {
     private static final String SCHEME = "kvd";
     private static final int PRIORITY = 5;
 
-    private final Endpoint endpoint;
+    private final MemberEndpoint endpoint;
     private final EventLoops loops;
 
-    private EndpointResolver(Endpoint endpoint, EventLoops loops) {
+    private EndpointResolver(MemberEndpoint endpoint, EventLoops loops) {
         this.endpoint = endpoint;
         this.loops = loops;
     }
 
     /// Returns a builder of a channel to this endpoint, on these event loops.
     @SuppressWarnings("deprecation") // the replacement is a registry for the whole JVM
-    static NettyChannelBuilder channel(Endpoint endpoint, EventLoops loops) {
+    static NettyChannelBuilder channel(MemberEndpoint endpoint, EventLoops loops) {
         NettyChannelBuilder channel = NettyChannelBuilder.forTarget(SCHEME + ":///members")
                 .nameResolverFactory(new EndpointResolver(endpoint, loops))
                 .eventLoopGroup(loops.group());
@@ -52,7 +52,7 @@ final class EndpointResolver extends NameResolverProvider {
                 .channelFactory(channels, addressType(endpoint));
     }
 
-    private static Class<? extends SocketAddress> addressType(Endpoint endpoint) {
+    private static Class<? extends SocketAddress> addressType(MemberEndpoint endpoint) {
         return endpoint.url().isTcp() ? InetSocketAddress.class : SocketAddress.class;
     }
 
@@ -78,16 +78,16 @@ final class EndpointResolver extends NameResolverProvider {
 
     @Override
     public NameResolver newNameResolver(URI target, NameResolver.Args args) {
-        return new LookUps(args.getOffloadExecutor());
+        return new HostResolver(args.getOffloadExecutor());
     }
 
     /// Resolves the host name, on a thread other than the event loop.
-    private final class LookUps extends NameResolver {
+    private final class HostResolver extends NameResolver {
 
         private final Executor executor;
         private Listener2 listener;
 
-        LookUps(Executor executor) {
+        HostResolver(Executor executor) {
             this.executor = executor;
         }
 
@@ -123,7 +123,7 @@ final class EndpointResolver extends NameResolverProvider {
                 return endpoint.transport().addresses(endpoint.url().toUri(), loops);
             }
             HostPort next = HttpProxies.address(proxy.get());
-            return Resolver.SYSTEM.addresses(next.host()).stream()
+            return DnsResolver.SYSTEM.addresses(next.host()).stream()
                     .map(host -> new InetSocketAddress(host, next.port()))
                     .map(hop -> tunnel(proxy.get(), hop, endpoint.url().address())).toList();
         }

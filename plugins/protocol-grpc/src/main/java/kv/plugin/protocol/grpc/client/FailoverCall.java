@@ -21,23 +21,23 @@ import java.util.function.Consumer;
 /// @param <R> the response message
 final class FailoverCall<Q, R> extends ClientCall<Q, R> {
 
-    private final Failover failover;
+    private final FailoverChannel failover;
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
     private final SynchronizationContext serial = new SynchronizationContext(
             (_, failure) -> cancel("the call has failed", failure));
     /// The caller's operations on this call, kept for as long as another attempt may have to replay
     /// them.
-    private final List<Consumer<ClientCall<Q, R>>> steps = new ArrayList<>();
+    private final List<Consumer<ClientCall<Q, R>>> replaySteps = new ArrayList<>();
     private final Metadata headers = new Metadata();
     private Listener<R> listener;
     /// Null while the call waits for an endpoint.
     private Attempt attempt;
-    private int attempts;
+    private int attemptCount;
     private boolean repeatable;
     private boolean ended;
 
-    FailoverCall(Failover failover, MethodDescriptor<Q, R> method, CallOptions options) {
+    FailoverCall(FailoverChannel failover, MethodDescriptor<Q, R> method, CallOptions options) {
         this.failover = failover;
         this.method = method;
         this.options = options;
@@ -56,18 +56,18 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void request(int count) {
-        step(call -> call.request(count));
+        runOrBuffer(call -> call.request(count));
     }
 
     @Override
     public void sendMessage(Q request) {
-        serial.execute(() -> repeatable &= Reads.isRead(request));
-        step(call -> call.sendMessage(request));
+        serial.execute(() -> repeatable &= ReadOnlyRequests.isRead(request));
+        runOrBuffer(call -> call.sendMessage(request));
     }
 
     @Override
     public void halfClose() {
-        step(ClientCall::halfClose);
+        runOrBuffer(ClientCall::halfClose);
     }
 
     @Override
@@ -75,13 +75,13 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         serial.execute(() -> end(Status.CANCELLED.withDescription(message).withCause(cause)));
     }
 
-    private void step(Consumer<ClientCall<Q, R>> step) {
+    private void runOrBuffer(Consumer<ClientCall<Q, R>> step) {
         serial.execute(() -> {
             if (ended) {
                 return;
             }
             if (attempt == null || repeatable) {
-                steps.add(step);
+                replaySteps.add(step);
             }
             if (attempt != null) {
                 step.accept(attempt.call);
@@ -90,7 +90,7 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
     }
 
     private void awaitEndpoint() {
-        CompletableFuture<ManagedChannel> found = failover.responding();
+        CompletableFuture<ManagedChannel> found = failover.findResponding();
         if (options.getDeadline() != null) {
             found.completeOnTimeout(null, options.getDeadline().timeRemaining(TimeUnit.NANOSECONDS),
                     TimeUnit.NANOSECONDS);
@@ -105,19 +105,19 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
     }
 
     private void send(ManagedChannel endpoint) {
-        abandon();
-        attempts++;
+        abandonAttempt();
+        attemptCount++;
         attempt = new Attempt(endpoint);
         Metadata copy = new Metadata(); // gRPC adds to it
         copy.merge(headers);
         attempt.call.start(attempt, copy);
-        steps.forEach(step -> step.accept(attempt.call));
+        replaySteps.forEach(step -> step.accept(attempt.call));
         attempt.checkLater();
     }
 
-    private void abandon() {
+    private void abandonAttempt() {
         if (attempt != null) {
-            attempt.settled.complete(true);
+            attempt.endedBeforeCheck.complete(true);
             attempt.call.cancel("the response is no longer needed", null);
             attempt = null;
         }
@@ -126,13 +126,13 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
     private void end(Status status) {
         if (!ended) {
             ended = true;
-            abandon();
+            abandonAttempt();
             listener.onClose(status, new Metadata());
         }
     }
 
     private boolean mayRepeat() {
-        return repeatable && attempts < failover.size();
+        return repeatable && attemptCount < failover.endpointCount();
     }
 
     /// One attempt of the call, at one endpoint.
@@ -141,7 +141,7 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         private final ManagedChannel endpoint;
         private final ClientCall<Q, R> call;
         /// Becomes true when the attempt is over, and false when it is time to check its endpoint.
-        private CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        private CompletableFuture<Boolean> endedBeforeCheck = new CompletableFuture<>();
 
         Attempt(ManagedChannel endpoint) {
             this.endpoint = endpoint;
@@ -152,11 +152,11 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         /// up only if its endpoint also misses a probe and another endpoint responds.
         void checkLater() {
             if (mayRepeat()) {
-                settled = new CompletableFuture<Boolean>().completeOnTimeout(
-                        false, failover.patience().toNanos(), TimeUnit.NANOSECONDS);
-                settled.thenAccept(over -> {
+                endedBeforeCheck = new CompletableFuture<Boolean>().completeOnTimeout(
+                        false, failover.silenceTimeout().toNanos(), TimeUnit.NANOSECONDS);
+                endedBeforeCheck.thenAccept(over -> {
                     if (!over) {
-                        failover.responding().thenAcceptAsync(this::moveTo, serial);
+                        failover.findResponding().thenAcceptAsync(this::moveTo, serial);
                     }
                 });
             }
@@ -175,11 +175,11 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
 
         @Override
         public void onMessage(R response) {
-            failover.heard(endpoint);
+            failover.onResponse(endpoint);
             serial.execute(() -> {
                 if (attempt == this) {
                     repeatable = false;
-                    steps.clear();
+                    replaySteps.clear();
                     listener.onMessage(response);
                 }
             });
@@ -189,17 +189,17 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
         public void onClose(Status status, Metadata trailers) {
             serial.execute(() -> {
                 if (attempt == this) {
-                    closed(status);
+                    onAttemptClosed(status);
                 }
             });
         }
 
-        private void closed(Status status) {
-            settled.complete(true);
+        private void onAttemptClosed(Status status) {
+            endedBeforeCheck.complete(true);
             attempt = null;
             boolean unavailable = !status.isOk() && Failures.isOfOneMember(status);
             if (unavailable) {
-                failover.failed(endpoint);
+                failover.onFailure(endpoint);
             }
             if (unavailable && mayRepeat()) {
                 awaitEndpoint();

@@ -32,8 +32,8 @@ import kv.net.Url;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.Transports;
 
-/// A session over gRPC. It has a channel for each endpoint, and a [Failover] among those of its
-/// options. All channels share one event loop. `https` endpoints use TLS. Thread-safe.
+/// A session over gRPC. It has a channel for each endpoint, and a [FailoverChannel] among those of
+/// its options. All channels share one event loop. `https` endpoints use TLS. Thread-safe.
 public final class GrpcSession implements ClientSession {
 
     /// How long an endpoint may be silent before the next one is tried.
@@ -97,13 +97,13 @@ public final class GrpcSession implements ClientSession {
                         + " is not sent there: advertise an https URL"));
     }
 
-    private List<Endpoint> parse(List<String> endpoints) {
-        return Endpoint.all(endpoints, options.tls().named(), transports);
+    private List<MemberEndpoint> parse(List<String> endpoints) {
+        return MemberEndpoint.parseAll(endpoints, options.tls().named(), transports);
     }
 
-    private Endpoint parse(String endpoint) {
+    private MemberEndpoint parse(String endpoint) {
         try {
-            return Endpoint.parse(endpoint, options.tls().named(), transports);
+            return MemberEndpoint.parse(endpoint, options.tls().named(), transports);
         } catch (IllegalArgumentException e) {
             throw new KvException(StatusCode.UNAVAILABLE, e.getMessage());
         }
@@ -127,7 +127,7 @@ public final class GrpcSession implements ClientSession {
         if (any == null) {
             List<ManagedChannel> all = options.endpoints().stream().distinct()
                     .map(endpoint -> channel(new Route(endpoint, secure))).toList();
-            any = all.size() == 1 ? all.getFirst() : new Failover(all, PATIENCE);
+            any = all.size() == 1 ? all.getFirst() : new FailoverChannel(all, PATIENCE);
         }
         return any;
     }
@@ -183,7 +183,7 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public String post(String endpoint, String path, String json, ClientCall call) {
-        Endpoint target = parse(endpoint);
+        MemberEndpoint target = parse(endpoint);
         refusal(endpoint, call).ifPresent(refused -> {
             throw refused;
         });
@@ -206,10 +206,10 @@ public final class GrpcSession implements ClientSession {
     @Override
     public boolean awaitConnected() {
         long end = System.nanoTime() + options.dialTimeout().toNanos();
-        if (!(any() instanceof Failover failover)) {
+        if (!(any() instanceof FailoverChannel failover)) {
             return awaitReady((ManagedChannel) any(), end);
         }
-        ManagedChannel found = failover.responding().completeOnTimeout(
+        ManagedChannel found = failover.findResponding().completeOnTimeout(
                 null, options.dialTimeout().toNanos(), TimeUnit.NANOSECONDS).join();
         return found != null && awaitReady(found, end);
     }

@@ -41,7 +41,7 @@ final class Pages {
     /// Sends a GET request and returns the response body. Blocks.
     ///
     /// @throws KvException if the endpoint is unreachable or refuses the request
-    String get(Endpoint endpoint, String path) {
+    String get(MemberEndpoint endpoint, String path) {
         PeerAnswer answer = ask(endpoint,
                 PeerRequest.get(endpoint.url().toUri(), path, dialMs + TIMEOUT_MS));
         if (answer.status() != OK) {
@@ -51,7 +51,7 @@ final class Pages {
     }
 
     /// See [kv.api.spi.client.ClientSession#post].
-    String post(Endpoint endpoint, String path, String json, ClientCall call) {
+    String post(MemberEndpoint endpoint, String path, String json, ClientCall call) {
         Map<String, String> headers = new HashMap<>(call.metadata());
         headers.put("content-type", "application/json");
         call.metadata("token").ifPresent(token -> headers.put("authorization", "Bearer " + token));
@@ -72,11 +72,11 @@ final class Pages {
                         unexpected(endpoint, path, answer)));
     }
 
-    private static String unexpected(Endpoint endpoint, String path, PeerAnswer answer) {
+    private static String unexpected(MemberEndpoint endpoint, String path, PeerAnswer answer) {
         return endpoint.url() + path + " responds with status " + answer.status();
     }
 
-    private PeerAnswer ask(Endpoint endpoint, PeerRequest request) {
+    private PeerAnswer ask(MemberEndpoint endpoint, PeerRequest request) {
         try {
             return client.ask(request).join();
         } catch (CompletionException e) {

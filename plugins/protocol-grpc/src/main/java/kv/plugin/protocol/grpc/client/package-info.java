@@ -7,7 +7,8 @@
 /// Responses arrive on the session's event loop. With [kv.api.service.AwaitedReply] the caller can
 /// wait on its own thread.
 ///
-/// Among several endpoints, [Failover] finds one that responds, and [FailoverCall] repeats reads.
+/// Among several endpoints, [FailoverChannel] finds one that responds, and [FailoverCall] repeats
+/// reads.
 ///
 /// Not here: repeating a write. Only the caller can find out whether it has had its effect.
 package kv.plugin.protocol.grpc.client;

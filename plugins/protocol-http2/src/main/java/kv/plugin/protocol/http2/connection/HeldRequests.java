@@ -21,7 +21,7 @@ final class HeldRequests {
     /// Bytes that wait for the window of their stream delay no other request, because the client
     /// may need its response first. They only count when the memory of all connections runs out.
     boolean overloaded(Outbound outbound) {
-        return outbound.unsentBytes() > maxUnsentBytes || outbound.queued().overdraw();
+        return outbound.unsentBytes() > maxUnsentBytes || outbound.queued().holdsOverdrawnMemory();
     }
 
     /// Adds a request.

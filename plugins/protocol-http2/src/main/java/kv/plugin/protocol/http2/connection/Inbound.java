@@ -117,10 +117,11 @@ final class Inbound {
             return;
         }
         Stream stream = connection.make(head);
-        stream.attach(id, streamWindow, new Receiving(connection, head.largeBytes(), promised));
+        stream.attach(id, streamWindow,
+                new StreamReceiveState(connection, head.largeBytes(), promised));
         abuse.opened(streams.size());
         streams.put(id, stream);
-        quota.count(streams.size());
+        quota.setOpenCount(streams.size());
         stream.start(end);
     }
 
@@ -161,7 +162,7 @@ final class Inbound {
             strayData(id);
         } else if (stream.requestEnded()) {
             resetForFault(stream, Http2Error.STREAM_CLOSED);
-        } else if (!stream.receiving().take(frameBytes)) {
+        } else if (!stream.receiving().consumeWindow(frameBytes)) {
             resetForFault(stream, Http2Error.FLOW_CONTROL_ERROR);
         } else {
             if (frameBytes == 0 && !end) {
@@ -359,7 +360,7 @@ final class Inbound {
 
     private Stream remove(int id) {
         Stream removed = streams.remove(id);
-        quota.count(streams.size());
+        quota.setOpenCount(streams.size());
         return removed;
     }
 
@@ -372,7 +373,7 @@ final class Inbound {
     void close() {
         Stream[] left = streams();
         streams.clear();
-        quota.count(0);
+        quota.setOpenCount(0);
         for (Stream stream : left) {
             stream.close(false);
         }

@@ -79,7 +79,7 @@ final class Outbound implements Runnable {
     /// Number of bytes that wait for the socket or for the connection's window, but not for that
     /// of their stream.
     long unsentBytes() {
-        return queued.permitted() + ahead();
+        return queued.sendableBytes() + ahead();
     }
 
     /// Number of bytes that the socket has accepted since the connection began. Includes the
@@ -177,7 +177,7 @@ final class Outbound implements Runnable {
     /// Queues bytes in their stream, which takes ownership of them.
     void enqueue(Stream stream, ByteBuf piece) {
         stream.sending().add(piece);
-        queued.changed(stream.sending(), piece.readableBytes());
+        queued.onStreamChange(stream.sending(), piece.readableBytes());
         list(stream);
     }
 
@@ -185,7 +185,7 @@ final class Outbound implements Runnable {
     /// Called after each change of either.
     void list(Stream stream) {
         Sending sending = stream.sending();
-        queued.changed(sending, 0);
+        queued.onStreamChange(sending, 0);
         if (!sending.isEmpty() && sending.window() > 0 && waiting.add(stream)) {
             touch();
         }
@@ -198,7 +198,7 @@ final class Outbound implements Runnable {
         }
         int bytes = stream.sending().bytes();
         stream.sending().discard();
-        queued.changed(stream.sending(), -bytes);
+        queued.onStreamChange(stream.sending(), -bytes);
     }
 
     /// Schedules a flush that runs after the event loop's current tasks, unless one is scheduled.
@@ -246,7 +246,7 @@ final class Outbound implements Runnable {
     private void sendWaiting() {
         if (maySendFrame()) {
             // A buffer that grows step by step is copied each time.
-            long bytes = Math.min(Math.min(queued.permitted(), window) + SMALLEST_BUFFER,
+            long bytes = Math.min(Math.min(queued.sendableBytes(), window) + SMALLEST_BUFFER,
                     Limits.SOCKET_AHEAD_BYTES - ahead());
             room((int) bytes).ensureWritable((int) bytes);
         }
@@ -275,7 +275,7 @@ final class Outbound implements Runnable {
         answered = true;
         window -= length;
         sending.move(length, out);
-        queued.changed(sending, -length);
+        queued.onStreamChange(sending, -length);
         stream.moved(length);
         stream.sentWaiting(length);
         if (last) {

@@ -7,30 +7,30 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Also limits how often refusals are logged. Any thread.
 public final class PortStreams {
 
-    private static final long LOG_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long LOG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger openCount = new AtomicInteger();
     /// Guarded by the lock of the instance.
-    private long nextLineNs = System.nanoTime();
+    private long nextLogNs = System.nanoTime();
 
     PortStreams() {
     }
 
-    int open() {
-        return open.get();
+    int openCount() {
+        return openCount.get();
     }
 
     void add(int streams) {
-        open.addAndGet(streams);
+        openCount.addAndGet(streams);
     }
 
     /// Whether a refused stream may be logged now. One is logged per minute, because thousands of
     /// connections may be refused at once.
-    synchronized boolean logs(long nowNs) {
-        if (nowNs - nextLineNs < 0) {
+    synchronized boolean tryLogRefusal(long nowNs) {
+        if (nowNs - nextLogNs < 0) {
             return false;
         }
-        nextLineNs = nowNs + LOG_PAUSE_NS;
+        nextLogNs = nowNs + LOG_INTERVAL_NS;
         return true;
     }
 }

@@ -8,35 +8,35 @@ import kv.transport.netty.Tally;
 final class QueuedBytes {
 
     private final MemoryBudget responses;
-    private final Tally all;
-    private long permitted;
+    private final Tally heldBytes;
+    private long sendableBytes;
 
     QueuedBytes(MemoryBudget responses) {
         this.responses = responses;
-        all = new Tally(responses);
+        heldBytes = new Tally(responses);
     }
 
     /// Called after the queue or the window of a stream has changed.
     ///
     /// @param change by how many bytes the queue has grown
-    void changed(Sending sending, int change) {
-        all.add(change);
-        permitted += sending.permittedChange();
+    void onStreamChange(Sending sending, int change) {
+        heldBytes.add(change);
+        sendableBytes += sending.permittedChange();
     }
 
     /// The queued bytes that the flow-control windows of their streams permit to send.
-    long permitted() {
-        return permitted;
+    long sendableBytes() {
+        return sendableBytes;
     }
 
     /// Whether the queued bytes hold memory that other responses wait for.
-    boolean block() {
-        return all.blocks();
+    boolean holdsScarceMemory() {
+        return heldBytes.blocks();
     }
 
     /// Whether the queued bytes hold memory while the response budget of all connections is
     /// overdrawn.
-    boolean overdraw() {
-        return all.counts() && responses.overdrawn();
+    boolean holdsOverdrawnMemory() {
+        return heldBytes.counts() && responses.overdrawn();
     }
 }

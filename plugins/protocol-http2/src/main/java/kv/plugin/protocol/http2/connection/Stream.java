@@ -20,7 +20,7 @@ public abstract class Stream {
     private final Connection connection;
     private int id;
     private Sending sending;
-    private Receiving receiving;
+    private StreamReceiveState receiving;
     private final Stall stall = new Stall();
     private boolean requestEnded;
     private boolean responseBegun;
@@ -32,7 +32,7 @@ public abstract class Stream {
         this.connection = connection;
     }
 
-    final void attach(int streamId, long sendWindow, Receiving request) {
+    final void attach(int streamId, long sendWindow, StreamReceiveState request) {
         id = streamId;
         receiving = request;
         keep(0);
@@ -56,7 +56,7 @@ public abstract class Stream {
     protected abstract void closed(boolean complete);
 
     /// The receive side, where the subclass reserves memory for a large request.
-    protected final Receiving receiving() {
+    protected final StreamReceiveState receiving() {
         return receiving;
     }
 
@@ -65,7 +65,7 @@ public abstract class Stream {
     ///
     /// @return false if too many requests wait, so that this one must be refused
     protected final boolean keep(long bytes) {
-        if (closed || receiving.keep(bytes)) {
+        if (closed || receiving.setUnreservedBytes(bytes)) {
             return true;
         }
         connection.counts().refused(Reason.REQUEST_MEMORY);
@@ -240,7 +240,7 @@ public abstract class Stream {
     /// Sends a WINDOW_UPDATE if the client should send more than its window permits.
     protected final void giveBackWindow() {
         int increment = requestEnded || isClosed() || !takesData()
-                ? 0 : receiving.enlarge(expectedBytes());
+                ? 0 : receiving.enlargeWindow(expectedBytes());
         if (increment > 0) {
             connection.outbound().frame(Http2FrameTypes.WINDOW_UPDATE, 0, id, Integer.BYTES)
                     .writeInt(increment);
@@ -259,8 +259,8 @@ public abstract class Stream {
         if (!sending.isEmpty() && sending.window() > 0) {
             stall.moved(takenBytes); // the stream only waits for its turn
         }
-        boolean unread = !sending.isEmpty() && connection.outbound().queued().block();
-        if (closed || !stall.tick(unread || receiving.blocks())) {
+        boolean unread = !sending.isEmpty() && connection.outbound().queued().holdsScarceMemory();
+        if (closed || !stall.tick(unread || receiving.holdsScarceMemory())) {
             return;
         }
         LOG.log(System.Logger.Level.WARNING, "ended a call of " + connection.peer() + ", which "
@@ -279,7 +279,7 @@ public abstract class Stream {
     ///
     /// @return false if the length of the body does not match the request's `content-length`
     final boolean receive(ByteBuf data, boolean ended) {
-        if (!receiving.arrived(data.readableBytes(), ended)) {
+        if (!receiving.countBodyBytes(data.readableBytes(), ended)) {
             return false;
         }
         moved(data.readableBytes());

@@ -8,37 +8,39 @@ package kv.plugin.protocol.http2.connection;
 final class StreamQuota {
 
     /// The number of streams that a connection may always have: a call beside a watch.
-    private static final int FEWEST = 2;
+    private static final int GUARANTEED_STREAMS = 2;
     /// A connection with fewer streams than this may use the port's reserve.
-    private static final int FEW = 32;
+    private static final int RESERVE_STREAM_LIMIT = 32;
     private static final System.Logger LOG = System.getLogger(StreamQuota.class.getName());
 
-    private final long ownLimit;
-    private final int portLimit;
-    private final PortStreams ofPort;
-    private int own;
+    private final long maxConnectionStreams;
+    private final int maxPortStreams;
+    private final PortStreams portStreams;
+    private int openCount;
 
-    /// @param ofPort the open streams of all connections
-    StreamQuota(Limits limits, PortStreams ofPort) {
-        this.ownLimit = limits.maxStreams() == 0 ? Long.MAX_VALUE : limits.maxStreams();
-        this.portLimit = limits.portStreams();
-        this.ofPort = ofPort;
+    /// @param portStreams the open streams of all connections
+    StreamQuota(Limits limits, PortStreams portStreams) {
+        this.maxConnectionStreams = limits.maxStreams() == 0 ? Long.MAX_VALUE : limits.maxStreams();
+        this.maxPortStreams = limits.portStreams();
+        this.portStreams = portStreams;
     }
 
     /// Called with the connection's number of open streams whenever it has changed.
-    void count(int streams) {
-        ofPort.add(streams - own);
-        own = streams;
+    void setOpenCount(int streams) {
+        portStreams.add(streams - openCount);
+        openCount = streams;
     }
 
     /// @param peer the client's address, for the log
     boolean admits(String peer) {
-        long free = (long) portLimit - ofPort.open();
-        boolean fits = own < FEWEST || own < free || own < FEW && free + portLimit / 2 > 0;
-        if (!fits && ofPort.logs(System.nanoTime())) {
-            LOG.log(System.Logger.Level.WARNING, "refused a call of " + peer + ", which has " + own
+        long free = (long) maxPortStreams - portStreams.openCount();
+        boolean fits = openCount < GUARANTEED_STREAMS || openCount < free
+                || openCount < RESERVE_STREAM_LIMIT && free + maxPortStreams / 2 > 0;
+        if (!fits && portStreams.tryLogRefusal(System.nanoTime())) {
+            LOG.log(System.Logger.Level.WARNING,
+                    "refused a call of " + peer + ", which has " + openCount
                     + " open. Next: see whether it leaks streams, or give the process more memory");
         }
-        return fits && own < ownLimit;
+        return fits && openCount < maxConnectionStreams;
     }
 }

@@ -13,7 +13,8 @@
 ///    not permit yet.
 ///
 /// Limits: [Limits] has the values. [Abuse] counts frames that cost the server more than the
-/// client, [Receiving] reserves the memory of a request, and [Watchdog] checks the time limits.
+/// client, [StreamReceiveState] reserves the memory of a request, and [Watchdog] checks the time
+/// limits.
 ///
 /// All state is confined to the connection's event loop.
 ///

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.http2.connection.Connection;
@@ -65,7 +65,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     @Override
     protected final void begin(boolean ended) {
         startNs = System.nanoTime();
-        counts().started().increment();
+        counts().startedCalls().increment();
         try {
             checkEncoding();
             setDeadline();
@@ -161,7 +161,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             while (!isClosed() && takesRequests() && readRequest(data)) {
                 continue;
             }
-            if (requestsOver && !data.isReadable() && !receiving().waits() && !isClosed()) {
+            if (requestsOver && !data.isReadable() && !receiving().waitsForMemory()
+                    && !isClosed()) {
                 requestsOver = false;
                 requestsEnded();
             }
@@ -183,9 +184,9 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             return false;
         }
         reader.next();
-        counts().received(message.length);
+        counts().onMessageReceived(message.length);
         Q request = Messages.decode(method.route().method().requests(), plain);
-        if (receiving().reserved()) {
+        if (receiving().hasReservation()) {
             receiving().resize(ServedMethod.neededBytes(request, plain.length));
         }
         request(request);
@@ -224,7 +225,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
 
     /// Refuses the call if the requests that have no reservation take too much memory.
     final void checkMemory() {
-        long unreserved = receiving().reserved() ? 0 : reader.keptBytes() + heldBytes();
+        long unreserved = receiving().hasReservation() ? 0 : reader.keptBytes() + heldBytes();
         if (!keep(unread.capacity() + unreserved)) {
             fail(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }
@@ -250,7 +251,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         return method;
     }
 
-    final MethodCounts counts() {
+    final GrpcMethodMetrics counts() {
         return method.counts();
     }
 
@@ -284,7 +285,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             return 0;
         }
         beginResponse();
-        counts().sent(sizeBytes);
+        counts().onMessageSent(sizeBytes);
         if (compresses) {
             return sendCompressed(message, sizeBytes);
         }
@@ -352,7 +353,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     private void count(StatusCode code) {
         if (!counted) {
             counted = true;
-            counts().ended(code, System.nanoTime() - startNs);
+            counts().onCallEnd(code, System.nanoTime() - startNs);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import kv.api.KvException;
 import kv.api.StatusCode;
-import kv.api.meter.CallCounts;
+import kv.api.meter.GrpcCallMetrics;
 import kv.api.method.Dispatcher;
 import kv.api.method.Route;
 import kv.api.service.Services;
@@ -30,7 +30,7 @@ public final class GrpcCalls {
     ///     decompression
     public GrpcCalls(Services services, int maxMessageBytes, MetricRegistry metrics) {
         dispatcher = new Dispatcher(services);
-        var counts = new CallCounts(metrics);
+        var counts = new GrpcCallMetrics(metrics);
         for (Route<?, ?> route : dispatcher.routes()) {
             methods.put(AsciiString.of("/" + route.method().fullName()),
                     new ServedMethod<>(route, counts.of(route), maxMessageBytes));

@@ -2,7 +2,7 @@ package kv.plugin.protocol.http2.grpc;
 
 import com.google.protobuf.MessageLite;
 import java.util.List;
-import kv.api.meter.MethodCounts;
+import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.KvMethods;
 import kv.api.method.Route;
 import kv.api.pb.etcdserverpb.RequestOp;
@@ -16,7 +16,7 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 /// @param <Q> the request message
 /// @param <R> the response message
 record ServedMethod<Q extends MessageLite, R extends MessageLite>(
-        Route<Q, R> route, MethodCounts counts, int maxMessageBytes) {
+        Route<Q, R> route, GrpcMethodMetrics counts, int maxMessageBytes) {
 
     /// A request is in memory twice: as it was received, and as an entry of the log.
     private static final int COPIES = 2;

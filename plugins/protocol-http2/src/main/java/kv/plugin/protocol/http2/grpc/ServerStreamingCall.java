@@ -48,7 +48,7 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
         }
         Q message = request;
         request = null;
-        receiving().served();
+        receiving().onServed();
         route.call(this, message, this);
     }
 }

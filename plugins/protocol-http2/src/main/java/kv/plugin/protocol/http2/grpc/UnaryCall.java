@@ -46,7 +46,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     void request(Q request) {
         served = true;
         if (!connection().overloaded()) {
-            receiving().served();
+            receiving().onServed();
             route.call(this, request, this);
             return;
         }
@@ -64,7 +64,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
             return;
         }
         checkMemory();
-        receiving().served();
+        receiving().onServed();
         try {
             route.call(this, request, this);
         } catch (RuntimeException e) {

@@ -3,7 +3,7 @@ package kv.plugin.protocol.http2.header;
 import io.netty.util.AsciiString;
 import java.io.PrintStream;
 import java.util.regex.Pattern;
-import kv.api.text.Secrets;
+import kv.api.text.SecretRedactor;
 
 /// Writes the header fields of all requests to standard error if the environment variable `GODEBUG`
 /// contains `http2debug=2`, in the format of Go's HTTP/2 server. Any thread.
@@ -25,7 +25,7 @@ final class HeaderLog {
     }
 
     void print(AsciiString name, AsciiString value) {
-        String text = Secrets.isSecretHeader(name) ? "(hidden)" : value.toString();
+        String text = SecretRedactor.isSecretHeader(name) ? "(hidden)" : value.toString();
         out.println("http2: decoded hpack field header field " + quoted(name.toString()) + " = "
                 + quoted(text));
     }

@@ -86,7 +86,7 @@ public final class WebStream extends Stream {
     private void proceed() {
         boolean waits = body.readableBytes() > MemoryBudget.FREE_BYTES && !receiving().reserve(
                 HttpSite.requestBytes(body.readableBytes() + missingBytes()), this::granted);
-        if (!keep(receiving().reserved() || complete && !waits ? 0 : body.capacity())) {
+        if (!keep(receiving().hasReservation() || complete && !waits ? 0 : body.capacity())) {
             refuse(503, "Service Unavailable");
         } else if (complete && !waits) {
             serve();
@@ -107,7 +107,7 @@ public final class WebStream extends Stream {
 
     @Override
     protected int expectedBytes() {
-        return arriving == null && receiving().reserved() ? missingBytes() : 0;
+        return arriving == null && receiving().hasReservation() ? missingBytes() : 0;
     }
 
     @Override
@@ -124,10 +124,10 @@ public final class WebStream extends Stream {
         byte[] whole = new byte[body.readableBytes()];
         body.readBytes(whole);
         body = Unpooled.EMPTY_BUFFER;
-        if (receiving().reserved()) {
+        if (receiving().hasReservation()) {
             receiving().resize(HttpSite.requestBytes(whole.length));
         }
-        receiving().served();
+        receiving().onServed();
         dispatch(whole);
     }
 
@@ -286,7 +286,7 @@ public final class WebStream extends Stream {
                 }
                 once.accept(bytes);
             }
-            if (keep(body.readableBytes() + (receiving().waits() ? keptBytes : 0))) {
+            if (keep(body.readableBytes() + (receiving().waitsForMemory() ? keptBytes : 0))) {
                 giveBackWindow();
             } else {
                 refuse(503, "Service Unavailable");

@@ -16,7 +16,7 @@ class StreamQuotaTest {
     private static int leak(StreamQuota quota) {
         int streams = 0;
         while (quota.admits("client")) {
-            quota.count(++streams);
+            quota.setOpenCount(++streams);
         }
         return streams;
     }
@@ -26,8 +26,8 @@ class StreamQuotaTest {
         var first = new StreamQuota(limits, ofPort);
         assertEquals(limits.portStreams() / 2, leak(first));
         assertEquals(limits.portStreams() / 4, leak(new StreamQuota(limits, ofPort)));
-        first.count(0);
-        assertEquals(limits.portStreams() / 4, ofPort.open());
+        first.setOpenCount(0);
+        assertEquals(limits.portStreams() / 4, ofPort.openCount());
     }
 
     @Test
@@ -41,9 +41,9 @@ class StreamQuotaTest {
     @Test
     void aPortLogsOneRefusalInAMinute() {
         long nowNs = System.nanoTime();
-        assertTrue(ofPort.logs(nowNs));
-        assertFalse(ofPort.logs(nowNs + TimeUnit.SECONDS.toNanos(59)));
-        assertTrue(ofPort.logs(nowNs + TimeUnit.SECONDS.toNanos(60)));
+        assertTrue(ofPort.tryLogRefusal(nowNs));
+        assertFalse(ofPort.tryLogRefusal(nowNs + TimeUnit.SECONDS.toNanos(59)));
+        assertTrue(ofPort.tryLogRefusal(nowNs + TimeUnit.SECONDS.toNanos(60)));
     }
 
     @Test

@@ -29,17 +29,17 @@ final class RenewalStream {
     private final ScheduledExecutorService thread;
     private final Members members;
     private final Caller caller;
-    private final Runnable unused;
+    private final Runnable onUnused;
     private final Map<ReplyStream<LeaseKeepAliveResponse>, Client> clients =
             new IdentityHashMap<>();
     /// The clients that wait for the renewal of a lease, by lease id.
-    private final Map<Long, List<Client>> waiting = new HashMap<>();
+    private final Map<Long, List<Client>> waitingByLease = new HashMap<>();
     private Connection connection;
 
     private static final class Client {
 
         private final ReplyStream<LeaseKeepAliveResponse> reply;
-        private int pending;
+        private int pendingCount;
         private boolean halfClosed;
 
         Client(ReplyStream<LeaseKeepAliveResponse> reply) {
@@ -47,13 +47,13 @@ final class RenewalStream {
         }
     }
 
-    /// @param unused runs when the last client has left
+    /// @param onUnused runs when the last client has left
     RenewalStream(
-            ScheduledExecutorService thread, Members members, Caller caller, Runnable unused) {
+            ScheduledExecutorService thread, Members members, Caller caller, Runnable onUnused) {
         this.thread = thread;
         this.members = members;
         this.caller = caller;
-        this.unused = unused;
+        this.onUnused = onUnused;
     }
 
     void join(ReplyStream<LeaseKeepAliveResponse> reply) {
@@ -66,12 +66,12 @@ final class RenewalStream {
         if (client == null) {
             return;
         }
-        if (client.pending > 0) {
-            waiting.values().forEach(forLease -> forLease.removeIf(client::equals));
-            waiting.values().removeIf(List::isEmpty);
+        if (client.pendingCount > 0) {
+            waitingByLease.values().forEach(forLease -> forLease.removeIf(client::equals));
+            waitingByLease.values().removeIf(List::isEmpty);
         }
         if (clients.isEmpty()) {
-            unused.run();
+            onUnused.run();
             if (connection != null) {
                 connection.call.cancel();
                 connection = null;
@@ -84,7 +84,7 @@ final class RenewalStream {
         Client client = clients.get(reply);
         if (client != null) {
             client.halfClosed = true;
-            if (client.pending == 0) {
+            if (client.pendingCount == 0) {
                 leave(reply);
                 reply.complete();
             }
@@ -96,8 +96,8 @@ final class RenewalStream {
         if (client == null) {
             return;
         }
-        client.pending++;
-        List<Client> forLease = waiting.computeIfAbsent(id, _ -> new ArrayList<>());
+        client.pendingCount++;
+        List<Client> forLease = waitingByLease.computeIfAbsent(id, _ -> new ArrayList<>());
         forLease.add(client);
         if (forLease.size() > 1) {
             return;
@@ -110,16 +110,16 @@ final class RenewalStream {
     }
 
     private void connect() {
-        if (connection == null && !waiting.isEmpty()) {
+        if (connection == null && !waitingByLease.isEmpty()) {
             connection = new Connection(members.next());
-            waiting.keySet().forEach(connection::send);
+            waitingByLease.keySet().forEach(connection::send);
         }
     }
 
-    private void received(LeaseKeepAliveResponse response) {
-        List<Client> forLease = waiting.remove(response.getID());
+    private void onResponse(LeaseKeepAliveResponse response) {
+        List<Client> forLease = waitingByLease.remove(response.getID());
         for (Client client : forLease == null ? List.<Client>of() : forLease) {
-            client.pending--;
+            client.pendingCount--;
             client.reply.next(response);
             if (client.halfClosed) {
                 finish(client.reply);
@@ -128,15 +128,16 @@ final class RenewalStream {
     }
 
     /// A refusal does not name its lease, so all clients that wait get it.
-    private void failed(KvException refusal) {
+    private void onFailure(KvException refusal) {
         members.failed(connection.member, refusal);
         connection = null;
         if (Refusals.temporary(refusal)) {
             thread.schedule(this::connect, RETRY_MS, TimeUnit.MILLISECONDS);
             return;
         }
-        List<Client> refused = waiting.values().stream().flatMap(List::stream).distinct().toList();
-        waiting.clear();
+        List<Client> refused =
+                waitingByLease.values().stream().flatMap(List::stream).distinct().toList();
+        waitingByLease.clear();
         for (Client client : refused) {
             leave(client.reply);
             client.reply.fail(refusal);
@@ -154,15 +155,15 @@ final class RenewalStream {
         Connection(Members.Member member) {
             this.member = member;
             this.requests = member.service(LeaseService.class).leaseKeepAlive(call,
-                    new MemberResponses<>(response -> inTurn(() -> received(response)),
-                            refusal -> inTurn(() -> failed(refusal))));
+                    new MemberResponses<>(response -> executeIfCurrent(() -> onResponse(response)),
+                            refusal -> executeIfCurrent(() -> onFailure(refusal))));
         }
 
         void send(long id) {
             requests.next(LeaseKeepAliveRequest.newBuilder().setID(id).build());
         }
 
-        private void inTurn(Runnable task) {
+        private void executeIfCurrent(Runnable task) {
             thread.execute(() -> {
                 if (connection == this) {
                     task.run();

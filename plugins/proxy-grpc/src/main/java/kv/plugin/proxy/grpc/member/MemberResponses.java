@@ -11,7 +11,7 @@ import kv.api.service.ReplyStream;
 ///
 /// It never asks the member to pause, so `onResponse` must limit the memory that it holds.
 public record MemberResponses<M extends MessageLite>(
-        Consumer<M> received, Consumer<KvException> failed) implements ReplyStream<M> {
+        Consumer<M> onResponse, Consumer<KvException> onFailure) implements ReplyStream<M> {
 
     @Override
     public boolean ready() {
@@ -25,7 +25,7 @@ public record MemberResponses<M extends MessageLite>(
 
     @Override
     public void next(M message) {
-        received.accept(message);
+        onResponse.accept(message);
     }
 
     @Override
@@ -35,6 +35,6 @@ public record MemberResponses<M extends MessageLite>(
 
     @Override
     public void fail(KvException refusal) {
-        failed.accept(refusal);
+        onFailure.accept(refusal);
     }
 }

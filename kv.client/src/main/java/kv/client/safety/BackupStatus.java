@@ -1,0 +1,104 @@
+package kv.client.safety;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import kv.api.report.BackupReport;
+import kv.api.text.GoDuration;
+import kv.client.cluster.Verdict;
+import kv.client.cluster.Verdict.Level;
+import kv.client.local.MemberCalls;
+
+/// The state of the continuous backup, as one member with `--backup-url` reports it.
+///
+/// @param writing whether the member writes the backup; if not, the other values have no meaning
+/// @param age the age of the newest moment that can be restored; empty until a new leader has
+///     reached the target
+/// @param maxLag the age that the member aims to stay below
+/// @param revision the newest revision that can be restored; 0 before the first snapshot
+/// @param error why the target fails; empty if it works
+/// @param dataDiffers whether the member stores no snapshots, because its data differs
+/// @param snapshotTime the time of the newest snapshot that was read back; empty if it is not known
+/// @param checkedTime when that snapshot and the log after it were last read back
+public record BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
+        String error, boolean dataDiffers, Optional<Instant> snapshotTime,
+        Optional<Instant> checkedTime) {
+
+    /// How far the backup's age may exceed `maxLag` before it is a concern. A leader change or one
+    /// slow request stays below this.
+    private static final Duration LAG_TOLERANCE = Duration.ofSeconds(30);
+    /// How far the age may exceed `maxLag` before the first snapshot is stored. That needs a limit
+    /// too: a target that hangs reports no error.
+    private static final Duration FIRST_SNAPSHOT_TOLERANCE = Duration.ofMinutes(5);
+
+    /// Creates the state of a member that has not read the backup back.
+    public BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
+            String error, boolean dataDiffers) {
+        this(writing, age, maxLag, revision, error, dataDiffers, Optional.empty(),
+                Optional.empty());
+    }
+
+    /// Orders the member that writes the backup to store a snapshot now.
+    ///
+    /// @return whether there is such a member
+    public static boolean orderSnapshot(MemberCalls calls) {
+        return calls.askAll("order-snapshot", MemberCalls.NO_REQUEST, BackupReport.class,
+                (_, report) -> report.writing()).values().contains(true);
+    }
+
+    static BackupStatus of(BackupReport report) {
+        return new BackupStatus(report.writing(),
+                Optional.of(Duration.ofMillis(report.ageMs())).filter(_ -> !report.ageUnknown()),
+                Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
+                report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()));
+    }
+
+    private static Optional<Instant> time(long unixMs) {
+        return Optional.of(Instant.ofEpochMilli(unixMs).truncatedTo(ChronoUnit.SECONDS))
+                .filter(_ -> unixMs > 0);
+    }
+
+    /// Judges the state of the backup, and describes it in a sentence.
+    public Verdict verdict() {
+        if (!writing) {
+            return concern("Nothing is backed up: no member writes the continuous backup.",
+                    "A leader that runs etcd, or kvd without --backup-url, does not. Use"
+                            + " move-leader, or give all members the flag.");
+        }
+        if (age.isEmpty()) {
+            return concern("The age of the backup is unknown: the leader has not reached the"
+                    + " target since its election.", error.isEmpty()
+                            ? "If this lasts, check the target, and the leader's log."
+                            : "Check the target: " + error);
+        }
+        String state = revision == 0 ? "its first snapshot is not stored yet"
+                : "it can be restored up to revision " + revision + ", "
+                        + GoDuration.format(Duration.ofSeconds(age.get().toSeconds())) + " ago";
+        if (!error.isEmpty()) {
+            return concern("The backup fails: " + state + ".", "Check the target: " + error);
+        }
+        if (dataDiffers) {
+            return concern("The backup gets no snapshots, because the leader's data differs: "
+                    + state + ".", "Use move-leader, and then replace that member.");
+        }
+        return age.get().compareTo(
+                maxLag.plus(revision == 0 ? FIRST_SNAPSHOT_TOLERANCE : LAG_TOLERANCE)) > 0
+                ? concern("The backup is behind: " + state + ".",
+                        "Check the speed of the target, and the leader's log.")
+                : new Verdict(Level.HEALTHY, "Backup: " + state + "." + readBackSentence(), "",
+                        List.of());
+    }
+
+    private String readBackSentence() {
+        return snapshotTime.filter(_ -> revision > 0)
+                .map(time -> " Its newest snapshot is from " + time
+                + checkedTime.map(last -> ", and was read back with the log at " + last)
+                        .orElse(", and the log after it is being read back") + ".").orElse("");
+    }
+
+    private static Verdict concern(String sentence, String advice) {
+        return new Verdict(Level.CONCERN, sentence, advice, List.of());
+    }
+}

@@ -1,0 +1,123 @@
+package kv.client.safety;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kv.api.report.BackupReport;
+import kv.api.report.IntegrityReport;
+import kv.api.report.ReportJson;
+import kv.client.cluster.Verdict;
+import kv.client.local.MemberAnswer;
+import kv.client.local.MemberAnswers;
+import org.junit.jupiter.api.Test;
+
+class DataSafetyTest {
+
+    private static final BackupStatus FOLLOWER = backup(false, 0, 0, "");
+
+    private static BackupStatus backup(boolean writing, long ageSeconds, long revision,
+            String error) {
+        return new BackupStatus(writing, Optional.of(Duration.ofMillis(ageSeconds * 1000 + 400)),
+                Duration.ofSeconds(5), revision, error, false);
+    }
+
+    private static <T> MemberAnswers<T> answers(List<T> values) {
+        return new MemberAnswers<>(values.stream()
+                .map(value -> new MemberAnswer<>(1, "m1", Optional.of(value), Optional.empty()))
+                .toList());
+    }
+
+    private static List<String> verdictTexts(BackupStatus... backups) {
+        return DataSafety.of(answers(List.of(backups)), answers(List.of())).verdicts().stream()
+                .map(verdict -> verdict.level() + " " + verdict.sentence()).toList();
+    }
+
+    @Test
+    void saysWhenTheBackupWasReadBack() {
+        assertEquals("Backup: it can be restored up to revision 7, 0s ago. Its newest snapshot is"
+                + " from 1970-01-01T00:00:01Z, and was read back with the log at"
+                + " 1970-01-01T00:00:02Z.", BackupStatus.of(ReportJson.read("""
+                        {writing: true, ageMs: 0, maxLagMs: 5000, revision: 7, error: "",
+                         snapshotTimeMs: 1500, checkedTimeMs: 2500}""", BackupReport.class))
+                .verdict().sentence());
+    }
+
+    @Test
+    void theWriterSpeaksForTheBackup() {
+        assertEquals(List.of(), verdictTexts());
+        assertEquals(List.of("HEALTHY Backup: it can be restored up to revision 7, 3s ago."),
+                verdictTexts(FOLLOWER, backup(true, 3, 7, ""), FOLLOWER));
+        assertEquals(List.of("HEALTHY Backup: its first snapshot is not stored yet."),
+                verdictTexts(backup(true, 100, 0, "")));
+        assertEquals(List.of("CONCERN Nothing is backed up: no member writes the continuous"
+                + " backup."), verdictTexts(FOLLOWER));
+    }
+
+    private static BackupStatus reported(String more) {
+        return BackupStatus.of(ReportJson.read("{writing: true, ageMs: 0, maxLagMs: 5000,"
+                + " revision: 7, error: ''" + more + "}", BackupReport.class));
+    }
+
+    @Test
+    void anUnknownAgeAndALeaderWithDifferentDataAreConcerns() {
+        assertEquals(List.of("CONCERN The age of the backup is unknown: the leader has not reached"
+                + " the target since its election."), verdictTexts(reported(", ageUnknown: true")));
+        assertEquals(List.of("CONCERN The backup gets no snapshots, because the leader's data"
+                + " differs: it can be restored up to revision 7, 0s ago."),
+                verdictTexts(reported(", differs: true")));
+        assertEquals(Verdict.Level.HEALTHY, reported("").verdict().level(), "an older member");
+    }
+
+    @Test
+    void aLateOrFailingBackupIsAConcern() {
+        assertEquals(List.of("CONCERN The backup is behind: it can be restored up to revision 7,"
+                + " 1m40s ago."), verdictTexts(backup(true, 100, 7, "")));
+        assertEquals(List.of("CONCERN The backup is behind: its first snapshot is not stored yet."),
+                verdictTexts(backup(true, 600, 0, "")), "a target that hangs reports no error");
+        BackupStatus failing = backup(true, 1, 0, "disk full");
+        assertEquals(List.of("CONCERN The backup fails: its first snapshot is not stored yet."),
+                verdictTexts(failing));
+        assertEquals("Check the target: disk full", failing.verdict().advice());
+    }
+
+    @Test
+    void aMemberTellsTheVerdictOnItsData() {
+        assertEquals(List.of("A majority contradicts the data of m1, so it gives up the leadership"
+                        + " and sends no snapshot.",
+                "An operator trusts the data of m1, whatever the others have."),
+                Stream.of("contradicted", "trusted").map(field -> ReportJson.read(
+                        "{revision: 0, different: [], majority: true, logDamaged: false, " + field
+                                + ": true}", IntegrityReport.class))
+                        .flatMap(json -> DataSafety.findings("m1", json).stream())
+                        .map(Verdict::sentence).toList());
+    }
+
+    @Test
+    void aMemberTellsThatItsDiskLacksRoom() {
+        assertEquals(List.of("The disk of m1 lacks 50 MB for freeing deleted data, so it may fill"
+                        + " up."),
+                Stream.of(0, 50_000_000).map(bytes -> ReportJson.read(
+                        "{revision: 0, different: [], majority: true, logDamaged: false,"
+                                + " missingBytes: " + bytes + "}", IntegrityReport.class))
+                        .flatMap(json -> DataSafety.findings("m1", json).stream())
+                        .map(Verdict::sentence).toList());
+    }
+
+    @Test
+    void damageNamesTheMember() {
+        List<List<Verdict>> reports = Stream.of(
+                        "{revision: 9, different: [], majority: true, logDamaged: false}",
+                        "{revision: 9, different: [m3], majority: true, logDamaged: true}",
+                        "{revision: 9, different: [m2, m3], majority: false, logDamaged: false}")
+                .map(text -> ReportJson.read(text, IntegrityReport.class))
+                .map(json -> DataSafety.findings("m1", json)).toList();
+        assertEquals(List.of("The data of m3 differs from that of the others at revision 9.",
+                "The log of m1 is damaged, so it may not start again.",
+                "The data of m2, m3 differs at revision 9."),
+                DataSafety.of(answers(List.of()), answers(reports)).concerns().stream()
+                        .map(Verdict::sentence).toList());
+    }
+}

@@ -1,0 +1,200 @@
+package kv.member.backup;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupMoment;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.backup.archive.DamagedPiece;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.LogFingerprint;
+import kv.member.backup.archive.PieceHeader;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.backup.archive.WriterNotes;
+import kv.store.mvcc.ReadView;
+
+/// Selects the backup history that a leader continues: one whose last entry is in the leader's log.
+/// Without that proof the leader begins a new history, because an existing one may belong to a
+/// cluster with the same id and a different past. Confined to the writer's loop, apart from listing
+/// the target.
+final class HistorySelector {
+
+    /// The term of the first leader of a cluster, unless the vote was split.
+    private static final long FIRST_TERM = 2;
+
+    private final BackupDependencies dependencies;
+    private final String newHistoryId;
+    private final boolean mayContinueHistory;
+    private final List<String> rejectionReasons = new ArrayList<>();
+    /// The last pieces of this cluster's histories that cannot be continued.
+    private final List<BackupPiece> parents = new ArrayList<>();
+    private List<HistoryCandidate> candidates;
+    private BackupMoment currentMoment;
+
+    /// The history that the leader will write, continued or new.
+    ///
+    /// @param previousWriter the writer of the history's last piece, or this member for a new
+    ///     history
+    /// @param rejectionReasons why earlier histories are not continued
+    /// @param unprotectedSinceMs without a snapshot, changes from this time on cannot be restored
+    record SelectedHistory(HistoryEnd end, PieceOrigin previousWriter,
+            List<String> rejectionReasons, long unprotectedSinceMs) {
+    }
+
+    /// @param mayContinueHistory false if another copy of the cluster may write, as after a forced
+    ///     start
+    HistorySelector(BackupDependencies dependencies, RandomGenerator random,
+            boolean mayContinueHistory) {
+        this.dependencies = dependencies;
+        this.newHistoryId = BackupHistory.newId(dependencies.nowMs(), random.nextInt());
+        this.mayContinueHistory = mayContinueHistory;
+    }
+
+    /// Lists the target and selects a history. The member catches up after the listing, so that a
+    /// deposed leader does not mistake the pieces of its successor for those of another cluster.
+    CompletableFuture<SelectedHistory> choose(long term) {
+        long index = dependencies.source().view().appliedIndex();
+        return dependencies.jobs().run(() -> HistoryCandidate.find(dependencies.archive(), index))
+                .thenCompose(found ->
+                        dependencies.jobs().completeOnLoop(dependencies.source().catchUp())
+                                .thenCompose(_ -> {
+                    ReadView view = dependencies.source().view();
+                    if (view.term() != term) {
+                        throw new IllegalStateException("another member leads");
+                    }
+                    if (found.isEmpty() && term > FIRST_TERM && view.revision() > 1) {
+                        rejectionReasons.add(
+                                "there is none, although the cluster is not new; unless the"
+                                + " backup was just turned on, check --backup-url");
+                    }
+                    candidates = found;
+                    currentMoment = new BackupMoment(view.appliedIndex(), view.revision(),
+                            dependencies.nowMs());
+                    return tryCandidatesFrom(0);
+                }));
+    }
+
+    private CompletableFuture<SelectedHistory> tryCandidatesFrom(int position) {
+        if (position == candidates.size()) {
+            candidates.forEach(this::requireKey);
+            return beginNewHistory();
+        }
+        HistoryCandidate candidate = candidates.get(position);
+        BackupPiece last = candidate.newestPiece();
+        return (last.lastIndex() > currentMoment.index() ? completedFuture(LogFingerprint.UNKNOWN)
+                : dependencies.log().fingerprintAt(last.lastIndex())).thenCompose(own -> {
+                    Optional<String> obstacle = rejectionReason(candidate, own);
+                    if (obstacle.isPresent()) {
+                        rejectionReasons.add(last.historyId() + ": " + obstacle.get());
+                        return tryCandidatesFrom(position + 1);
+                    }
+                    PieceHeader header = candidate.header().orElseThrow();
+                    return completedFuture(new SelectedHistory(
+                            HistoryEnd.after(last, header.moments().getLast()), header.origin(),
+                            List.of(), unprotectedSinceMs(candidate.beginMs())));
+                });
+    }
+
+    /// Returns why a history cannot be continued, and records it as a possible parent if it belongs
+    /// to this cluster.
+    ///
+    /// @param own the fingerprint of this member's log at the history's end
+    private Optional<String> rejectionReason(HistoryCandidate candidate, long own) {
+        BackupPiece last = candidate.newestPiece();
+        if (last.lastIndex() > currentMoment.index()
+                || LogFingerprint.differ(own, last.fingerprint())) {
+            return Optional.of("it is of another cluster");
+        }
+        boolean proven = own != LogFingerprint.UNKNOWN && own == last.fingerprint();
+        // Without its log the end of a history is not known, so it must not expire as a parent.
+        if (last.kind() != BackupPiece.Kind.SNAPSHOT && (proven || seemsOfThisCluster(candidate))) {
+            parents.add(last);
+        }
+        if (!proven) {
+            return Optional.of("the log of this member no longer has its end");
+        }
+        requireKey(candidate);
+        candidates.stream().filter(later -> later.beginMs() > last.timeMs())
+                .forEach(this::requireKey);
+        if (!mayContinueHistory) {
+            return Optional.of("another copy of this cluster may write to it");
+        }
+        if (last.kind() == BackupPiece.Kind.SNAPSHOT) {
+            return Optional.of("the target has lost its log");
+        }
+        return candidate.problem().map(DamagedPiece::getMessage).or(() -> candidate.header()
+                .map(header -> HistoryEnd.after(last, header.moments().getLast()))
+                .filter(end -> end.isAheadOf(dependencies.nowMs()))
+                .map(_ -> "its time is ahead of this member's clock"));
+    }
+
+    /// Guesses whether a history belongs to this cluster when the log cannot prove it. A refounded
+    /// or restored cluster may have the same id, but none of its members existed when the old
+    /// cluster wrote.
+    private boolean seemsOfThisCluster(HistoryCandidate candidate) {
+        return candidate.header().filter(one -> one.origin().clusterId() == clusterId()).isPresent()
+                && candidate.newestPiece().revision() <= currentMoment.revision()
+                && candidate.newestPiece().timeMs() >= dependencies.settings().firstStartMs();
+    }
+
+    private long clusterId() {
+        return dependencies.source().origin().clusterId();
+    }
+
+    /// Refuses to go on if the candidate is encrypted and this member has no key file. Without a
+    /// key, a decryption failure can only mean an encrypted piece.
+    private void requireKey(HistoryCandidate candidate) {
+        if (dependencies.settings().config().keyFile().isEmpty()
+                && candidate.problem().filter(DamagedPiece::failedToDecrypt).isPresent()) {
+            throw new IllegalStateException("history " + candidate.newestPiece().historyId() + " is"
+                    + " encrypted, so nothing is stored in clear; give this member"
+                    + " --backup-key-file, or give all members a new --backup-url");
+        }
+    }
+
+    private CompletableFuture<SelectedHistory> beginNewHistory() {
+        return dependencies.log().read(1, 1, 1)
+                .thenCompose(first -> dependencies.log().fingerprintAt(currentMoment.index())
+                .thenApply(print -> {
+                    PieceOrigin own = dependencies.source().origin();
+                    var notes = new WriterNotes(lineage(!first.isEmpty()), Optional.empty(), 0, 0);
+                    return new SelectedHistory(
+                            new HistoryEnd(newHistoryId, currentMoment.index(), print,
+                                    currentMoment, HistoryEnd.NO_HOUR),
+                            own.with(own.retentionMs(), notes), rejectionReasons,
+                            unprotectedSinceMs(currentMoment.timeMs()));
+                }));
+    }
+
+    /// @param founded whether the log begins with the first entry of the cluster
+    private HistoryLineage lineage(boolean founded) {
+        boolean forced = !mayContinueHistory && dependencies.settings().forceNewCluster();
+        Optional<BackupPiece> parent =
+                parents.stream().max(Comparator.comparingLong(BackupPiece::lastIndex));
+        if (forced || parent.isPresent()) {
+            return new HistoryLineage(forced ? HistoryLineage.Kind.FORCED : HistoryLineage.Kind.GAP,
+                    parent.map(BackupPiece::historyId).orElse(""),
+                    parent.map(BackupPiece::lastIndex).orElse(0L), currentMoment.timeMs());
+        }
+        return dependencies.settings().restoredFrom()
+                .map(mark -> new HistoryLineage(
+                        HistoryLineage.Kind.RESTORED, mark.historyId(), mark.index(),
+                        currentMoment.timeMs()))
+                .orElse(new HistoryLineage(founded
+                        ? HistoryLineage.Kind.FOUNDED : HistoryLineage.Kind.EXISTING, "", 0,
+                        currentMoment.timeMs()));
+    }
+
+    /// The time from which the backup's age counts while the history has no snapshot: the end of
+    /// the newest history that has one, but at most `beginMs`.
+    private long unprotectedSinceMs(long beginMs) {
+        return Math.min(beginMs, candidates.stream().filter(HistoryCandidate::hasSnapshot)
+                .mapToLong(candidate -> candidate.newestPiece().timeMs()).max().orElse(beginMs));
+    }
+}

@@ -1,0 +1,109 @@
+package kv.member.call;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.method.MaintenanceMethods;
+import kv.api.pb.etcdserverpb.DefragmentRequest;
+import kv.api.pb.etcdserverpb.HashKVRequest;
+import kv.api.pb.etcdserverpb.HashRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.StatusRequest;
+import kv.api.service.CallContext;
+import kv.member.loop.Loop;
+
+/// Refuses calls that this member cannot serve:
+///
+/// - A learner serves only `Status`, `Defragment`, `Hash`, `HashKV`, serializable ranges and
+///   snapshots, unless it is a replica.
+/// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
+///   its calls are refused. Its open streams are ended after three election timeouts without a
+///   leader, so that it can switch to another member.
+///
+/// Any thread calls the checks; one thread runs the loop.
+public final class AvailabilityCheck implements Loop {
+
+    private static final String REQUIRE_LEADER = "hasleader";
+    private static final int MAX_LEADERLESS_CHECKS = 3;
+
+    private final BooleanSupplier isLearner;
+    private final BooleanSupplier hasLeader;
+    private final long electionTimeoutNs;
+    private final Map<CallContext, Consumer<KvException>> streams = new ConcurrentHashMap<>();
+    private long nextCheckNs;
+    private int leaderlessCheckCount;
+
+    /// @param isLearner returns whether this member is a learner and no replica
+    /// @param hasLeader returns whether this member knows a leader
+    /// @param electionTimeoutNs the election timeout in nanoseconds
+    public AvailabilityCheck(BooleanSupplier isLearner, BooleanSupplier hasLeader,
+            long electionTimeoutNs) {
+        this.isLearner = isLearner;
+        this.hasLeader = hasLeader;
+        this.electionTimeoutNs = electionTimeoutNs;
+    }
+
+    /// @throws KvException if this member cannot serve the call
+    void check(TrackedCall call) {
+        if (isLearner.getAsBoolean() && !servedByLearner(call)) {
+            throw new KvException(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
+        }
+        if (requiresLeader(call) && !hasLeader.getAsBoolean()) {
+            throw new KvException(ErrorCode.NO_LEADER);
+        }
+    }
+
+    private static boolean servedByLearner(TrackedCall call) {
+        return switch (call.request()) {
+            case StatusRequest _, DefragmentRequest _, HashRequest _, HashKVRequest _ -> true;
+            case RangeRequest range -> range.getSerializable();
+            case null, default -> call.method().equals(MaintenanceMethods.SNAPSHOT.fullName());
+        };
+    }
+
+    /// Registers a stream that requires a leader, to end it when this member has had no leader for
+    /// three election timeouts.
+    ///
+    /// @return the action that unregisters the stream; must be run when the stream has ended
+    Runnable endOnLeaderLoss(CallContext call, Consumer<KvException> revoked) {
+        if (!requiresLeader(call)) {
+            return () -> { };
+        }
+        streams.put(call, revoked);
+        return () -> streams.remove(call);
+    }
+
+    private static boolean requiresLeader(CallContext call) {
+        return call.metadata(REQUIRE_LEADER).filter("true"::equals).isPresent();
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (nextCheckNs == 0) {
+            nextCheckNs = nowNs + electionTimeoutNs;
+        }
+        if (nextCheckNs - nowNs > 0) {
+            return 0;
+        }
+        nextCheckNs = nowNs + electionTimeoutNs;
+        leaderlessCheckCount = hasLeader.getAsBoolean() ? 0 : leaderlessCheckCount + 1;
+        if (leaderlessCheckCount >= MAX_LEADERLESS_CHECKS) {
+            streams.forEach(this::end);
+        }
+        return 0;
+    }
+
+    private void end(CallContext call, Consumer<KvException> revoked) {
+        if (streams.remove(call, revoked)) {
+            call.loop().execute(() -> revoked.accept(new KvException(ErrorCode.NO_LEADER)));
+        }
+    }
+
+    @Override
+    public long nextDeadlineNs() {
+        return nextCheckNs;
+    }
+}

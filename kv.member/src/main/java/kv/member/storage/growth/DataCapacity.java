@@ -1,0 +1,160 @@
+package kv.member.storage.growth;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.member.cluster.version.ReportedProgram;
+import kv.member.cluster.version.ReportedPrograms;
+import kv.member.log.Log;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.MemoryShare;
+import kv.store.schema.MemberRow;
+
+/// How far the stored data may grow before the heap of a member is full. Any thread; the instance's
+/// lock protects the members' limits and the fill level.
+///
+/// All members store the same data. So this member compares its own heap usage, which follows every
+/// write of the cluster, with the smallest limit of any member, and growth between two reports
+/// needs no margin. The limit of a silent member stays until it reports again or is removed,
+/// because it will have to load the data when it returns.
+public final class DataCapacity {
+
+    private static final Log LOG = Log.of(DataCapacity.class);
+
+    private static final int WARNING_PERCENT = 75;
+    /// The usage must fall this many percentage points below a fill level to leave it, so that the
+    /// log messages do not flap.
+    private static final int HYSTERESIS_PERCENT = 5;
+    /// The alarm is raised when the data exceeds the limit by more than the limit divided by this
+    /// number. A smaller excess is normal, because admission does not see what other members have
+    /// in flight.
+    private static final int MAX_EXCESS_DIVISOR = 16;
+    /// Members pack the same data differently, by less than the limit divided by this number. A
+    /// larger difference means that this member is behind.
+    private static final int MAX_DIFFERENCE_DIVISOR = 8;
+    private static final long MB = 1 << 20;
+
+    private final long selfId;
+    private final long localLimitBytes;
+    private final LongSupplier neededBytesSource;
+    private final Map<Long, Limit> limits = new HashMap<>();
+    private volatile Limit smallestLimit;
+    private FillLevel fillLevel = FillLevel.ROOMY;
+
+    private enum FillLevel { ROOMY, NEARLY_FULL, FULL }
+
+    /// The heap limit for the data of one member.
+    ///
+    /// @param plannedBytes the share for data in that member's memory plan
+    /// @param extraBytes how much more heap the data needs on that member than on this one
+    private record Limit(String member, long plannedBytes, long extraBytes) {
+
+        long bytes() {
+            return plannedBytes - extraBytes;
+        }
+    }
+
+    /// @param neededBytesSource returns the heap that this member's data needs now; must be fast
+    public DataCapacity(long selfId, String name, MemoryPlan plan, LongSupplier neededBytesSource) {
+        this.selfId = selfId;
+        this.neededBytesSource = neededBytesSource;
+        localLimitBytes = plan.bytes(MemoryShare.DATA);
+        smallestLimit = new Limit(name, localLimitBytes, 0);
+        limits.put(selfId, smallestLimit);
+        logFillLevelChange();
+    }
+
+    /// The heap that this member's data needs now.
+    public long neededBytes() {
+        return neededBytesSource.getAsLong();
+    }
+
+    /// The most that [#neededBytes] may be, which is set by the member with the least capacity.
+    public long limitBytes() {
+        return smallestLimit.bytes();
+    }
+
+    /// This member's heap limit for data, and how much of it the data needs now.
+    public ReportedProgram.Capacity localCapacity() {
+        return new ReportedProgram.Capacity(localLimitBytes, neededBytes());
+    }
+
+    /// Whether the data has clearly outgrown this member's limit. That can happen because etcd and
+    /// earlier releases of kvd do not check the heap before they propose.
+    public boolean isOverfull() {
+        return neededBytes() > localLimitBytes + localLimitBytes / MAX_EXCESS_DIVISOR;
+    }
+
+    /// Updates the members' limits from a survey, and logs if the data is nearing the smallest
+    /// limit.
+    public synchronized void update(Iterable<MemberRow> members, ReportedPrograms responses) {
+        Map<Long, Limit> before = Map.copyOf(limits);
+        limits.keySet().removeIf(id -> id != selfId);
+        for (MemberRow member : members) {
+            ReportedProgram program = responses.byMemberId().get(member.id());
+            Limit last = before.get(member.id());
+            if (program == null && last != null) {
+                limits.put(member.id(), new Limit(last.member, last.plannedBytes, 0));
+            } else if (program != null && member.id() != selfId) {
+                program.dataMemory()
+                        .ifPresent(room -> limits.put(member.id(), limit(member, room)));
+            }
+        }
+        smallestLimit = limits.values().stream().min(
+                Comparator.comparingLong(Limit::bytes).thenComparing(Limit::member)).orElseThrow();
+        logFillLevelChange();
+    }
+
+    private Limit limit(MemberRow member, ReportedProgram.Capacity room) {
+        long extraBytes = Math.max(0, room.neededBytes() - neededBytes());
+        return new Limit(member.name().isEmpty() ? Long.toHexString(member.id()) : member.name(),
+                room.limitBytes(), room.neededBytes() >= room.limitBytes()
+                        ? extraBytes
+                        : Math.min(extraBytes, room.limitBytes() / MAX_DIFFERENCE_DIVISOR));
+    }
+
+    /// The error text that every put gets now; empty if the smallest put still fits.
+    public Optional<String> putRefusal() {
+        long neededBytes = neededBytes() + HeapCost.MIN_PUT_BYTES;
+        return neededBytes > limitBytes() ? Optional.of(refusal(neededBytes)) : Optional.empty();
+    }
+
+    /// The error text for a write that does not fit. It begins with etcd's text for a full
+    /// database.
+    String refusal(long neededBytes) {
+        return ErrorCode.NO_SPACE.text() + ": " + advice(neededBytes);
+    }
+
+    private String advice(long neededBytes) {
+        Limit limit = smallestLimit;
+        long thereBytes = neededBytes + limit.extraBytes;
+        long heapMb = MemoryPlan.heapBytesForData(thereBytes / WARNING_PERCENT * 100) / MB;
+        return "the stored data needs " + Math.ceilDiv(thereBytes, MB) + " MiB of heap, and member "
+                + limit.member + " has " + limit.plannedBytes / MB + " MiB for it. Next: delete"
+                + " keys and compact, or restart that member with " + 2 * heapMb
+                + " MiB of memory (a heap of " + heapMb + " MiB)";
+    }
+
+    private void logFillLevelChange() {
+        long neededBytes = neededBytes();
+        long percent = 100 * (neededBytes + HeapCost.MIN_PUT_BYTES) / Math.max(1, limitBytes());
+        if (fillLevelAt(percent).compareTo(fillLevel) > 0) {
+            fillLevel = fillLevelAt(percent);
+            LOG.warn(fillLevel == FillLevel.FULL
+                    ? "the memory for data is full; reads, deletions and compactions go on"
+                    : "the memory for data is nearly full; writes will be refused when it is full",
+                    "used-percent", percent, "advice", advice(neededBytes));
+        } else if (fillLevelAt(percent + HYSTERESIS_PERCENT).compareTo(fillLevel) < 0) {
+            fillLevel = fillLevelAt(percent);
+            LOG.info("the memory for data has room again", "used-percent", percent);
+        }
+    }
+
+    private static FillLevel fillLevelAt(long percent) {
+        return percent >= 100 ? FillLevel.FULL
+                : percent >= WARNING_PERCENT ? FillLevel.NEARLY_FULL : FillLevel.ROOMY;
+    }
+}

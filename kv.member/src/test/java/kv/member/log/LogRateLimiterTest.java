@@ -1,0 +1,27 @@
+package kv.member.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class LogRateLimiterTest {
+
+    private static final long SECOND_NS = 1_000_000_000;
+
+    private final LogRateLimiter sampler = new LogRateLimiter();
+
+    /// The number of log lines that are allowed for 50,000 slow requests within one second.
+    private long lines(long second) {
+        return LongStream.range(0, 50_000)
+                .filter(request -> sampler.tryAcquire(second * SECOND_NS + request * 20_000))
+                .count();
+    }
+
+    @Test
+    void anOverloadGetsAHundredLinesAndThenTenASecond() {
+        assertEquals(109, lines(-1));
+        assertEquals(10, lines(0));
+        assertEquals(109, lines(60));
+    }
+}

@@ -1,0 +1,85 @@
+package kv.server.join;
+
+import java.util.List;
+import java.util.function.LongPredicate;
+import kv.store.schema.MemberRow;
+
+/// Requests the promotion of the local learner, once it has caught up, the leader has reached it,
+/// and another voter does not endanger the quorum.
+///
+/// @param reachedBy whether the member with an id has reached this one at its advertised URL
+record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
+        LongPredicate reachedBy) {
+
+    /// The state of the local member on which its promotion depends.
+    interface Learner {
+
+        long id();
+
+        long clusterId();
+
+        long appliedIndex();
+
+        /// Whether the member serves clients, and has just applied all that the leader had
+        /// committed.
+        boolean caughtUp();
+
+        /// Whether the member serves clients and knows that it is a voter.
+        boolean votes();
+    }
+
+    /// Runs one round, which requests the promotion if all conditions are met.
+    ///
+    /// @return whether the member is a voter
+    /// @throws JoinObstacle if the step is not possible now
+    boolean runRound() {
+        if (self.votes()) {
+            return true;
+        }
+        ClusterRoster roster = cluster.list();
+        if (roster.clusterId() != self.clusterId() || roster.find(self.id()).isEmpty()) {
+            throw new JoinObstacle("the cluster at --join does not have this member",
+                    "correct --join; if the member was removed, delete its data directory");
+        }
+        if (!roster.find(self.id()).orElseThrow().learner()) {
+            return true;
+        }
+        if (!self.caughtUp()) {
+            throw new JoinObstacle("catching up: entry " + self.appliedIndex() + " of "
+                    + roster.commitIndex() + " is applied",
+                    "check that the leader reaches the peer URL of this member");
+        }
+        requireReached(roster);
+        requireQuorum(roster.voters());
+        cluster.promote(self.id(), roster);
+        return false;
+    }
+
+    /// Requires that the leader has reached this member at its peer URL. If an unreachable member
+    /// became leader, the others could not forward lease renewals to it.
+    private void requireReached(ClusterRoster roster) {
+        MemberRow leader = roster.find(roster.leaderId()).orElseThrow(() -> new JoinObstacle(
+                "the cluster has no leader", "check that more than half of the voters run"));
+        if (!reachedBy.test(leader.id())) {
+            throw new JoinObstacle(
+                    "the leader " + ClusterRoster.names(List.of(leader)) + " has not reached"
+                    + " this member at " + roster.find(self.id()).orElseThrow().peerUrls(),
+                    "check --listen-peer-urls, the network and the peer certificates; if the URL is"
+                            + " wrong, remove this member, delete its data and correct"
+                            + " --initial-advertise-peer-urls");
+        }
+    }
+
+    /// Requires that enough voters answer to form the new quorum without this member, which may
+    /// fail right after its promotion. The exception is a cluster's second voter, which every
+    /// quorum needs.
+    private void requireQuorum(List<MemberRow> voters) {
+        List<MemberRow> silent = peers.unreachableMembers(voters);
+        int needed = Math.min(voters.size(), ClusterRoster.quorum(voters.size() + 1));
+        if (voters.size() - silent.size() < needed) {
+            throw new JoinObstacle("another voter would endanger the quorum, because these do not"
+                    + " answer: " + ClusterRoster.names(silent),
+                    "start them, or remove them if they are lost");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package kv.server.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LearnerPromotionTest {
+
+    private record Self(long id, long clusterId, long appliedIndex, boolean caughtUp, boolean votes)
+            implements LearnerPromotion.Learner {
+    }
+
+    private static final Self READY = new Self(9, FakeCluster.ID, 100, true, false);
+
+    private FakeCluster cluster = withLearner(3);
+    private List<Long> reachedBy = List.of(1L);
+
+    private static FakeCluster withLearner(int voters) {
+        var cluster = new FakeCluster(voters);
+        cluster.addRunningMember(9, true, "");
+        return cluster;
+    }
+
+    private boolean round(Self self) {
+        return new LearnerPromotion(self, cluster, cluster.peers(), reachedBy::contains).runRound();
+    }
+
+    private String obstacle(Self self) {
+        String reason = assertThrows(JoinObstacle.class, () -> round(self)).getMessage();
+        assertEquals(List.of(), cluster.changes);
+        return reason;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "3, 0", "4, 1", "5, 1"})
+    void aLearnerIsPromotedOnceIfTheOthersAreTheNewQuorum(int voters, int down) {
+        cluster = withLearner(voters);
+        LongStream.rangeClosed(1, down).forEach(cluster::stop);
+
+        assertFalse(round(READY));
+        assertTrue(round(READY));
+        assertEquals(List.of("promote 9"), cluster.changes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, m1", "5, 2, 'm1, m2'"})
+    void aLearnerWaitsIfTheNewQuorumWouldDependOnIt(int voters, int down, String silent) {
+        cluster = withLearner(voters);
+        LongStream.rangeClosed(1, down).forEach(cluster::stop);
+
+        assertTrue(obstacle(READY).endsWith("do not answer: " + silent));
+    }
+
+    @Test
+    void aLearnerWaitsUntilTheLeaderHasReachedIt() {
+        reachedBy = List.of(2L, 3L);
+
+        assertEquals("the leader m1 has not reached this member at [http://m9:2380]",
+                obstacle(READY));
+    }
+
+    @Test
+    void aLearnerThatIsBehindReportsItsProgress() {
+        assertEquals("catching up: entry 40 of 100 is applied",
+                obstacle(new Self(9, FakeCluster.ID, 40, false, false)));
+    }
+
+    @Test
+    void nothingIsPromotedInAnotherClusterOrAfterARemoval() {
+        assertTrue(obstacle(new Self(9, 0xc2, 100, true, false)).contains("does not have"));
+        assertTrue(obstacle(new Self(8, FakeCluster.ID, 100, true, false)).contains("does not"));
+    }
+
+    @Test
+    void aMemberThatKnowsItsVoteAsksForNothing() {
+        assertTrue(round(new Self(9, FakeCluster.ID, 100, true, true)));
+        assertEquals(List.of(), cluster.changes);
+    }
+}

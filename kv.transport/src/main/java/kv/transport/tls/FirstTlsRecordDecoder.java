@@ -1,0 +1,85 @@
+package kv.transport.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.concurrent.Future;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Waits for the first record of an accepted connection, and replaces itself in the pipeline by the
+/// TLS handlers that suit it. On a port that also takes plain connections, it only removes itself
+/// if the first byte is not the type of a handshake record. Confined to the channel's event loop.
+final class FirstTlsRecordDecoder extends ByteToMessageDecoder {
+
+    private static final byte HANDSHAKE_RECORD_TYPE = 22;
+    private static final int LENGTH_OFFSET = 3;
+    private static final int HEADER_BYTES = 5;
+    private static final int MAX_RECORD_BYTES = 16 << 10;
+    private static final long TIMEOUT_MS = 10_000;
+
+    private final boolean acceptsPlaintext;
+    private final Function<ByteBuf, SslHandler> tlsHandlerFactory;
+    private final HandshakeCheck check;
+    private Future<?> timeoutTask;
+
+    /// @param tlsHandlerFactory creates the handler for a connection that begins with these bytes
+    FirstTlsRecordDecoder(boolean acceptsPlaintext, Function<ByteBuf, SslHandler> tlsHandlerFactory,
+            HandshakeCheck check) {
+        this.acceptsPlaintext = acceptsPlaintext;
+        this.tlsHandlerFactory = tlsHandlerFactory;
+        this.check = check;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        if (!acceptsPlaintext) {
+            startTimeout(ctx);
+        }
+    }
+
+    private void startTimeout(ChannelHandlerContext ctx) {
+        timeoutTask = ctx.executor().schedule(() -> {
+            check.refuse(ctx, new SslHandshakeTimeoutException(
+                    "handshake timed out after " + TIMEOUT_MS + "ms"));
+            ctx.close();
+        }, TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext ctx) {
+        if (timeoutTask != null) {
+            timeoutTask.cancel(false);
+        }
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        boolean handshake = in.getByte(in.readerIndex()) == HANDSHAKE_RECORD_TYPE;
+        if (handshake && isIncomplete(in)) {
+            if (timeoutTask == null) {
+                startTimeout(ctx);
+            }
+            return;
+        }
+        if (handshake || !acceptsPlaintext) {
+            ctx.pipeline().addAfter(ctx.name(), null, check)
+                    .addAfter(ctx.name(), null, tlsHandlerFactory.apply(in));
+        }
+        // Removing this handler passes the received bytes on to the next one.
+        ctx.pipeline().remove(this);
+    }
+
+    /// Whether more bytes of the first record are expected. An oversized record is not awaited; the
+    /// TLS handler refuses it.
+    private static boolean isIncomplete(ByteBuf in) {
+        if (in.readableBytes() < HEADER_BYTES) {
+            return true;
+        }
+        int length = in.getUnsignedShort(in.readerIndex() + LENGTH_OFFSET);
+        return length <= MAX_RECORD_BYTES && in.readableBytes() < HEADER_BYTES + length;
+    }
+}

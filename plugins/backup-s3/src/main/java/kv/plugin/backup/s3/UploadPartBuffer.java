@@ -1,0 +1,58 @@
+package kv.plugin.backup.s3;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.utils.Md5Utils;
+
+/// Buffers the body of one upload request in small arrays: a small object takes little memory, and
+/// a large one needs no contiguous heap. One thread fills it before others read it.
+final class UploadPartBuffer {
+
+    /// The size of a full part. With S3's limit of 10,000 parts, an object can have 78 GiB.
+    static final int MAX_BYTES = 8 << 20;
+    private static final int CHUNK_BYTES = 32 << 10;
+
+    private final List<byte[]> chunks = new ArrayList<>();
+    private int sizeBytes;
+
+    boolean isFull() {
+        return sizeBytes == MAX_BYTES;
+    }
+
+    /// Copies some of the bytes into the part, and returns how many. The part must not be full.
+    int add(byte[] bytes, int offset, int length) {
+        int used = sizeBytes % CHUNK_BYTES;
+        if (used == 0) {
+            chunks.add(new byte[CHUNK_BYTES]);
+        }
+        int count = Math.min(length, CHUNK_BYTES - used);
+        System.arraycopy(bytes, offset, chunks.getLast(), used, count);
+        sizeBytes += count;
+        return count;
+    }
+
+    /// A request body that the SDK can send again in a retry.
+    RequestBody body() {
+        return RequestBody.fromContentProvider(this::stream, sizeBytes, "application/octet-stream");
+    }
+
+    /// The value of Content-MD5, with which the server refuses bytes that changed on the way.
+    String md5() throws IOException {
+        return Md5Utils.md5AsBase64(stream());
+    }
+
+    private InputStream stream() {
+        List<InputStream> streams = new ArrayList<>();
+        for (int offset = 0; offset < sizeBytes; offset += CHUNK_BYTES) {
+            streams.add(new ByteArrayInputStream(chunks.get(offset / CHUNK_BYTES), 0,
+                    Math.min(CHUNK_BYTES, sizeBytes - offset)));
+        }
+        return new SequenceInputStream(Collections.enumeration(streams));
+    }
+}

@@ -1,0 +1,36 @@
+package kv.plugin.storage.rocksdb;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import java.nio.file.Path;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.Table;
+import kv.tck.RecordedBatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SmallFileMergerTest {
+
+    private static final int SYNCS = 3 * SmallFileMerger.FILES_PER_MERGE;
+
+    @Test
+    void syncsOfFewRowsDoNotLeaveAFileEach(@TempDir Path place) {
+        try (StorageEngine engine = new RocksProvider().open(place, StorageOptions.small())) {
+            for (byte row = 0; row < SYNCS; row++) {
+                engine.commit(RecordedBatch.after(engine.lastCommit())
+                        .put(Table.KEY, new byte[] {row}, new byte[] {row}));
+                engine.sync();
+            }
+            for (byte row = 0; row < SYNCS; row++) {
+                assertArrayEquals(new byte[] {row}, engine.get(Table.KEY, new byte[] {row}));
+            }
+            WatchedDisk.await(() -> tables(place) < 2 * SmallFileMerger.FILES_PER_MERGE,
+                    () -> tables(place) + " table files");
+        }
+    }
+
+    private static int tables(Path place) {
+        return place.toFile().list((_, name) -> name.endsWith(".sst")).length;
+    }
+}
