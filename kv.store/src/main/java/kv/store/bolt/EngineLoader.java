@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.schema.KeyValueCodec;
@@ -28,6 +29,7 @@ public final class EngineLoader {
     private final StorageEngine engine;
     private final RowSink observer;
     private final LongConsumer progress;
+    private final ReusedValueBuffer values = new ReusedValueBuffer();
     private long batchBytes = MIN_BATCH_BYTES;
     private LoadBatch batch;
     private long loadedBytes;
@@ -138,7 +140,7 @@ public final class EngineLoader {
             batch.delete(new Row(table, key, value));
             return true;
         }));
-        contents.added().forEach(batch::add);
+        contents.added().forEach(row -> batch.add(row.table(), row.key(), Slice.of(row.value())));
         batch.reach(contents.consistentIndex());
         engine.commit(batch);
         engine.sync();
@@ -161,7 +163,7 @@ public final class EngineLoader {
         if (batch.sizeBytes() >= batchBytes) {
             next(0);
         }
-        batch.add(new Row(table, key, value));
+        batch.add(table, key, values.copy(value));
     }
 
     /// Commits the current batch and starts the next one.
@@ -169,6 +171,7 @@ public final class EngineLoader {
         if (batch != null) {
             batch.reach(consistentIndex);
             engine.commit(batch);
+            values.clear();
             loadedBytes += batch.sizeBytes();
             progress.accept(loadedBytes);
         }

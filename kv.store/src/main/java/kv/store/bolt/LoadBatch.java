@@ -3,6 +3,7 @@ package kv.store.bolt;
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.spi.storage.Slice;
+import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import kv.store.bolt.EngineLoader.Row;
 
@@ -11,18 +12,21 @@ import kv.store.bolt.EngineLoader.Row;
 final class LoadBatch implements WriteBatch {
 
     private final long sequence;
-    private final List<Row> rows = new ArrayList<>();
+    private final List<Put> rows = new ArrayList<>();
     private final List<Row> deleted = new ArrayList<>();
     private long sizeBytes;
     private long consistentIndex;
+
+    private record Put(Table table, byte[] key, Slice value) {
+    }
 
     LoadBatch(long sequence) {
         this.sequence = sequence;
     }
 
-    void add(Row row) {
-        rows.add(row);
-        sizeBytes += row.key().length + row.value().length;
+    void add(Table table, byte[] key, Slice value) {
+        rows.add(new Put(table, key, value));
+        sizeBytes += key.length + value.length();
     }
 
     /// Deletes a row, before any is added.
@@ -54,8 +58,8 @@ final class LoadBatch implements WriteBatch {
         for (Row row : deleted) {
             visitor.delete(row.table(), Slice.of(row.key()));
         }
-        for (Row row : rows) {
-            visitor.put(row.table(), Slice.of(row.key()), Slice.of(row.value()));
+        for (Put row : rows) {
+            visitor.put(row.table(), Slice.of(row.key()), row.value());
         }
     }
 }

@@ -1,0 +1,43 @@
+package kv.store.bolt;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import kv.api.spi.storage.Slice;
+import org.junit.jupiter.api.Test;
+
+class ReusedValueBufferTest {
+
+    private final ReusedValueBuffer buffer = new ReusedValueBuffer();
+    private final Random random = new Random(1);
+
+    private byte[] randomValue() {
+        int limitBytes = random.nextBoolean() ? 3 : 2 * ReusedValueBuffer.MAX_COPIED_BYTES;
+        byte[] value = new byte[random.nextInt(limitBytes)];
+        random.nextBytes(value);
+        return value;
+    }
+
+    @Test
+    void allValuesOfABatchStayIntact() {
+        for (int batch = 0; batch < 3; batch++) {
+            List<byte[]> values = Stream.generate(this::randomValue).limit(300).toList();
+            List<Slice> copies = values.stream().map(buffer::copy).toList();
+            for (int i = 0; i < values.size(); i++) {
+                assertArrayEquals(values.get(i), copies.get(i).toBytes());
+            }
+            buffer.clear();
+        }
+    }
+
+    @Test
+    void theNextBatchUsesTheSameMemory() {
+        byte[] value = new byte[ReusedValueBuffer.MAX_COPIED_BYTES];
+        List<Slice> first = Stream.generate(() -> buffer.copy(value)).limit(20).toList();
+        buffer.clear();
+        first.forEach(earlier -> assertSame(earlier.array(), buffer.copy(value).array()));
+    }
+}
