@@ -158,7 +158,8 @@ calls() {
             printf "txn\nmod(\"%s\") > \"%d\"\n\nput %s %s%s\n\nget %s\n\n", key, \
                 i % 9 ? 0 : 1000000, key, value, i % 5 ? "" : " --lease " lease, key
             printf "get %s%s\n", key, i % 3 ? "" : " --consistency s"
-            if (i % 3 == 0) printf "put %s %0100d\nlease keep-alive --once %s\n", key, i, lease
+            if (i % 3 == 0) printf "put %s %0100d\n", key, i
+            for (j = 0; j < 3; j++) printf "lease keep-alive --once %s\n", lease
             if (i % 10 == 0) printf "lease grant 100\nget load --prefix --limit 20\ndel %s\n", key
         }
         print "exit"
