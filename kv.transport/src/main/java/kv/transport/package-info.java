@@ -10,8 +10,8 @@
 /// ([DescriptorBudget], [ConnectionLimiter]).
 ///
 /// Every channel, accepted or dialed, comes from the transport plugin for its URL's scheme. The
-/// scheme of a peer URL is checked where it is proposed (`PeerUrlSchemeCheck`), because the result of an
-/// entry must not depend on a member's plugins.
+/// scheme of a peer URL is checked where it is proposed (`PeerUrlSchemeCheck`), because the result
+/// of an entry must not depend on a member's plugins.
 ///
 /// Not here: the protocols. `kv.transport.http` is one, plugins add others.
 package kv.transport;

@@ -66,8 +66,9 @@ record ClusterTemplates(ClusterSettings cluster) {
                 listen-admin-urls: %s
                 admin-cert-file: %s
                 admin-key-file: %s
-                """.formatted(quoteForYaml(member.name()), quoteForYaml(Path.of(cluster.dataDir(), member.name())),
-                        firstStart, quoteForYaml(member.listenUrl(cluster.clientPort())),
+                """.formatted(quoteForYaml(member.name()),
+                        quoteForYaml(Path.of(cluster.dataDir(), member.name())), firstStart,
+                        quoteForYaml(member.listenUrl(cluster.clientPort())),
                         quoteForYaml(member.url(cluster.clientPort())), server, key,
                         file(member, "ca.pem"), quoteForYaml(member.listenUrl(cluster.peerPort())),
                         quoteForYaml(member.url(cluster.peerPort())), file(member, "peer.pem"),
@@ -109,8 +110,8 @@ record ClusterTemplates(ClusterSettings cluster) {
                    The data goes to %5$s, apart from what the package has founded.
                    Without the package, create that folder for the owner of the files, who runs:
                      kvd --config-file %4$s
-                """.formatted(quoteForShell(folder), quoteForShell(installed), member.hosts().getFirst(),
-                        quoteForShell(installed.resolve("kvd.yml")),
+                """.formatted(quoteForShell(folder), quoteForShell(installed),
+                        member.hosts().getFirst(), quoteForShell(installed.resolve("kvd.yml")),
                         quoteForShell(Path.of(cluster.dataDir(), member.name())));
     }
 

@@ -114,8 +114,8 @@ public final class InitCommand implements Callable<Integer> {
                      %s
 
                 3. Log in as root at %s, whose certificate %s has signed.
-                """.formatted(quoteForShell(root), quoteForShell(folder.authoritiesFolder()), first.name(),
-                        new ClusterTemplates(cluster)
+                """.formatted(quoteForShell(root), quoteForShell(folder.authoritiesFolder()),
+                        first.name(), new ClusterTemplates(cluster)
                                 .installInstructions(first, folder.memberFolder(first.name())),
                         quoteForShell(folder.userFolder("root").resolve("enable-auth")),
                         first.url(consolePort),
@@ -145,8 +145,8 @@ public final class InitCommand implements Callable<Integer> {
         out.print("""
                 Wrote %s. The cluster must know the user too, and give it roles:
                   %s kvsh user add %s --no-password
-                """.formatted(quoteForShell(folder.userFolder(name)), quoteForShell(folder.userFolder("root").resolve("run")),
-                        name));
+                """.formatted(quoteForShell(folder.userFolder(name)),
+                        quoteForShell(folder.userFolder("root").resolve("run")), name));
     }
 
     @Command(name = "renew", description = "Renews the certificates of members and users, or all.")

@@ -32,10 +32,10 @@
 /// an election when the leader's process is gone, and [SlowLeaderDisk] a transfer when its disk is
 /// stalled.
 ///
-/// A leader that stops first finishes the calls of its clients and then hands over (`LeadershipHandoff`).
-/// Proposals that followers forward meanwhile wait in `HeldProposals`.
-/// Among the voters with a current log, the leadership goes to the one that has been
-/// connected longest, and to the next one if that fails.
+/// A leader that stops first finishes the calls of its clients and then hands over
+/// (`LeadershipHandoff`). Proposals that followers forward meanwhile wait in `HeldProposals`. Among
+/// the voters with a current log, the leadership goes to the one that has been connected longest,
+/// and to the next one if that fails.
 ///
 /// The log is bounded in memory at each step. A leader sends only a part of its share ahead. A
 /// follower stops reading appends while too many are not yet durable. Committed entries that wait

@@ -5,8 +5,8 @@
 /// [DirectoryEngines][kv.member.storage.DirectoryEngines] implements it on disk, and completes an
 /// interrupted replacement at start. [ReadOnlyEngine][kv.member.storage.ReadOnlyEngine] opens the
 /// engine of a stopped member. [LoadedSnapshot][kv.member.storage.LoadedSnapshot] fills an engine
-/// with a database file. [KeyIndexSaver][kv.member.storage.KeyIndexSaver] keeps the saved key index of
-/// the engine recent.
+/// with a database file. [KeyIndexSaver][kv.member.storage.KeyIndexSaver] keeps the saved key index
+/// of the engine recent.
 ///
 /// An engine is synced after `--snapshot-count` entries or 64 MB, and the log before that point is
 /// then released. It is also synced a minute after a commit, which limits what a damaged log can

@@ -10,9 +10,10 @@
 ///   without later versions. So it keeps no replaced pages, and writes continue. A further
 ///   compaction waits for it.
 /// - The file replaces the previous one when the engine has synced that revision.
-/// - A start uses it only with an engine that has continued from that state (`SavedIndexOrigin`). The
-///   file names the cluster, the member, the engine's directory, which a received snapshot changes,
-///   and the position in the log. Checksums of sample rows tell apart two histories of one member.
+/// - A start uses it only with an engine that has continued from that state (`SavedIndexOrigin`).
+///   The file names the cluster, the member, the engine's directory, which a received snapshot
+///   changes, and the position in the log. Checksums of sample rows tell apart two histories of one
+///   member.
 /// - A compaction beyond the file's revision deletes tombstones that a start would need. It makes
 ///   the file useless, and the next one is written after the usual pause.
 ///

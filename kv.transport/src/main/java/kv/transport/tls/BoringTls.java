@@ -177,7 +177,7 @@ final class BoringTls {
     }
 
     private SslContextBuilder builder(ContextKey use) {
-        Optional<FixedKeyManager> keys = identity.map(FixedKeyManager::new);
+        Optional<FixedKeySelector> keys = identity.map(FixedKeySelector::new);
         SslContextBuilder builder = use.server()
                 ? SslContextBuilder.forServer(keys.orElseThrow())
                 : SslContextBuilder.forClient().keyManager(keys.orElse(null));

@@ -116,7 +116,7 @@ public final class TlsContext {
         }
         try {
             context = SSLContext.getInstance("TLS");
-            context.init(content.identity().stream().map(FixedKeyManager::new)
+            context.init(content.identity().stream().map(FixedKeySelector::new)
                     .toArray(KeyManager[]::new), new TrustManager[] {judge}, null);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java cannot use the certificates", e);

@@ -83,7 +83,8 @@ class KeyExchangeTest {
         var stranger = new TestAuthority(Files.createDirectory(directory.resolve("stranger")));
         stranger.issue("client", "client");
         authority.revoke(authority.issue("client", "client"));
-        for (FixedKeyManager keys : new FixedKeyManager[] {null, keys(stranger), keys(authority)}) {
+        for (FixedKeySelector keys
+                : new FixedKeySelector[] {null, keys(stranger), keys(authority)}) {
             assertEquals(REFUSED, exchange(client(keys, HYBRID), TlsProvider.AUTO, true));
         }
     }
@@ -105,13 +106,13 @@ class KeyExchangeTest {
         channel.finishAndReleaseAll();
     }
 
-    private static FixedKeyManager keys(TestAuthority issuer) throws IOException {
+    private static FixedKeySelector keys(TestAuthority issuer) throws IOException {
         var files = new TlsFiles(issuer.settings("client"));
         files.close();
-        return new FixedKeyManager(files.latest().content().identity().orElseThrow());
+        return new FixedKeySelector(files.latest().content().identity().orElseThrow());
     }
 
-    private static SslHandler client(FixedKeyManager keys, String offer) throws IOException {
+    private static SslHandler client(FixedKeySelector keys, String offer) throws IOException {
         return SslContextBuilder.forClient().sslProvider(SslProvider.OPENSSL).keyManager(keys)
                 .trustManager(new TrustAll()).endpointIdentificationAlgorithm(null)
                 .option(OpenSslContextOption.GROUPS, offer.split(" ")).build()

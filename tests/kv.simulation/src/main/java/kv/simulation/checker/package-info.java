@@ -18,8 +18,8 @@
 /// - `ClientChecker`: each response equals the model's at its revision, and is not older than any
 ///   response sent before the request (linearizability).
 /// - `WatchChecker`: every event exactly once and in order.
-/// - `AbandonedRequestChecker`: no member proposes a put or a change of members after its client has
-///   cancelled it, or its deadline has passed.
+/// - `AbandonedRequestChecker`: no member proposes a put or a change of members after its client
+///   has cancelled it, or its deadline has passed.
 /// - `LockChecker`: a lock or an election has one holder, whose key stays until it is released.
 /// - `PromptWatcher`: no compaction cancels a watcher whose client reads at once, unless its member
 ///   received a snapshot or was short of memory.

@@ -14,7 +14,8 @@
 /// flush.
 ///
 /// RocksDB keeps values from 4 KB on in blob files, so merging its tables moves only references.
-/// Space comes back in two stages, which `SpaceReclaimer` looks at after the start and after each sync:
+/// Space comes back in two stages, which `SpaceReclaimer` looks at after the start and after each
+/// sync:
 ///
 /// 1. A deletion is merged with its row, which then no longer counts as in use. Up to 128 MB of
 ///    tables RocksDB does that after each flush. With more, deletions wait in an upper level, until
@@ -23,7 +24,8 @@
 ///    there are many small blob files, `BlobCleaning` moves the live values out of the oldest ones.
 ///    So a value is written once if values die in order, and about 1.5 times if they die at random.
 ///
-/// `FileSizeScale` bounds the steps of both. On a disk that is nearly full, the cleaning begins earlier and
-/// takes smaller steps (`DiskHeadroom`). If none fits, it reports that and keeps trying. It also begins
-/// earlier when the files near the target size, which the server derives from its quota.
+/// `FileSizeScale` bounds the steps of both. On a disk that is nearly full, the cleaning begins
+/// earlier and takes smaller steps (`DiskHeadroom`). If none fits, it reports that and keeps
+/// trying. It also begins earlier when the files near the target size, which the server derives
+/// from its quota.
 package kv.plugin.storage.rocksdb;

@@ -11,13 +11,13 @@ import kv.transport.tls.file.TlsIdentity;
 
 /// Presents the configured certificate to every peer, as etcd does. Java's key manager withholds a
 /// certificate that it expects the peer to refuse, and then neither side learns the reason.
-final class FixedKeyManager extends X509ExtendedKeyManager {
+final class FixedKeySelector extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "own";
 
     private final TlsIdentity identity;
 
-    FixedKeyManager(TlsIdentity identity) {
+    FixedKeySelector(TlsIdentity identity) {
         this.identity = identity;
     }
 
