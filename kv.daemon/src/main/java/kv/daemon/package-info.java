@@ -4,7 +4,8 @@
 /// | Topic | Package |
 /// |---|---|
 /// | signals, systemd and memory of the process | `process` |
-/// | `kvd snapshot` | `backup` |
+/// | `kvd snapshot` and `kvd backup` | `backup` |
+/// | `kvd init` | `init` |
 /// | commands for the files of a stopped member | `offline` |
 /// | programs of plugins, such as `kvd gateway` | `program` |
 /// | man page and completions | `manual` |

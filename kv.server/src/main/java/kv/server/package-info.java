@@ -5,6 +5,7 @@
 /// | the steps of a start, and the order of a stop | `assembly` |
 /// | flags, environment variables and the configuration file | `flags` |
 /// | how a new member finds the others | `discovery` |
+/// | how a member adds itself to a running cluster | `join` |
 /// | addresses, TLS and limits of the ports | `port` |
 /// | health, version and other HTTP paths; the HTTP proxy | `http` |
 /// | latencies and traces of requests | `telemetry` |
