@@ -1,7 +1,7 @@
 /// Parses URLs and resolves host names by the rules of Go, so that a name means to kvd what it
 /// means to etcd.
 ///
-/// Start with [kv.net.Url] and [kv.net.dns.DnsResolver]. Connections are in `kv.transport`.
+/// Start with [kv.net.Url] and [kv.net.dns.Resolver]. Connections are in `kv.transport`.
 module kv.net {
     requires org.dnsjava;
 

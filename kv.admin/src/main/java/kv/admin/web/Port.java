@@ -17,7 +17,7 @@ import kv.api.process.OpenFileLimit;
 import kv.net.HostPort;
 import kv.net.RefusalLog;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -76,7 +76,7 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
                     + " certificate on https://HOST:PORT", null);
         }
         try {
-            InetAddress host = DnsResolver.SYSTEM.addresses(url.host()).getFirst();
+            InetAddress host = Resolver.SYSTEM.addresses(url.host()).getFirst();
             if (secure || host.isLoopbackAddress()) {
                 return host;
             }

@@ -19,7 +19,7 @@ record MemberExits(List<EventSighting> lifecycle) {
     /// How much earlier than a member's exit the loss of contact may be dated. A loss has the time
     /// of the poll before it, and clocks may differ a little.
     private static final Duration MAX_LOSS_LEAD = Duration.ofSeconds(1);
-    private static final Set<EventKind> LIFECYCLE =
+    private static final Set<EventKind> START_AND_END_KINDS =
             Set.of(EventKind.START, EventKind.STOP, EventKind.FAILURE);
 
     /// Removes the records of lost and regained contact that an orderly stop explains, and orders a
@@ -28,7 +28,7 @@ record MemberExits(List<EventSighting> lifecycle) {
     /// @param all the records of all members, the oldest first, like the result
     static List<EventSighting> explain(List<EventSighting> all) {
         var exits = new MemberExits(
-                all.stream().filter(one -> LIFECYCLE.contains(one.kind())).toList());
+                all.stream().filter(one -> START_AND_END_KINDS.contains(one.kind())).toList());
         List<EventSighting> kept = new ArrayList<>();
         Set<List<String>> plannedLosses = new HashSet<>();
         for (EventSighting one : all) {

@@ -10,8 +10,8 @@ import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.ServiceRecord;
 import kv.member.log.Log;
 import kv.net.HostPort;
-import kv.net.dns.DnsResolver;
 import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 
 /// Finds the client endpoints of a cluster in DNS and checks them, with etcd's log records.
 /// Stateless.
@@ -59,7 +59,7 @@ final class EndpointDiscovery {
             String service = SERVICE + (secure ? "-ssl" : "")
                     + (discovery.service().isEmpty() ? "" : "-" + discovery.service());
             try {
-                DnsResolver.SYSTEM.services(service, discovery.domain()).forEach(target ->
+                Resolver.SYSTEM.services(service, discovery.domain()).forEach(target ->
                         found.add(new ServiceRecord(secure, target.host(), target.port(),
                                 target.priority(), target.weight())));
             } catch (LookupFailure e) {
@@ -98,7 +98,7 @@ final class EndpointDiscovery {
 
     /// Opens a connection to an endpoint, without TLS.
     static Socket connect(ServiceRecord record) throws IOException {
-        Socket socket = DnsResolver.SYSTEM.connect(
+        Socket socket = Resolver.SYSTEM.connect(
                 new HostPort(record.host(), record.port()), CertificateCheck.TIMEOUT_MS);
         try {
             socket.setSoTimeout(CertificateCheck.TIMEOUT_MS);

@@ -24,7 +24,7 @@ final class LogShipping {
     private HistoryEnd end;
     private boolean storing;
     private boolean stopped;
-    private boolean nextPieceDue = true;
+    private boolean shipsWithoutDelay = true;
     private long nextPieceNs;
     private long awaitedIndex;
     private CompletableFuture<Void> awaitedStored = CompletableFuture.completedFuture(null);
@@ -60,7 +60,7 @@ final class LogShipping {
 
     /// Has the next piece stored without waiting for the usual interval.
     void makeNextPieceDue() {
-        nextPieceDue = true;
+        shipsWithoutDelay = true;
     }
 
     /// Completes when the entries up to an index are stored, and fails if a piece fails.
@@ -87,8 +87,8 @@ final class LogShipping {
         } else if (end.isNew() || leads && isCaughtUp() && needsIdlePiece()) {
             ship(CompletableFuture.completedFuture(idlePiece()));
         } else if (last > end.index()
-                && (nextPieceDue || nowNs - nextPieceNs >= 0 || !awaitedStored.isDone())) {
-            nextPieceDue = false;
+                && (shipsWithoutDelay || nowNs - nextPieceNs >= 0 || !awaitedStored.isDone())) {
+            shipsWithoutDelay = false;
             // The rest of the allowed lag is left for storing the piece, or for an election.
             nextPieceNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
                     dependencies.settings().config().maxLagMs() * 2 / 5);

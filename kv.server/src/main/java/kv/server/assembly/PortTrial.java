@@ -8,7 +8,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.RecentRecords;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 import kv.server.plugin.PluginCatalog;
 import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
@@ -50,7 +50,7 @@ final class PortTrial implements AutoCloseable {
         try {
             Url parts = Url.of(url);
             opened.add(Part.METRICS, new ServerSocket(
-                    parts.port(), 0, DnsResolver.SYSTEM.addresses(parts.host()).getFirst()));
+                    parts.port(), 0, Resolver.SYSTEM.addresses(parts.host()).getFirst()));
         } catch (IOException | IllegalArgumentException e) {
             throw StartFailure.listening("listen-metrics-urls", url, e);
         }

@@ -12,7 +12,7 @@ import kv.member.config.ClusterConfig;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 import kv.server.flags.text.InitialCluster;
 
 /// Finds the initial members of the cluster in the way that the flags name. Confined to the
@@ -65,7 +65,7 @@ public final class ClusterDiscovery {
 
     private static SrvMembers inDns(String name, List<URI> advertised) {
         return new SrvMembers(
-                DnsResolver.SYSTEM::services, DnsResolver.SYSTEM::addresses, name, advertised);
+                Resolver.SYSTEM::services, Resolver.SYSTEM::addresses, name, advertised);
     }
 
     private SortedMap<String, List<URI>> registered(Registry registry) {

@@ -1,8 +1,8 @@
 package kv.shell.flags;
 
 import java.util.List;
-import kv.net.dns.DnsResolver;
 import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
 
@@ -18,7 +18,7 @@ final class SrvLookup {
     static List<String> addresses(String name) {
         String[] parts = name.substring(1).split("\\._tcp\\.", 2);
         try {
-            return DnsResolver.SYSTEM.services(parts[0], parts[1]).stream()
+            return Resolver.SYSTEM.services(parts[0], parts[1]).stream()
                     .map(target -> target.host() + ":" + target.port()).toList();
         } catch (LookupFailure e) {
             if (e.isAbsent()) {

@@ -29,7 +29,7 @@ import java.util.Set;
 import kv.api.spi.transport.Endpoint;
 import kv.net.HostPort;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 
 /// `http` and `https` URLs: TCP over IPv4 and IPv6. Stateless.
 ///
@@ -42,15 +42,15 @@ public final class TcpTransport implements NettyTransport {
     /// probes, in seconds.
     private static final int KEEP_ALIVE_S = 30;
 
-    private final DnsResolver resolver;
+    private final Resolver resolver;
 
     /// Called by ServiceLoader.
     public TcpTransport() {
-        this(DnsResolver.SYSTEM);
+        this(Resolver.SYSTEM);
     }
 
     /// Creates a transport with its own resolver. Only for kvd: the type is not exported to others.
-    public TcpTransport(DnsResolver resolver) {
+    public TcpTransport(Resolver resolver) {
         this.resolver = resolver;
     }
 

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kv.net.IpAddresses;
-import kv.net.dns.DnsResolver;
 import kv.net.dns.LookupFailure;
+import kv.net.dns.Resolver;
 
 /// Checks that a client connects from an address that its certificate names, as etcd does for
 /// members. The address must be among the certificate's IP addresses, or belong to one of its host
@@ -23,13 +23,13 @@ final class ClientAddressCheck {
     /// @return the reason if the client is rejected; empty if it is accepted
     static Optional<String> fault(X509Certificate certificate, InetAddress client) {
         return fault(TlsNames.addresses(certificate), TlsNames.hosts(certificate), client,
-                DnsResolver.SYSTEM);
+                Resolver.SYSTEM);
     }
 
     /// @param addresses the IP addresses in the certificate
     /// @param hosts its host names
     static Optional<String> fault(
-            List<String> addresses, List<String> hosts, InetAddress client, DnsResolver resolver) {
+            List<String> addresses, List<String> hosts, InetAddress client, Resolver resolver) {
         List<String> failures = new ArrayList<>();
         boolean fits = addresses.isEmpty() && hosts.isEmpty()
                 || addresses.stream().map(IpAddresses::parse).anyMatch(Optional.of(client)::equals)
@@ -43,7 +43,7 @@ final class ClientAddressCheck {
 
     /// Whether any name of the client's address is among the certificate's (reverse lookup).
     private static boolean belongs(
-            InetAddress client, List<String> hosts, DnsResolver resolver, List<String> failures) {
+            InetAddress client, List<String> hosts, Resolver resolver, List<String> failures) {
         try {
             List<String> names = resolver.names(client);
             failures.add("the address has the names " + names);
@@ -56,7 +56,7 @@ final class ClientAddressCheck {
     }
 
     private static boolean resolvesTo(
-            String host, InetAddress client, DnsResolver resolver, List<String> failures) {
+            String host, InetAddress client, Resolver resolver, List<String> failures) {
         try {
             return !host.isEmpty() && !host.startsWith("*")
                     && resolver.addresses(host).contains(client);

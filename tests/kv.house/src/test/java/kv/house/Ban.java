@@ -13,7 +13,7 @@ import java.util.List;
 record Ban(String owner, String member, String reason, List<String> allowed) {
 
     private static final String URLS = "finds no host in a name with an underscore: use kv.net.Url";
-    private static final String NAMES = "uses Java's resolver: use kv.net.dns.DnsResolver";
+    private static final String NAMES = "uses Java's resolver: use kv.net.dns.Resolver";
     private static final String HTTP = "uses Java's resolver and parser of URLs: use a Dialer";
 
     static final List<Ban> ALL = List.of(

@@ -54,13 +54,15 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
         Optional<PieceHeader> snapshot = header(archive, plan.snapshot());
         Optional<Long> recorded = inUseBytes(snapshot, plan.engine());
         // Without a recorded size, assume that the engine compresses as well as the backup.
-        long first = recorded.isPresent() ? recorded.get() : archive.storedBytes(plan.snapshot());
-        long last = inUseBytes(header(archive, plan.lastPiece()), plan.engine()).orElse(first);
+        long firstBytes = recorded.isPresent()
+                ? recorded.get() : archive.storedBytes(plan.snapshot());
+        long lastBytes =
+                inUseBytes(header(archive, plan.lastPiece()), plan.engine()).orElse(firstBytes);
         // A snapshot file is uncompressed. Scale its size down if the data has shrunk since the
         // backup's snapshot.
         double fileBytes = plan.writesFile() ? snapshot.map(PieceHeader::sizeBytes).orElse(0L)
-                * Math.min(1, (last + 1.0) / (first + 1)) : 0;
-        return Math.max(first, last + (long) fileBytes);
+                * Math.min(1, (lastBytes + 1.0) / (firstBytes + 1)) : 0;
+        return Math.max(firstBytes, lastBytes + (long) fileBytes);
     }
 
     private static Optional<Long> inUseBytes(Optional<PieceHeader> header, String engine) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 
 /// Compares URLs by the addresses of their hosts. If a name is unknown, it waits and tries again,
 /// because the DNS records of a new machine may appear late.
@@ -21,7 +21,7 @@ public record HostAddresses(LookUp lookUp, Clock clock) {
 
     /// Uses the system's resolver.
     public static final HostAddresses SYSTEM =
-            new HostAddresses(DnsResolver.SYSTEM::addresses, Clock.SYSTEM);
+            new HostAddresses(Resolver.SYSTEM::addresses, Clock.SYSTEM);
 
     private static final Log LOG = Log.of(HostAddresses.class);
     /// Maximum number of attempts to resolve a name. As in etcd, they are one second apart.

@@ -8,7 +8,7 @@
 ///   StreamWriter (2)  ◄─ StreamHandler ◄── GET ──  its StreamReader
 ///   PostLane          ── POST /raft ──►           PostHandler
 ///   Prober            ── GET /raft/probing ──►
-///   ConnectionTrial   ── a report, if new connections fail ──►   FaultHandler
+///   NewConnectionCheck ─ a report, if new connections fail ──►   ConnectionFaultHandler
 /// ```
 ///
 /// Read [NettyPeerLinks][kv.transport.peer.link.NettyPeerLinks] (all peers), then

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.transport.Endpoint;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyTransport;
 import kv.transport.netty.TcpTransport;
@@ -57,7 +57,7 @@ class DialerTest {
         Files.writeString(etc.resolve("nsswitch.conf"), "hosts: files");
         Files.writeString(etc.resolve("hosts"), "127.0.0.2 kv_1 down\n127.0.0.1 kv_1");
         dialer = new Dialer(loops, 5_000, () -> null)
-                .over(Transports.of(List.of(new TcpTransport(DnsResolver.of(etc, 1)))));
+                .over(Transports.of(List.of(new TcpTransport(Resolver.of(etc, 1)))));
     }
 
     @AfterEach

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import kv.api.spi.http.HttpHandler;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 
 /// A separate port for `/metrics` and health checks, with the JDK's HTTP server. It also works
 /// while the client port is not ready yet, or overloaded. Each request runs on its own virtual
@@ -49,7 +49,7 @@ final class MetricsListener implements AutoCloseable {
         Map<String, HttpHandler> byPrefix = byPrefix(handlers);
         try {
             var address = new InetSocketAddress(
-                    DnsResolver.SYSTEM.addresses(parts.host()).getFirst(), parts.port());
+                    Resolver.SYSTEM.addresses(parts.host()).getFirst(), parts.port());
             HttpServer server = HttpServer.create(address, 0);
             ExecutorService threads = Executors.newThreadPerTaskExecutor(
                     Thread.ofVirtual().name("kvd-metrics-", 0).factory());

@@ -5,7 +5,7 @@ import java.time.Duration;
 import kv.api.spi.program.RemotePort;
 import kv.api.spi.program.RemotePort.Connection;
 import kv.net.HostPort;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 
 /// One endpoint to which connections are forwarded. Any thread.
 final class Backend {
@@ -22,7 +22,7 @@ final class Backend {
     /// @param weight share of the connections, relative to other endpoints with the same priority;
     ///     0 if it has none
     Backend(HostPort address, int priority, int weight) {
-        this(address.toString(), timeout -> TcpConnection.of(DnsResolver.SYSTEM.connect(
+        this(address.toString(), timeout -> TcpConnection.of(Resolver.SYSTEM.connect(
                 address, Math.toIntExact(timeout.toMillis()))), priority, weight);
     }
 

@@ -19,7 +19,7 @@ import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
 import kv.net.HostPort;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 
 /// The program `kvd gateway start`, with the same flags and error texts as in etcd. Stateless.
 public final class GatewayProvider implements ProgramProvider {
@@ -138,7 +138,7 @@ public final class GatewayProvider implements ProgramProvider {
     private static List<InetAddress> addresses(String host, String kind) {
         try {
             if (!host.isEmpty()) {
-                return DnsResolver.SYSTEM.addresses(host);
+                return Resolver.SYSTEM.addresses(host);
             }
         } catch (UnknownHostException e) {
             // The cause is not reported, because etcd's error text below does not contain it.

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import kv.net.HostPort;
 import kv.net.HttpProxies;
 import kv.net.Url;
-import kv.net.dns.DnsResolver;
+import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
 
 /// Lets gRPC connect to an endpoint, with all addresses of its host. After a connection is lost,
@@ -123,7 +123,7 @@ final class EndpointResolver extends NameResolverProvider {
                 return endpoint.transport().addresses(endpoint.url().toUri(), loops);
             }
             HostPort next = HttpProxies.address(proxy.get());
-            return DnsResolver.SYSTEM.addresses(next.host()).stream()
+            return Resolver.SYSTEM.addresses(next.host()).stream()
                     .map(host -> new InetSocketAddress(host, next.port()))
                     .map(hop -> tunnel(proxy.get(), hop, endpoint.url().address())).toList();
         }

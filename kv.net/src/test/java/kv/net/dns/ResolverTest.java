@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.Type;
 
-class DnsResolverTest {
+class ResolverTest {
 
     @TempDir
     private Path etc;
     private DnsServer server;
-    private DnsResolver resolver;
+    private Resolver resolver;
     private long writeCount;
 
     @BeforeEach
     void start() throws IOException {
         server = DnsServer.start();
-        resolver = DnsResolver.of(etc, server.port());
+        resolver = Resolver.of(etc, server.port());
         configure("");
     }
 

@@ -17,12 +17,12 @@ import kv.net.IpAddresses;
 /// Looks up names by the rules of Go's resolver. No answer is cached, and the system's files are
 /// read again when they change. Thread-safe. A call may block for seconds, so it must not run on an
 /// event loop.
-public final class DnsResolver {
+public final class Resolver {
 
     private static final int DNS_PORT = 53;
 
     /// The resolver with the settings of this machine.
-    public static final DnsResolver SYSTEM = new DnsResolver(Path.of("/etc"), DNS_PORT,
+    public static final Resolver SYSTEM = new Resolver(Path.of("/etc"), DNS_PORT,
             System.getProperty("os.name").matches("Mac.*|Windows.*"));
 
     private final ReloadedConfigFile<HostsFile> hosts;
@@ -31,7 +31,7 @@ public final class DnsResolver {
     private final int port;
     private final AtomicInteger lookupCount = new AtomicInteger();
 
-    private DnsResolver(Path folder, int port, boolean systemFirst) {
+    private Resolver(Path folder, int port, boolean systemFirst) {
         this.port = port;
         hosts = new ReloadedConfigFile<>(folder.resolve("hosts"), HostsFile::new);
         settings = new ReloadedConfigFile<>(folder.resolve("resolv.conf"),
@@ -45,8 +45,8 @@ public final class DnsResolver {
     ///
     /// @param folder contains `hosts`, `resolv.conf` and `nsswitch.conf`; each may be missing
     /// @param port the port of the name servers
-    public static DnsResolver of(Path folder, int port) {
-        return new DnsResolver(folder, port, false);
+    public static Resolver of(Path folder, int port) {
+        return new Resolver(folder, port, false);
     }
 
     /// Finds all addresses of a host, those of IPv4 first.
