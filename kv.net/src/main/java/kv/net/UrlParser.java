@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// Parses one URL. It accepts and refuses the same texts as `url.Parse` of Go 1.26.
 final class UrlParser {
 
-    /// The parts of a URL (RFC 3986, appendix B). Every text matches.
+    /// Splits a URL into its scheme, its authority with its path, and its fragment. Every text
+    /// matches.
     private static final Pattern PARTS = Pattern.compile(
             "((?<scheme>[a-zA-Z][a-zA-Z0-9+.-]*):)?(?<body>[^?#]*)[^#]*(?<fragment>.*)",
             Pattern.DOTALL);

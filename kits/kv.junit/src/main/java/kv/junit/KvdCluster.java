@@ -207,7 +207,7 @@ public final class KvdCluster implements AutoCloseable,
 
         /// Sets a flag of `kvd` for all members, such as `max-txn-ops`.
         ///
-        /// @param name without dashes
+        /// @param name without the leading dashes
         public Builder flag(String name, Object value) {
             arguments.add("--" + name + "=" + value);
             return this;

@@ -101,7 +101,7 @@ public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
         return Stream.concat(damage.stream(), backup.map(BackupStatus::verdict).stream()).toList();
     }
 
-    /// The verdicts that are not healthy, the most urgent first.
+    /// The verdicts that are not healthy: those about damage, and then that of the backup.
     public List<Verdict> concerns() {
         return verdicts().stream().filter(verdict -> verdict.level() != Level.HEALTHY).toList();
     }

@@ -65,7 +65,7 @@ final class HistoryNotes {
     }
 
     /// When the checked snapshot and the log after it were last read back; 0 if a read-back is due
-    /// at once.
+    /// at once, and [WriterNotes#BROKEN] if the last one has found damage.
     long checkedMs() {
         return checkedMs;
     }

@@ -69,7 +69,7 @@ final class LargeProposalWindow {
         }
     }
 
-    /// Removes the waiting proposals that have timed out.
+    /// Removes the waiting proposals whose client has its answer, as after a timeout.
     void removeTimedOut() {
         waiting.removeIf(PendingProposal::answered);
     }

@@ -43,7 +43,7 @@ public final class JoinCoordinator implements AutoCloseable {
     private final JoinClusterCheck clusterCheck;
     private final IncomingStreams streams = new IncomingStreams();
     private final JoinRetryLoop retryLoop = new JoinRetryLoop(Clock.SYSTEM);
-    /// Whether the member had no data when this start began.
+    /// Whether this start has added the member to the cluster, so that it had no data before.
     private volatile boolean startedWithoutData;
     private volatile boolean wantsVote;
     /// Whether the member has passed [#checkCaughtUp].

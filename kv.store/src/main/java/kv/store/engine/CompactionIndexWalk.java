@@ -39,7 +39,8 @@ final class CompactionIndexWalk {
     /// @param floorRevision the revision of an earlier compaction, up to which the index may still
     ///     have versions whose rows are deleted
     /// @param revision the newest revision in the digest
-    /// @param deadVersions receives the versions to delete, apart from the tombstones at `floor`
+    /// @param deadVersions receives the versions to delete, apart from the tombstones at
+    ///     `floorRevision`
     CompactionIndexWalk(long floorRevision, long compactRevision, long revision,
             DeadVersions deadVersions) {
         this.floorRevision = floorRevision;

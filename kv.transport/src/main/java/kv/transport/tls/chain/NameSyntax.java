@@ -45,7 +45,8 @@ final class NameSyntax {
         return name.isEmpty() || allLabelsMatch(name, LABEL);
     }
 
-    /// Whether a name consists of labels of letters, digits, underscores and inner hyphens.
+    /// Whether a name consists of labels of letters, digits, underscores and hyphens, none of which
+    /// begins with a hyphen.
     static boolean isHostName(String name) {
         return allLabelsMatch(name, HOST_LABEL);
     }

@@ -20,7 +20,8 @@ record DiskHeadroom(FileSizeScale scale, LongSupplier freeBytes) {
 
     /// The free space that is missing for a step that cannot be smaller; 0 if it fits. Such a step
     /// may borrow from the space kept for the log, because the disk fills up without the step. It
-    /// always leaves space for two flushes plus its own size, up to one log segment.
+    /// always leaves space for two flushes plus its own size, or for one log segment if that is
+    /// less.
     long missingBytesFor(long bytes) {
         long needed = bytes + Math.min(scale.walSegmentBytes(), bytes + 2 * scale.fileBytes());
         return Math.max(0, needed - freeBytes.getAsLong());
