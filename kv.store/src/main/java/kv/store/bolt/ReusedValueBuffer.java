@@ -11,7 +11,8 @@ import kv.api.spi.storage.Slice;
 /// would copy the whole state into the old generation, and mark the heap again and again.
 final class ReusedValueBuffer {
 
-    static final int CHUNK_BYTES = 1 << 20;
+    /// Less than half of G1's smallest region. A larger array would take whole regions.
+    static final int CHUNK_BYTES = 500 << 10;
     /// A larger value keeps its own array, so that at most an eighth of a chunk stays unused.
     static final int MAX_COPIED_BYTES = CHUNK_BYTES / 8;
 
