@@ -14,7 +14,7 @@ import kv.api.events.EventKind;
 /// @param name the name of that member, if it was known
 /// @param cause the text of an [EventCause]
 /// @param before the id of the leader before an election; `0` if none was known
-/// @param ms the duration that the event reports, in milliseconds
+/// @param ms the duration of what has ended, or the step by which the clock was set
 /// @param first the first index of the range of log entries that contains the change
 /// @param last the last index of that range
 /// @param recorded the original time, if the event was moved after the clock was set
