@@ -170,13 +170,13 @@ calls() {
 load() {
     prefix=$1
     shift
-    HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$secure" watch --prefix --prev-kv load \
+    HOME="$work" timeout 180 "$image/bin/kvsh" --endpoints "$secure" watch --prefix --prev-kv load \
         >/dev/null 2>&1 &
     watcher=$!
     shells=
     for endpoint in "$@"; do
         prefix=$prefix/
-        calls "$prefix" | HOME="$work" timeout 60 "$image/bin/kvsh" --endpoints "$endpoint" \
+        calls "$prefix" | HOME="$work" timeout 180 "$image/bin/kvsh" --endpoints "$endpoint" \
             >/dev/null 2>>"$work/load.log" &
         shells="$shells $!"
     done
