@@ -65,7 +65,10 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- A fixed timestamp in all jars makes builds reproducible. -->
+    <!--
+      A fixed timestamp in all jars makes builds reproducible. ModiTect writes it in Maven's time
+      zone, so .mvn/jvm.config fixes that too.
+    -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Used by tests to find the linked image and test data. -->

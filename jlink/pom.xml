@@ -242,6 +242,7 @@
               <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
+                <argument>--date=${project.build.outputTimestamp}</argument>
                 <argument>--file=${project.build.directory}/native/rocksdbjni-${rocksdb.version}.jar</argument>
                 <argument>-C</argument>
                 <argument>${project.build.directory}/native/rocksdb</argument>
@@ -258,6 +259,7 @@
               <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
+                <argument>--date=${project.build.outputTimestamp}</argument>
                 <argument>--no-compress</argument>
                 <argument>--file=${project.build.directory}/native/bcprov-jdk18on-${bouncycastle.version}.jar</argument>
                 <argument>-C</argument>
@@ -274,6 +276,7 @@
               <executable>${kvd.jdk.bin}jar</executable>
               <arguments>
                 <argument>--create</argument>
+                <argument>--date=${project.build.outputTimestamp}</argument>
                 <argument>--no-compress</argument>
                 <argument>--file=${project.build.directory}/native/aws-sdk-${aws.version}.jar</argument>
                 <argument>-C</argument>

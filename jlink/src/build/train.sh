@@ -170,8 +170,8 @@ calls() {
 load() {
     prefix=$1
     shift
-    HOME="$work" timeout 180 "$image/bin/kvsh" --endpoints "$secure" watch --prefix --prev-kv load \
-        >/dev/null 2>&1 &
+    HOME="$work" timeout 180 "$image/bin/kvsh" --endpoints "$secure" \
+        watch --prefix --prev-kv load >/dev/null 2>&1 &
     watcher=$!
     shells=
     for endpoint in "$@"; do
