@@ -39,9 +39,8 @@ public final class MemberTables {
     static Optional<Row> unmarkedLearnersRow(Membership members) {
         String ids = members.unmarked().stream().map(Long::toHexString)
                 .collect(Collectors.joining(","));
-        return ids.isEmpty() ? Optional.empty() : Optional.of(
-                new Row(Table.CLUSTER, ClusterRows.key(UNMARKED_LEARNERS_KEY),
-                        ClusterRows.version(ids)));
+        return ids.isEmpty() ? Optional.empty() : Optional.of(new Row(
+                Table.CLUSTER, ClusterRows.key(UNMARKED_LEARNERS_KEY), ClusterRows.version(ids)));
     }
 
     /// Reads Raft's configuration; empty before the first member is added.

@@ -24,8 +24,7 @@ public final class ElectionHistory {
     /// @param previousLeader the id of the previous leader; 0 if this member has known none since
     ///     its start
     /// @param leaderlessNs the time since the previous leader was last heard, to within a tick
-    public record Election(
-            long atNs, long term, long leader, long previousLeader, EventCause cause,
+    public record Election(long atNs, long term, long leader, long previousLeader, EventCause cause,
             long leaderlessNs) {
     }
 
@@ -68,8 +67,8 @@ public final class ElectionHistory {
             if (all.size() == MAX_KEPT_ELECTIONS) {
                 all.removeFirst();
             }
-            all.add(new Election(nowNs, view.term(), view.leader(), lastLeaderView.leader(),
-                    cause(view),
+            all.add(new Election(
+                    nowNs, view.term(), view.leader(), lastLeaderView.leader(), cause(view),
                     lastLeaderView.hasLeader()
                             ? nowNs - (leaderExited ? leaderExitNs : heardNs) : 0));
             latest = List.copyOf(all);

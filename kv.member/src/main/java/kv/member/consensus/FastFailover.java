@@ -47,9 +47,9 @@ final class FastFailover {
                 "leader-member-id", Long.toHexString(member));
         node.forgetLeader();
         term = node.term();
-        long turnNs = timing.tickNs() / SLOTS_PER_TICK;
+        long slotNs = timing.tickNs() / SLOTS_PER_TICK;
         nextCampaignNs =
-                nowNs + turnNs / FIRST_DELAY_DIVISOR + campaignRank(node.status(), member) * turnNs;
+                nowNs + slotNs / FIRST_DELAY_DIVISOR + campaignRank(node.status(), member) * slotNs;
         // Members of etcd grant pre-votes only after their own timeout.
         ticksLeft = 2 * timing.electionTicks();
     }

@@ -70,11 +70,11 @@ final class ClusterFaultPoller {
             backupFault = Optional.empty();
             backupWorked = false;
         } else {
-            DebouncedFault trouble = backupFault.orElseGet(() ->
+            DebouncedFault fault = backupFault.orElseGet(() ->
                     new DebouncedFault(BACKUP_DEBOUNCE, member.id(), events));
-            backupFault = Optional.of(trouble);
-            trouble.onPoll(failing.get(), beforeNs, nowNs);
-            if (!backupWorked && !failing.get() && trouble.sinceNs().isEmpty()) {
+            backupFault = Optional.of(fault);
+            fault.onPoll(failing.get(), beforeNs, nowNs);
+            if (!backupWorked && !failing.get() && fault.sinceNs().isEmpty()) {
                 backupWorked = true;
                 events.add(nowNs, EventRecord.of(EventKind.BACKUP_WRITTEN, member.id()));
             }

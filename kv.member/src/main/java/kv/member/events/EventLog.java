@@ -95,8 +95,8 @@ final class EventLog implements AutoCloseable {
         boolean ofThisRun = true;
         for (int at = events.size() - 1; ofThisRun && at >= 0; at--) {
             EventRecord event = events.get(at);
-            events.set(at, event.instant().map(time -> event.movedTo(time.plus(step)))
-                    .orElse(event));
+            events.set(at,
+                    event.instant().map(time -> event.movedTo(time.plus(step))).orElse(event));
             ofThisRun = EventKind.of(event.kind()) != EventKind.START;
         }
         needsRewrite.set(true);

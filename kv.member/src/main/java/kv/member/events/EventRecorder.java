@@ -68,9 +68,8 @@ public final class EventRecorder {
         ready.thenRunAsync(
                 () -> changePoller = Optional.of(new ClusterChangePoller(member, this::add)),
                 thread);
-        thread.scheduleWithFixedDelay(
-                loggingFailures(this::poll), EventPoller.POLL_INTERVAL_MS,
-                EventPoller.POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(loggingFailures(this::poll),
+                EventPoller.POLL_INTERVAL_MS, EventPoller.POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private static Runnable loggingFailures(Runnable task) {

@@ -17,7 +17,7 @@ final class ConsoleForm implements RecordForm {
         if (!entry.fields().isEmpty()) {
             line += "\t" + JsonForm.object(entry.fields());
         }
-        return line
-                + entry.stack().map(stack -> "\n" + TerminalEscaper.of(stack)).orElse("") + "\n";
+        return line + entry.stack().map(stack -> "\n" + TerminalEscaper.of(stack)).orElse("")
+                + "\n";
     }
 }

@@ -110,14 +110,14 @@ public final class OutputQueue<T> implements AutoCloseable {
     }
 
     private void write(List<T> records) {
-        long unnoted = unreportedLostCount();
+        long unreported = unreportedLostCount();
         List<T> all = new ArrayList<>(records);
-        if (unnoted > 0) {
-            all.addFirst(output.lossNote(unnoted));
+        if (unreported > 0) {
+            all.addFirst(output.lossNote(unreported));
         }
         try {
             output.write(all);
-            onWriteSuccess(unnoted);
+            onWriteSuccess(unreported);
         } catch (IOException | RuntimeException | Error e) {
             dropFailedRecords(records, e);
         }
@@ -133,8 +133,8 @@ public final class OutputQueue<T> implements AutoCloseable {
         return lostCount - reportedLostCount;
     }
 
-    private synchronized void onWriteSuccess(long told) {
-        reportedLostCount += told;
+    private synchronized void onWriteSuccess(long reported) {
+        reportedLostCount += reported;
         failing = false;
     }
 

@@ -106,9 +106,8 @@ public final class EngineReplay {
     private void releaseSpace() {
         runPendingCompactions();
         engine.sync();
-        untilReleaseBytes =
-                Math.max(MIN_RELEASE_INTERVAL_BYTES,
-                        engine.sizes().inUseBytes() / RELEASE_INTERVAL_DIVISOR);
+        untilReleaseBytes = Math.max(
+                MIN_RELEASE_INTERVAL_BYTES, engine.sizes().inUseBytes() / RELEASE_INTERVAL_DIVISOR);
     }
 
     /// Runs the collected compactions. The engine then has the rows of a member at

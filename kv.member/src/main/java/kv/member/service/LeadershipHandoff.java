@@ -59,9 +59,8 @@ final class LeadershipHandoff {
     }
 
     private void tryNext() {
-        raft.accept(new RaftEvent.Inspect(
-                status -> chooseTransferee(status)
-                        .ifPresentOrElse(this::transferTo, () -> done.complete(null))));
+        raft.accept(new RaftEvent.Inspect(status -> chooseTransferee(status)
+                .ifPresentOrElse(this::transferTo, () -> done.complete(null))));
     }
 
     private Optional<Long> chooseTransferee(Status status) {

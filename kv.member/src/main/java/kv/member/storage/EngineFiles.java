@@ -50,9 +50,9 @@ record EngineFiles(FileAccess files, DataDirectory directory, StorageProvider pr
                 .map(snapshot -> engineDirectoryAt(snapshot.position())).orElse(recorded);
     }
 
-    /// Whether the engine for a snapshot position was loaded completely, which shows in that its
-    /// snapshot file is deleted. A snapshot record in the log is no proof, because the member may
-    /// have reached the same position through normal entries.
+    /// Whether the engine for a snapshot position was loaded completely. If it was, its snapshot
+    /// file is deleted. A snapshot record in the log is no proof, because the member may have
+    /// reached the same position through normal entries.
     private boolean isFullyLoaded(WalPosition at) {
         return !files.exists(snapshotFileAt(at));
     }

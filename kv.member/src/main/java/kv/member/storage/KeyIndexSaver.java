@@ -152,7 +152,7 @@ public final class KeyIndexSaver implements Loop {
                 .startupCostBytes();
         return unsaved.startupCostBytes() >= minCostBytes
                 && weight / minCostBytes
-                >= dependencies.store.footprint().usedBytes() / INDEX_BYTES_PER_MIN_COST;
+                        >= dependencies.store.footprint().usedBytes() / INDEX_BYTES_PER_MIN_COST;
     }
 
     /// Moves the save in progress to its next step if the current step has ended, and returns
@@ -191,6 +191,7 @@ public final class KeyIndexSaver implements Loop {
         attempt.stepStartNs = nowNs;
     }
 
+    /// Returns whether the engine has synced the saved state. Forces the sync once it is overdue.
     private boolean syncIfOverdue(long nowNs) {
         IndexCheckpoint state = attempt.state;
         if (state.isSynced()) {

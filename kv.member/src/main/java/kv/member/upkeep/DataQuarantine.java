@@ -110,7 +110,7 @@ public final class DataQuarantine implements SnapshotGate, Loop {
     public Optional<String> refusal() {
         return isContradicted()
                 ? Optional.of("kvd: this member sends no snapshot, because a majority"
-                + " of the members has other data; use another member, and " + NEXT_STEP)
+                        + " of the members has other data; use another member, and " + NEXT_STEP)
                 : Optional.empty();
     }
 
@@ -181,17 +181,16 @@ public final class DataQuarantine implements SnapshotGate, Loop {
                 .map(held -> !held.member().equals(witnesses.judgedMember()) ? held
                         : new DigestMonitor.MemberChecksums(held.member(), held.hashes(),
                                 held.digests(), held.voter(), isContradicted(), isTrusted()))
-                                        .toList();
+                .toList();
         knownVerdicts = knownVerdicts.afterComparison(withOwnVerdict, appliedIndex,
                 dependencies.peers()::id);
     }
 
     private void rememberLocalVerdict() {
-        dependencies.peers().ownName()
-                .ifPresent(self -> rememberVerdicts(new VoterChecksums(self, List.of(
-                        new DigestMonitor.MemberChecksums(self, List.of(), List.of(), true, false,
-                                false))),
-                        dependencies.store().view().appliedIndex()));
+        dependencies.peers().ownName().ifPresent(self -> rememberVerdicts(
+                new VoterChecksums(self, List.of(new DigestMonitor.MemberChecksums(
+                        self, List.of(), List.of(), true, false, false))),
+                dependencies.store().view().appliedIndex()));
     }
 
     private synchronized void updateVerdict(CompactionHashes compared,

@@ -37,8 +37,9 @@ public final class DigestMonitor {
     /// The compaction hashes and digests that one member holds; the lists are empty if they are
     /// unknown.
     ///
-    /// @param contradicted whether it is a remote member and reports that a majority contradicts it
-    /// @param trusted whether it is a remote member and reports that an operator trusts its data
+    /// @param contradicted whether the member reports that a majority contradicts it; [PeerHashes]
+    ///     leaves this and `trusted` false for the local member
+    /// @param trusted whether the member reports that an operator trusts its data
     public record MemberChecksums(String member, List<KvHash> hashes,
             List<CompactionDigest> digests, boolean voter, boolean contradicted, boolean trusted) {
     }
@@ -52,8 +53,8 @@ public final class DigestMonitor {
     record ChecksumKey(long revision, boolean isDigest, long previousRevision) {
 
         static final Comparator<ChecksumKey> NEWEST_FIRST =
-                Comparator.comparingLong(ChecksumKey::revision)
-                        .reversed().thenComparing(ChecksumKey::isDigest)
+                Comparator.comparingLong(ChecksumKey::revision).reversed()
+                        .thenComparing(ChecksumKey::isDigest)
                         .thenComparingLong(ChecksumKey::previousRevision);
     }
 
@@ -100,8 +101,9 @@ public final class DigestMonitor {
         if (!found.differingMembers().isEmpty() && !found.equals(result)) {
             LOG.warn(found.hasMajority() ? "the data of a member differs from that of the others"
                             : "the data of the members differs, and no majority agrees",
-                    "members", String.join(",", found.differingMembers()), "revision",
-                    found.revision(), "next-step", "see Corruption checks in docs/maintenance.md");
+                    "members", String.join(",", found.differingMembers()),
+                    "revision", found.revision(),
+                    "next-step", "see Corruption checks in docs/maintenance.md");
         }
         result = found;
     }
@@ -150,9 +152,8 @@ public final class DigestMonitor {
             BiConsumer<ChecksumKey, Record> add = (subject, value) -> subjects
                     .computeIfAbsent(subject, _ -> new HashMap<>())
                     .computeIfAbsent(value, _ -> new ArrayList<>()).add(held.member());
-            held.hashes().forEach(hash ->
-                    add.accept(new ChecksumKey(hash.revision(), false, hash.compactRevision()),
-                            hash));
+            held.hashes().forEach(hash -> add.accept(
+                    new ChecksumKey(hash.revision(), false, hash.compactRevision()), hash));
             held.digests().forEach(digest ->
                     add.accept(new ChecksumKey(digest.compactRevision(), true, 0), digest));
         }

@@ -63,9 +63,9 @@ public final class IntegrityChecks {
     /// leader has no result yet. An operator's trust and an earlier contradiction take precedence.
     public CompletableFuture<Boolean> localDataDiffers() {
         return quarantine.compareWithAll().thenApply(found -> quarantine.isContradicted()
-                || !quarantine.isTrusted() && found.filter(witnesses -> DigestMonitor
-                        .compare(witnesses.all()).differingMembers()
-                        .contains(witnesses.judgedMember())).isPresent());
+                || !quarantine.isTrusted() && found.filter(witnesses ->
+                        DigestMonitor.compare(witnesses.all()).differingMembers()
+                                .contains(witnesses.judgedMember())).isPresent());
     }
 
     /// The verdicts on all members' data that the comparisons have shown, including the comparison

@@ -76,11 +76,11 @@ public final class PeerHashes {
         return all(membership.get().members().stream()
                 .filter(member -> !member.peerUrls().isEmpty()).filter(asked)
                 .map(member -> member.id() == selfId
-                        ? CompletableFuture.completedFuture(
-                                new DigestMonitor.MemberChecksums(name(member),
-                                own.comparable(), own.digests(), !member.learner(), false, false))
-                        : ChecksumPages.fetch(name(member), !member.learner(),
-                                at -> get(member, at)))
+                        ? CompletableFuture.completedFuture(new DigestMonitor.MemberChecksums(
+                                name(member), own.comparable(), own.digests(), !member.learner(),
+                                false, false))
+                        : ChecksumPages.fetch(
+                                name(member), !member.learner(), at -> get(member, at)))
                 .toList());
     }
 

@@ -37,9 +37,8 @@ record VoterChecksums(String judgedMember, List<MemberChecksums> all) {
             Optional<List<String>> most =
                     groups.stream().filter(same -> DigestMonitor.isQuorum(same, all)).findAny();
             if (most.isPresent() && groupOfJudgedMember(groups).isPresent()) {
-                return Optional.of(
-                        new Majority(subject.getKey().revision(),
-                                most.get().contains(judgedMember)));
+                return Optional.of(new Majority(
+                        subject.getKey().revision(), most.get().contains(judgedMember)));
             }
         }
         return Optional.empty();

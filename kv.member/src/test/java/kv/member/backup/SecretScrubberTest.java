@@ -20,9 +20,8 @@ class SecretScrubberTest {
 
     private static InternalRaftRequest cleaned(InternalRaftRequest.Builder command)
             throws IOException {
-        byte[] content =
-                SecretScrubber.removeFrom(EncodedEntry.of(7, 2, 0, command.build().toByteArray()))
-                        .content();
+        byte[] content = SecretScrubber.removeFrom(
+                EncodedEntry.of(7, 2, 0, command.build().toByteArray())).content();
         assertFalse(new String(content, ISO_8859_1).contains("secret"));
         return InternalRaftRequest.parseFrom(content);
     }

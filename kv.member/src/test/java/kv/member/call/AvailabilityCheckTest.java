@@ -39,9 +39,8 @@ class AvailabilityCheckTest {
     }
 
     private Runnable open(ClientCall call, String method) {
-        gate.check(
-                new TrackedCall(call, CallOrigin.CLIENT, method, null, Clock.SYSTEM,
-                        CallTrace.NONE));
+        gate.check(new TrackedCall(
+                call, CallOrigin.CLIENT, method, null, Clock.SYSTEM, CallTrace.NONE));
         return gate.endOnLeaderLoss(call, refusal -> ended.add(refusal.code()));
     }
 

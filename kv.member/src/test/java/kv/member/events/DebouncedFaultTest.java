@@ -13,12 +13,12 @@ class DebouncedFaultTest {
     void aStateThatComesAndGoesIsOneTroubleWithItsTrueTimes() {
         long msNs = 1_000_000;
         List<String> found = new ArrayList<>();
-        var trouble = new DebouncedFault(
+        var fault = new DebouncedFault(
                 new DebouncedFault.Debounce(EventKind.CONTACT_LOST, 2, EventKind.CONTACT_BACK, 3),
                 1, (atNs, event) -> found.add(event.kind() + " " + atNs / msNs + " " + event.ms()));
-        String looks = ".x.xx..x.x....x.";
-        for (int at = 0; at < looks.length(); at++) {
-            trouble.onPoll(looks.charAt(at) == 'x', (at - 1) * msNs, at * msNs);
+        String polls = ".x.xx..x.x....x.";
+        for (int at = 0; at < polls.length(); at++) {
+            fault.onPoll(polls.charAt(at) == 'x', (at - 1) * msNs, at * msNs);
         }
         assertEquals(List.of("lost 2 null", "back 10 8"), found);
     }

@@ -9,12 +9,12 @@ class LogRateLimiterTest {
 
     private static final long SECOND_NS = 1_000_000_000;
 
-    private final LogRateLimiter sampler = new LogRateLimiter();
+    private final LogRateLimiter limiter = new LogRateLimiter();
 
     /// The number of log lines that are allowed for 50,000 slow requests within one second.
     private long lines(long second) {
         return LongStream.range(0, 50_000)
-                .filter(request -> sampler.tryAcquire(second * SECOND_NS + request * 20_000))
+                .filter(request -> limiter.tryAcquire(second * SECOND_NS + request * 20_000))
                 .count();
     }
 

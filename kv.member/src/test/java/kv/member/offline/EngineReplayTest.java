@@ -137,8 +137,8 @@ class EngineReplayTest {
     void aGrowingStoreIsNotScannedForEachCompaction() {
         StorageEngine counted = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
-                    scanCount += method.getName().equals("scan") && arguments[0] == Table.KEY
-                            ? 1 : 0;
+                    scanCount +=
+                            method.getName().equals("scan") && arguments[0] == Table.KEY ? 1 : 0;
                     return method.invoke(engine, arguments);
                 });
         for (int i = 1; i <= 20_000; i++) {

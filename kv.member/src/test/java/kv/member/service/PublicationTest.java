@@ -49,9 +49,8 @@ class PublicationTest {
         Proposer proposer = new Proposer(new RequestIds(1, 1), new ProposalRegistry(budget),
                 proposed::add, clock, CallerIdentifier.UNKNOWN,
                 new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, ProposalCheck.NONE));
-        ServiceContext context = new ServiceContext(
-                proposer, CallerIdentifier.UNKNOWN, null, null, null, null,
-                new Headers(1, 1, null));
+        ServiceContext context = new ServiceContext(proposer, CallerIdentifier.UNKNOWN,
+                null, null, null, null, new Headers(1, 1, null));
         budget.admitInternal(LIMIT_BYTES);
         new Publication(context, null, clock, "a", List.of()).begin(new CompletableFuture<>());
         assertEquals(0, proposed.size());

@@ -88,17 +88,17 @@ class DigestMonitorTest {
     void onlyALeaderAsksAndOnlyOnceInAnInterval() {
         var leads = new AtomicBoolean(true);
         var asked = new AtomicInteger();
-        var watch = new DigestMonitor(leads::get, () -> {
+        var monitor = new DigestMonitor(leads::get, () -> {
             asked.incrementAndGet();
             return CompletableFuture.completedFuture(
                     List.of(held("a", BAD_10), held("b", GOOD_10)));
         });
-        Loop loop = watch.loop(100);
+        Loop loop = monitor.loop(100);
         List.of(0L, 99L, 100L).forEach(loop::doWork);
-        assertEquals(List.of("a", "b"), watch.result().differingMembers());
+        assertEquals(List.of("a", "b"), monitor.result().differingMembers());
         leads.set(false);
         loop.doWork(loop.nextDeadlineNs());
-        assertEquals(ComparisonResult.NONE, watch.result());
+        assertEquals(ComparisonResult.NONE, monitor.result());
         assertEquals(2, asked.get());
     }
 }

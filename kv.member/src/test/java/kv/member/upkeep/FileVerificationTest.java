@@ -57,9 +57,9 @@ class FileVerificationTest {
     }
 
     private void start() {
-        verification =
-                new FileVerification(HOUR_NS, new FileVerification.Dependencies(store::view, temp,
-                        log, Clock.SYSTEM, (step, _) -> step.run()), MetricRegistry.none());
+        verification = new FileVerification(HOUR_NS, new FileVerification.Dependencies(
+                store::view, temp, log, Clock.SYSTEM, (step, _) -> step.run()),
+                MetricRegistry.none());
         turn();
     }
 

@@ -10,7 +10,7 @@
 /// Connections follow the membership, which only applied entries change. Entries that are no longer
 /// in memory are read from the log segments for followers that are behind. Requests about leases
 /// and learner promotions go to the leader's peer port, and [LeaderChangeWaits] lets them follow
-/// it.
+/// a change of the leader.
 ///
 /// Not here: sockets and frames (kv.transport.peer), and the membership (cluster).
 package kv.member.cluster.peer;

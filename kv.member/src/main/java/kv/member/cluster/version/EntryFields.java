@@ -148,9 +148,8 @@ public final class EntryFields {
 
     /// For each known etcd version, the rows of the fields that it does not understand.
     private static final Map<PeerVersion, List<Row>> NEWER_ROWS_BY_VERSION =
-            EtcdVersions.ALL.stream()
-                    .collect(Collectors.toUnmodifiableMap(version -> version,
-                            EntryFields::newerThan));
+            EtcdVersions.ALL.stream().collect(
+                    Collectors.toUnmodifiableMap(version -> version, EntryFields::newerThan));
 
     private EntryFields() {
     }

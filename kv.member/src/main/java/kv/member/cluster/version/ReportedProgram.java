@@ -36,8 +36,7 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
 
     /// Creates a program that reports only its release and its level.
     public ReportedProgram(EtcdRelease release, OptionalInt level) {
-        this(release, level, Optional.empty(), Optional.empty(),
-                OptionalLong.empty(), true);
+        this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true);
     }
 
     /// The program of this member, which is this release of kvd.
@@ -82,8 +81,8 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
                 .max(Comparator.comparingInt(deviation -> firstFixedRelease(deviation).patch()))
                 .map(last -> "etcd " + release + " applies some transactions differently while "
                         + last.feature().enabledText() + "; update it to " + firstFixedRelease(last)
-                        + " or later, or "
-                        + last.feature().turnOffAdvice() + " until all members run kvd");
+                        + " or later, or " + last.feature().turnOffAdvice()
+                        + " until all members run kvd");
     }
 
     private EtcdRelease firstFixedRelease(ApplyDeviation deviation) {

@@ -3,7 +3,7 @@
 ///
 /// - [EtcdVersions] are the versions of etcd that kvd knows.
 /// - [EntryFields] is the table of all fields of log entries: from which version of etcd on each is
-///   understood, and in which releases it has a [ApplyDeviation].
+///   understood, and in which releases it has an [ApplyDeviation].
 /// - [ApplyRules] are the deviations that the members currently follow. They are replicated state.
 /// - [ReportedProgram] is what a member runs, and [ReportedPrograms] what all of them run. This is
 ///   local knowledge: it decides about proposals. Only a member that joins beside etcd applies

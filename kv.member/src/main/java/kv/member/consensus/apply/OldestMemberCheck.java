@@ -28,7 +28,7 @@ import kv.transport.peer.PeerVersion;
 /// Checks that the member with the oldest etcd version understands a proposal, by the table
 /// [EntryFields]. That version counts as 3.4 until it is known. Any thread.
 ///
-/// If a [ApplyDeviation] may make the apply loop skip a check, that check is made here before the
+/// If an [ApplyDeviation] may make the apply loop skip a check, that check is made here before the
 /// proposal. So clients of this member get the rules of 3.7 beside any version.
 public final class OldestMemberCheck implements ProposalCheck {
 

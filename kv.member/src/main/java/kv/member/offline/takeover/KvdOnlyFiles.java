@@ -24,9 +24,8 @@ final class KvdOnlyFiles {
             parts.addAll(matching(files, directory.memberDirectory(),
                     Pattern.quote(directory.engine().get()) + "(\\." + POSITION_PATTERN + ")?"));
         }
-        parts.addAll(
-                matching(files, directory.snapDirectory(),
-                        POSITION_PATTERN + "\\.snap\\.db(\\.tmp)?"));
+        parts.addAll(matching(
+                files, directory.snapDirectory(), POSITION_PATTERN + "\\.snap\\.db(\\.tmp)?"));
         parts.add(DataDirectory.savedIndex(directory.root()));
         parts.add(DataDirectory.unfinishedIndex(directory.root()));
         parts.addAll(DataDirectory.revisionTimes(directory.root()));

@@ -77,9 +77,8 @@ final class OriginalFiles {
 
     /// Whether a takeover is incomplete, and no program has continued the log since.
     boolean interrupted(WalDirectory log) {
-        return incomplete() && SalvagedLog.read(log).lastPosition()
-                .equals(SalvagedLog.read(WalDirectory.of(files, kept.resolve("wal")))
-                        .lastPosition());
+        return incomplete() && SalvagedLog.read(log).lastPosition().equals(
+                SalvagedLog.read(WalDirectory.of(files, kept.resolve("wal"))).lastPosition());
     }
 
     /// Where etcd's database is now, if it is kept or about to be.

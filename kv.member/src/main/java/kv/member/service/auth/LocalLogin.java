@@ -72,8 +72,7 @@ public record LocalLogin(CallAuthorizer access, Logins logins, ClientLimits limi
             return CompletableFuture.completedFuture(Identity.NONE);
         }
         var caller = new CompletableFuture<Identity>();
-        access.awaitLogin(call, null,
-                () -> caller.complete(access.callers().identify(call)),
+        access.awaitLogin(call, null, () -> caller.complete(access.callers().identify(call)),
                 caller::completeExceptionally);
         return caller;
     }

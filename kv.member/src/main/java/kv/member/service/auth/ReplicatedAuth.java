@@ -214,9 +214,8 @@ public final class ReplicatedAuth implements AuthService {
     /// because the form of the entry depends on them.
     private void hash(
             CallContext call, String password, Reply<?> reply, Consumer<String> hashed) {
-        CompletableFuture<?> asked =
-                survey.oldestVersion().isEmpty()
-                        ? survey.ask() : CompletableFuture.completedFuture(null);
+        CompletableFuture<?> asked = survey.oldestVersion().isEmpty()
+                ? survey.ask() : CompletableFuture.completedFuture(null);
         passwords.hash(password, hash -> after(asked, call, reply, () -> hashed.accept(hash)));
     }
 

@@ -87,10 +87,9 @@ public final class LeaseRouting implements LeaderLeases {
         ask(new Query(renewal.loop(), outcome::refused,
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
-                (query, leader) ->
-                        leader.batcher().forward(new RenewalBatcher.ForwardedRenewal(counted,
-                                () -> renewAlone(counted, query, leader.client()),
-                                () -> retry(query, leader.client().view()))),
+                (query, leader) -> leader.batcher().forward(new RenewalBatcher.ForwardedRenewal(
+                        counted, () -> renewAlone(counted, query, leader.client()),
+                        () -> retry(query, leader.client().view()))),
                 clock.nowNs() + timeoutNs));
     }
 

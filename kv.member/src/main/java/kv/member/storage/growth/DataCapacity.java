@@ -111,8 +111,8 @@ public final class DataCapacity {
     private Limit limit(MemberRow member, ReportedProgram.Capacity room) {
         long extraBytes = Math.max(0, room.neededBytes() - neededBytes());
         return new Limit(member.name().isEmpty() ? Long.toHexString(member.id()) : member.name(),
-                room.limitBytes(), room.neededBytes() >= room.limitBytes()
-                        ? extraBytes
+                room.limitBytes(),
+                room.neededBytes() >= room.limitBytes() ? extraBytes
                         : Math.min(extraBytes, room.limitBytes() / MAX_DIFFERENCE_DIVISOR));
     }
 

@@ -28,9 +28,8 @@ public record SpaceCompactionMode(
     public CompactionSchedule schedule(
             Duration retention, BooleanSupplier leads, RevisionSampler times) {
         growth.hurryAlsoWhile(() -> localQuotaUsage().fraction() >= SpaceUsage.FULL_FRACTION);
-        return new SpaceCompactionSchedule(retention,
-                new SpaceCompactionSchedule.Dependencies(store, leads, this::measure,
-                        times::revisionBefore));
+        return new SpaceCompactionSchedule(retention, new SpaceCompactionSchedule.Dependencies(
+                store, leads, this::measure, times::revisionBefore));
     }
 
     /// Measures the usage of all quotas and of the heap for data. May sync the engine first:
@@ -53,10 +52,10 @@ public record SpaceCompactionMode(
         var alarm = new LocalNoSpaceAlarm(quota, files, dataDirectory);
         return PeriodicLoop.every(SpaceCompactionSchedule.CHECK_INTERVAL_NS,
                 _ -> alarm.check(!growth.isReplaying(),
-                chosen && memoryUsage().fraction() < SpaceUsage.FULL_FRACTION
-                        && quotaUsages().allMatch(
-                                fill -> fill.fraction() - fill.fractionOf(quota.exemptBytes())
-                                        < SpaceUsage.FULL_FRACTION)))
+                        chosen && memoryUsage().fraction() < SpaceUsage.FULL_FRACTION
+                                && quotaUsages().allMatch(fill ->
+                                        fill.fraction() - fill.fractionOf(quota.exemptBytes())
+                                                < SpaceUsage.FULL_FRACTION)))
                 .atClose(() -> alarm.check(!growth.isReplaying(), false));
     }
 
@@ -67,9 +66,8 @@ public record SpaceCompactionMode(
 
     private Stream<SpaceUsage> quotaUsages() {
         return Stream.concat(Stream.of(localQuotaUsage()),
-                survey.programs().byMemberId().entrySet().stream()
-                .flatMap(member -> SpaceUsage.ofQuota(member.getKey(), member.getValue())
-                        .stream()));
+                survey.programs().byMemberId().entrySet().stream().flatMap(
+                        member -> SpaceUsage.ofQuota(member.getKey(), member.getValue()).stream()));
     }
 
     /// The usage of the heap for data. It reflects every finished compaction, because a compaction

@@ -89,7 +89,7 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
         if (weights == null && !tooFull.isEmpty() && nowNs - nextWalkNs >= 0) {
             weights = new HistorySizeEstimate(Math.max(0, compactRevision),
                     retention.isZero() ? revision
-                    : Math.min(revision, member.revisionBefore().applyAsLong(retention)),
+                            : Math.min(revision, member.revisionBefore().applyAsLong(retention)),
                     member.store().tombstones());
             nextWalkNs = nowNs;
         }
@@ -159,8 +159,7 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
                 .forEach(limit -> limit.onNoReport(nowNs));
         long writtenBytes = member.store().writtenBytes();
         tooFull = fills.stream().map(fill -> {
-            UsageTracker limit = trackers.computeIfAbsent(
-                    fill.name(),
+            UsageTracker limit = trackers.computeIfAbsent(fill.name(),
                     _ -> new UsageTracker(TARGET_FRACTION, compacted, writtenBytes, nowNs));
             limit.onMeasurement(fill, writtenBytes, nowNs);
             return limit;
@@ -171,9 +170,8 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
 
     @Override
     public void compacted(long nowNs, long revision) {
-        trackers.values().forEach(limit -> limit.onCompactionStep(
-                revision, lastWeights.bytesUpTo(revision, limit.lastMeasurement().countsRows()),
-                nowNs));
+        trackers.values().forEach(limit -> limit.onCompactionStep(revision,
+                lastWeights.bytesUpTo(revision, limit.lastMeasurement().countsRows()), nowNs));
         compactRevision = revision;
     }
 }

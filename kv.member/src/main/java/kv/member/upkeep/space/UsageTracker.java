@@ -37,8 +37,9 @@ final class UsageTracker {
             awaitedRevision = -1;
         }
         double written = lastMeasurement.fractionOf(Math.max(0, newWrittenBytes - writtenBytes));
-        usedFraction = awaitsRelease() ? Math.min(lastMeasurement.fraction(),
-                usedFraction + written) : lastMeasurement.fraction();
+        usedFraction = awaitsRelease()
+                ? Math.min(lastMeasurement.fraction(), usedFraction + written)
+                : lastMeasurement.fraction();
         writtenBytes = newWrittenBytes;
     }
 

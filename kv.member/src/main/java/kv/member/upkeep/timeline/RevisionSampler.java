@@ -141,8 +141,8 @@ public final class RevisionSampler implements Loop {
         } else if (applied >= heard.commitIndex()) {
             markCompleteAt(heard);
             awaitedContact = heard;
-        // Under load, the newest commit is always ahead.
         } else if (applied >= awaitedContact.commitIndex()) {
+            // Under load, the newest commit is always ahead.
             markCompleteAt(awaitedContact);
             awaitedContact = heard;
         }

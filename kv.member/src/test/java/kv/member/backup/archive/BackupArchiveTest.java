@@ -168,9 +168,9 @@ class BackupArchiveTest {
         LogPiece log = archive.readLog(piece);
         BackupMoment newest = moments[moments.length - 1];
         archive.delete(piece);
-        archive.writeLog(
-                new LogPiece(new BackupPiece(piece.historyId(), piece.kind(), piece.firstIndex(),
-                piece.lastIndex(), newest.revision(), newest.timeMs(), piece.fingerprint()),
+        archive.writeLog(new LogPiece(
+                new BackupPiece(piece.historyId(), piece.kind(), piece.firstIndex(),
+                        piece.lastIndex(), newest.revision(), newest.timeMs(), piece.fingerprint()),
                 log.origin(), List.of(moments), log.previousFingerprint(), log.entries()));
     }
 

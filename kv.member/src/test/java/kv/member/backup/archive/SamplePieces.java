@@ -26,7 +26,7 @@ public record SamplePieces(BackupArchive archive, String historyId, PieceOrigin 
         return LongStream.rangeClosed(first, last).mapToObj(index -> index % 3 == 0
                 ? EncodedEntry.empty(index, 1)
                 : EncodedEntry.of(index, 1, 0, (logName + index).repeat(9).getBytes(UTF_8)))
-                        .toList();
+                .toList();
     }
 
     private long fingerprint(long index) {

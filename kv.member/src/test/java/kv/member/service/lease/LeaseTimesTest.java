@@ -29,9 +29,9 @@ class LeaseTimesTest {
     void listsTheKeysOfALeaseOnAReadThread() {
         MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
                 revision -> ResponseHeader.getDefaultInstance());
-        LeaseLoop loop =
-                new LeaseLoop(store.lessor(), new RenewalBatchResultsTest.FakeClockAndLog(),
-                        LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
+        LeaseLoop loop = new LeaseLoop(store.lessor(),
+                new RenewalBatchResultsTest.FakeClockAndLog(),
+                LeaseLoop.Timing.from(Clock.SYSTEM, 0), seconds -> { }, Wakeup.NONE);
         ArrayDeque<Runnable> readThreads = new ArrayDeque<>();
         ServiceContext context = new ServiceContext(null, CallerIdentifier.UNKNOWN, null,
                 new ReadPool(readThreads::add), store::view, null,

@@ -171,10 +171,10 @@ class RenewalBatcherTest {
 
     @Test
     void aRenewalWhoseLeaderWasReplacedBeforeItLeftStartsOver() {
-        RenewalBatcher lane = routes.routeTo(view(), List.of("memory://lead")).batcher();
+        RenewalBatcher batcher = routes.routeTo(view(), List.of("memory://lead")).batcher();
         term++;
         changes.onNewLeader();
-        lane.forward(forwarded(1));
+        batcher.forward(forwarded(1));
         assertEquals(List.of("1 again"), results);
     }
 

@@ -420,9 +420,8 @@ class SpaceCompactionScheduleTest {
 
     @Test
     void aReportHasTheReleaseOfItsMemberAndCountsOnlyWithAUsage() {
-        LongFunction<Optional<SpaceUsage>> report =
-                usedBytes -> SpaceUsage.ofQuota(2, new ReportedProgram(null,
-                        OptionalInt.of(1), Optional.empty(),
+        LongFunction<Optional<SpaceUsage>> report = usedBytes -> SpaceUsage.ofQuota(2,
+                new ReportedProgram(null, OptionalInt.of(1), Optional.empty(),
                         Optional.of(new ReportedProgram.Capacity(9, usedBytes)),
                         OptionalLong.of(7), false));
         assertEquals(OptionalLong.of(7), report.apply(4).orElseThrow().releasedRevision());

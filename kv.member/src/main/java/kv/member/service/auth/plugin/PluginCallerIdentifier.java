@@ -101,9 +101,8 @@ public final class PluginCallerIdentifier implements CallerIdentifier {
     public Runnable endOnInvalidToken(CallContext call, Consumer<KvException> revoked,
             Runnable ended) {
         // Track a refused token too: it could become valid while the stream is open.
-        Optional<String> token = token(call, users.get())
-                .filter(text -> validTokens.user(text).isPresent() || pluginOfToken(text)
-                        .isPresent());
+        Optional<String> token = token(call, users.get()).filter(
+                text -> validTokens.user(text).isPresent() || pluginOfToken(text).isPresent());
         if (token.isEmpty()) {
             return ended;
         }

@@ -35,9 +35,8 @@ final class ValidTokenCache {
     private long usedBytes;
     private long shrinkAtBytes = MAX_BYTES;
 
-    private record Entry(
-            PluginCredentialChecker plugin, Verdict.Valid verdict, AtomicLong checkedNs,
-            AtomicLong usedNs) {
+    private record Entry(PluginCredentialChecker plugin, Verdict.Valid verdict,
+            AtomicLong checkedNs, AtomicLong usedNs) {
     }
 
     private record TokenAge(String token, long ageNs) {

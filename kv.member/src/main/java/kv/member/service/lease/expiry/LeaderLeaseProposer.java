@@ -20,7 +20,7 @@ import kv.store.mvcc.ReadView;
 /// @param members returns which programs the members run
 public record LeaderLeaseProposer(Proposer proposer, Supplier<MemberPrograms> members,
         AuditRecorder audit, ConsensusState consensus, ApplyLoop apply, Supplier<ReadView> view)
-                implements LeaderGate {
+        implements LeaderGate {
 
     @Override
     public long propose(long term, Executor loop, InternalRaftRequest.Builder command,
