@@ -31,9 +31,8 @@ class DescriptorBudgetTest {
     private final List<Channel> connections = new ArrayList<>();
     private final Queue<Runnable> checks = new ArrayDeque<>();
     private int otherFileCount = 50;
-    private final DescriptorBudget budget =
-            new DescriptorBudget(new OpenFileLimit(400),
-                    () -> otherFileCount + openConnectionCount());
+    private final DescriptorBudget budget = new DescriptorBudget(
+            new OpenFileLimit(400), () -> otherFileCount + openConnectionCount());
 
     private int openConnectionCount() {
         return (int) connections.stream().filter(Channel::isOpen).count();

@@ -26,8 +26,7 @@ final class JavaTls {
     }
 
     /// Creates a handler that passes Java's engine exactly one record's data at a time. By default
-    /// Netty would pass 16 KiB, and then copy the next data behind the remainder that Java has
-    /// left.
+    /// Netty would pass 16 KiB, and then copy the next data behind what Java has left of them.
     static SslHandler handler(SSLEngine engine) {
         SslHandler handler = new SslHandler(engine);
         handler.setWrapDataSize(RECORD_BYTES);
@@ -37,8 +36,7 @@ final class JavaTls {
     /// The most certificates that the peer may send, with either TLS library. The limit follows
     /// Java's system properties, because Java's TLS refuses a longer chain before kvd sees it.
     static int maxChainLength(CertificatePurpose other) {
-        return Integer.getInteger(maxChainProperty(other), Integer.getInteger(
-                MAX_CHAIN_PROPERTY,
+        return Integer.getInteger(maxChainProperty(other), Integer.getInteger(MAX_CHAIN_PROPERTY,
                 other == CertificatePurpose.CLIENT ? MAX_CLIENT_CHAIN : MAX_SERVER_CHAIN));
     }
 
@@ -52,8 +50,7 @@ final class JavaTls {
     /// certificates are loaded, so that a process without TLS pays nothing.
     static void applyProcessSettings() {
         if (Boolean.getBoolean(OWNS_PROCESS_PROPERTY)) {
-            // Like disableRenegotiation, but for the whole process, including servers without
-            // Netty.
+            // Like disableRenegotiation, but process-wide, so also for servers without Netty.
             System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
             // A port has one certificate, so it needs no server name (SNI). If Java reads the name,
             // it ends the handshake for an underscore or a colon in it.

@@ -107,9 +107,8 @@ public final class ProcessCluster implements AutoCloseable {
     /// Waits until a member leads, and returns it.
     public ProcessMember leader() throws IOException {
         List<ProcessMember> leaders = new ArrayList<>();
-        Await.until("a member leads",
-                () -> leaders.addAll(
-                        members.stream().filter(ProcessMember::isLeader).limit(1).toList()));
+        Await.until("a member leads", () -> leaders.addAll(
+                members.stream().filter(ProcessMember::isLeader).limit(1).toList()));
         return leaders.getFirst();
     }
 

@@ -103,8 +103,8 @@ public final class RpcClient implements AutoCloseable {
     /// @param like a message of the response type
     public <M extends Message> M unary(String method, Message request, M like) {
         return ClientCalls.blockingUnaryCall(channel,
-                RpcClient.<Message, M>descriptor(method, MethodType.UNARY, like), options(),
-                request);
+                RpcClient.<Message, M>descriptor(method, MethodType.UNARY, like),
+                options(), request);
     }
 
     /// Makes a server-streaming call as a user, and returns a blocking iterator over the responses.

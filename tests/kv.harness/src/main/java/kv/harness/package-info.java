@@ -1,7 +1,7 @@
 /// Starts and controls the servers and commands for tests of the linked image.
 ///
 /// ```java
-/// try (Cluster cluster = Cluster.ofThree(folder).start()) {
+/// try (ProcessCluster cluster = ProcessCluster.ofThree(folder).start()) {
 ///     cluster.leader().kill();
 ///     assertEquals("OK\n", cluster.leader().etcdctl().succeed("put", "a", "1"));
 /// }
@@ -9,7 +9,7 @@
 ///
 /// A [ProcessMember] is a process of a [ServerProgram], kvd or etcd, alone or in a
 /// [ProcessCluster]. A [HostedMember] starts faster, in a JVM that is used again. Every other
-/// program is a [ExternalCommand], which either runs to its end and gives a [CommandResult], or is
+/// program is an [ExternalCommand], which either runs to its end and gives a [CommandResult], or is
 /// started as a [RunningProcess]. The [LinkedImage] has kvd's own programs, and [ExternalProgram]
 /// finds those of the machine. [Await] waits for a condition.
 ///

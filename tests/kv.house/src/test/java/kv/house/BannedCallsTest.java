@@ -84,9 +84,8 @@ class BannedCallsTest {
     /// Reads the sources, because these modules are compiled after this one.
     @Test
     void onlyTheHarnessStartsProcessesForTestsOfTheImage() {
-        Findings findings =
-                new Findings("start a program with kv.harness.ExternalCommand, and a server"
-                        + " with kv.harness.ProcessMember");
+        Findings findings = new Findings("start a program with kv.harness.ExternalCommand, and a"
+                + " server with kv.harness.ProcessMember");
         Source.ALL.stream()
                 .filter(source -> source.module().name().matches("tests/kv.(integration|promises)"))
                 .forEach(source -> findings.addIf(

@@ -20,8 +20,7 @@ class FiguresTest {
         Findings findings = new Findings("a figure is outdated: copy it from performance.md");
         for (Path page : Repository.files(Repository.root(), LinksTest::isMarkdown)) {
             for (MatchResult link : LINK.matcher(text(page)).results().toList()) {
-                List<String> measured =
-                        figures(section("docs/performance.md", link.group(2)));
+                List<String> measured = figures(section("docs/performance.md", link.group(2)));
                 findings.addIf(!measured.containsAll(figures(link.group(1))),
                         Repository.name(page) + ": " + link.group());
             }

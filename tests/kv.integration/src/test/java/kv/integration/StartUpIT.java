@@ -203,8 +203,8 @@ class StartUpIT {
                     """;
 
             assertEquals("-15\n", ProcessMember.kvd(directory)
-                    .launchedBy(kvd -> kvd.wrappedBy("python3", "-c", parent)).runUntilExit()
-                    .out());
+                    .launchedBy(kvd -> kvd.wrappedBy("python3", "-c", parent))
+                    .runUntilExit().out());
         }
 
         /// The server must not inherit an ignored SIGINT, which a build in the background has.

@@ -35,7 +35,7 @@ record CertificateFields(DistinguishedName issuer, DistinguishedName subject,
         Optional<NameConstraints> constraints, CertificatePolicies policies, KeyIds keyIds) {
 
     /// Caches the parsed fields of each certificate. Java caches recent certificates and their
-    /// signature checks, so a client that reconnects is neither verified nor parsed again.
+    /// signature checks, so a client that reconnects is not parsed again either.
     private static final Map<X509Certificate, CertificateFields> CACHE =
             Collections.synchronizedMap(new WeakHashMap<>());
     /// Tag, length and text of a UTCTime, or of a GeneralizedTime without a fraction of a second.
@@ -76,13 +76,12 @@ record CertificateFields(DistinguishedName issuer, DistinguishedName subject,
         CertificatePolicies policies = CertificatePolicies.read(extensions);
         KeyIds keyIds = KeyIds.read(extensions);
         checkLocations(extensions);
-        Optional<String> unsupported =
-                extensions.firstUnreadCritical().map(ASN1ObjectIdentifier::getId)
-                        .or(() -> Optional.of("Subject Alternative Name")
-                                .filter(_ -> criticalNames && names.size() == 0))
-                        .or(() -> constraints.filter(own ->
-                                criticalConstraints && !own.allKindsSupported())
-                                        .map(_ -> "Name Constraints"));
+        Optional<String> unsupported = extensions.firstUnreadCritical()
+                .map(ASN1ObjectIdentifier::getId)
+                .or(() -> Optional.of("Subject Alternative Name")
+                        .filter(_ -> criticalNames && names.size() == 0))
+                .or(() -> constraints.filter(own -> criticalConstraints && !own.allKindsSupported())
+                        .map(_ -> "Name Constraints"));
         return new CertificateFields(
                 Asn1.readField("Issuer", () -> DistinguishedName.read(parts.get(2))),
                 Asn1.readField("Subject", () -> DistinguishedName.read(parts.get(4))),

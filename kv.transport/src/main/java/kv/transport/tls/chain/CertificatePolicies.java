@@ -33,8 +33,7 @@ record CertificatePolicies(Set<String> policyIds, Map<String, Set<String>> mappi
                 extensions.read(Extension.certificatePolicies, "Certificate Policies",
                         CertificatePolicies::distinct).orElse(Set.of()),
                 extensions.read(Extension.policyMappings, "Policy Mappings",
-                        CertificatePolicies::mappings)
-                        .orElse(Map.of()),
+                        CertificatePolicies::mappings).orElse(Map.of()),
                 limits.getFirst(), limits.getLast(),
                 extensions.read(Extension.inhibitAnyPolicy, "Inhibit Any Policy",
                         value -> limit(ASN1Integer.getInstance(value).getValue()))

@@ -5,8 +5,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/// Thrown when a peer's certificate is refused. The message names the certificate, the issuing
-/// authority if the fault is there, and the faulty field.
+/// Thrown when a peer's certificate is refused. The message names the certificate, the authority if
+/// the fault is there, and the faulty field.
 public final class CertificateRefusal extends CertificateException {
 
     private static final long serialVersionUID = 1L;

@@ -27,9 +27,8 @@ record CertificateUsage(boolean isCa, long maxPathLength, boolean signsCertifica
     private static final int KEY_USAGE_MASK = 0xff | KeyUsage.decipherOnly;
 
     static CertificateUsage read(ExtensionReader extensions) throws CertificateException {
-        Optional<CertificateUsage> basic =
-                extensions.read(Extension.basicConstraints, "Basic Constraints",
-                        CertificateUsage::readBasicConstraints);
+        Optional<CertificateUsage> basic = extensions.read(Extension.basicConstraints,
+                "Basic Constraints", CertificateUsage::readBasicConstraints);
         int key = extensions.read(Extension.keyUsage, "Key Usage",
                 value -> ASN1BitString.getInstance(value).intValue() & KEY_USAGE_MASK).orElse(0);
         Set<String> purposes = extensions.read(Extension.extendedKeyUsage, "Extended Key Usage",

@@ -89,7 +89,7 @@ public record ChainRules(CertificatePurpose purpose, Instant now) {
                 "spells or encodes the name of its authority differently (Issuer)");
         require(fields.signatureAlgorithmAccepted(), path, issued,
                 "is signed with " + issued.getSigAlgName()
-                + ", which is insecure or not supported (Signature Algorithm)");
+                        + ", which is insecure or not supported (Signature Algorithm)");
         // Check the key first, because verifying a signature takes longer with a larger key.
         require(signer.keyFault().isEmpty(), path, issuer,
                 signer.keyFault().orElse("") + " (Subject Public Key Info)");
@@ -130,8 +130,8 @@ public record ChainRules(CertificatePurpose purpose, Instant now) {
             below.add(fields);
         }
         below.removeLast();
-        require(below.isEmpty() || CertificatePolicies.areSatisfiedBy(below.reversed()), path,
-                path.getFirst(),
+        require(below.isEmpty() || CertificatePolicies.areSatisfiedBy(below.reversed()),
+                path, path.getFirst(),
                 "has no policy that is valid for its whole chain (Certificate Policies)");
     }
 

@@ -37,9 +37,8 @@ public final class ChainSearch {
     /// @param sent the peer's own certificate, followed by others
     /// @return the path from the peer's certificate to a trusted one
     /// @throws CertificateRefusal if no path satisfies the rules
-    public static List<X509Certificate> verify(
-            List<X509Certificate> sent, TrustedAuthorities authorities, ChainRules rules)
-                    throws CertificateRefusal {
+    public static List<X509Certificate> verify(List<X509Certificate> sent,
+            TrustedAuthorities authorities, ChainRules rules) throws CertificateRefusal {
         for (X509Certificate certificate : sent) {
             ChainRules.fields(sent, certificate);
         }
@@ -106,8 +105,8 @@ public final class ChainSearch {
                 .filter(issuer -> path.stream().noneMatch(used -> isSameAuthority(used, issuer)))
                 .toList();
         if (issuers.isEmpty() && firstSignatureRefusal == null) {
-            firstSignatureRefusal =
-                    CertificateRefusal.of(path, last, "issued by " + last.getIssuerX500Principal()
+            firstSignatureRefusal = CertificateRefusal.of(path, last,
+                    "issued by " + last.getIssuerX500Principal()
                             + " (Issuer), which is not among the authorities in "
                             + authorities.source());
         }
@@ -125,9 +124,8 @@ public final class ChainSearch {
 
     private CertificateRefusal refusal() {
         if (signatureCheckCount > MAX_SIGNATURE_CHECKS) {
-            return new CertificateRefusal(peerCertificates.getFirst(),
-                    "no trusted authority among " + MAX_SIGNATURE_CHECKS
-                            + " possible issuers (Issuer)");
+            return new CertificateRefusal(peerCertificates.getFirst(), "no trusted authority among "
+                    + MAX_SIGNATURE_CHECKS + " possible issuers (Issuer)");
         }
         return firstIssuerRefusal == null ? firstSignatureRefusal : firstIssuerRefusal;
     }

@@ -18,8 +18,8 @@ record KeyIds(Optional<ByteBuffer> subjectKeyId, Optional<ByteBuffer> authorityK
                 extensions.readNonCritical(Extension.subjectKeyIdentifier, "Subject Key Identifier",
                         value -> ByteBuffer.wrap(ASN1OctetString.getInstance(value).getOctets())),
                 extensions.readNonCritical(Extension.authorityKeyIdentifier,
-                        "Authority Key Identifier",
-                        Asn1::elements).flatMap(parts -> parts.stream().findFirst())
+                                "Authority Key Identifier", Asn1::elements)
+                        .flatMap(parts -> parts.stream().findFirst())
                         .filter(first -> Asn1.hasPrimitiveTag(first, 0))
                         .map(first -> ByteBuffer.wrap(Asn1.taggedBytes(first))));
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/// The trusted CA certificates, indexed by subject. Immutable.
+/// The trusted certificates, indexed by subject. Immutable.
 public final class TrustedAuthorities {
 
     private final Map<X500Principal, List<X509Certificate>> bySubject;

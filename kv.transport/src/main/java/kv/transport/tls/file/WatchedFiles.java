@@ -28,9 +28,8 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private static final long CHECK_INTERVAL_MS = 500;
     private static final long HANG_WARNING_MS = 5_000;
     private static final Executor THREADS = FileThreads.parallel("kvd-files");
-    private static final Executor TIMER =
-            CompletableFuture.delayedExecutor(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS,
-                    Runnable::run);
+    private static final Executor TIMER = CompletableFuture.delayedExecutor(
+            CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final List<Path> files;
     private final Callable<T> reader;

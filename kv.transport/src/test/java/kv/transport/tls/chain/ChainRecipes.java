@@ -192,12 +192,10 @@ final class ChainRecipes {
         TRAITS.forEach(traits ->
                 LEVELS.forEach(level -> all.add(THREE_LEVELS + words(traits).stream()
                         .map(trait -> " " + level + ":" + trait).collect(Collectors.joining()))));
-        NAME_CONSTRAINT_CASES.stream().map(ChainRecipes::words)
-                .forEach(row -> row.stream().skip(1).forEach(
-                        name -> Stream.of("permit", "exclude")
-                                .forEach(way -> all.add("root>leaf root:"
-                                + way + "=" + row.getFirst() + " leaf:names=ip:127.0.0.1,"
-                                + name))));
+        NAME_CONSTRAINT_CASES.stream().map(ChainRecipes::words).forEach(row -> row.stream().skip(1)
+                .forEach(name -> Stream.of("permit", "exclude").forEach(
+                        way -> all.add("root>leaf root:" + way + "=" + row.getFirst()
+                                + " leaf:names=ip:127.0.0.1," + name))));
         HOSTS.stream().map(ChainRecipes::words).forEach(row -> row.stream().skip(1).forEach(
                 host -> all.add("root>leaf leaf:names=" + row.getFirst() + " host=" + host)));
         POLICIES.forEach(traits -> Stream.of("1", "2", "any").forEach(
@@ -205,8 +203,8 @@ final class ChainRecipes {
         all.addAll(OTHERS);
         var random = new Random(1);
         Stream.generate(() -> THREE_LEVELS + LEVELS.stream()
-                .map(level ->
-                        " " + level + ":" + RANDOM_TRAITS.get(random.nextInt(RANDOM_TRAITS.size())))
+                .map(level -> " " + level + ":"
+                        + RANDOM_TRAITS.get(random.nextInt(RANDOM_TRAITS.size())))
                 .collect(Collectors.joining())).limit(30).forEach(all::add);
         return all;
     }

@@ -125,9 +125,8 @@ class RecordedChainsTest {
         }
     }
 
-    private static List<Boolean> verdicts(
-            GeneratedChain chain, TestPort clients, TestPort peers, TlsContext client,
-            Caller caller) {
+    private static List<Boolean> verdicts(GeneratedChain chain, TestPort clients, TestPort peers,
+            TlsContext client, Caller caller) {
         try {
             TlsContext own = TlsContext.forMember(settings(chain, Optional.empty()));
             try (TestPort presenting = MemberCall.port(new TlsPort(own, false, false, false))) {

@@ -77,7 +77,8 @@ record SigningKey(String type, KeyPair keys, boolean needsBouncyCastle) {
         ASN1Encodable parameters = name.endsWith("RSA") ? DERNull.INSTANCE : null;
         return new AlgorithmIdentifier(new ASN1ObjectIdentifier(ALGORITHM_OIDS.get(name)),
                 name.endsWith("PSS")
-                ? ASN1Primitive.fromByteArray(signature.getParameters().getEncoded()) : parameters);
+                        ? ASN1Primitive.fromByteArray(signature.getParameters().getEncoded())
+                        : parameters);
     }
 
     byte[] sign(String scheme, byte[] content) throws GeneralSecurityException {

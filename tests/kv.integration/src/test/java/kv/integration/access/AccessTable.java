@@ -116,8 +116,8 @@ final class AccessTable {
         }
         JsonObject end = answer.getAsJsonObject(answer.has("err") ? "err" : "end");
         return end == null ? "ok"
-                : end.has("message")
-                ? outcomeOfError(end.get("message").getAsString()) : NO_MESSAGE;
+                : end.has("message") ? outcomeOfError(end.get("message").getAsString())
+                : NO_MESSAGE;
     }
 
     static String outcomeOfMessage(JsonObject message) {

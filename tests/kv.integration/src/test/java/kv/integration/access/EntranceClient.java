@@ -76,9 +76,8 @@ interface EntranceClient {
 
         /// Logs in. If the login is refused, the client gets an invalid token.
         static Grpc of(Replay server, String user, String password) throws Exception {
-            JsonObject answer = server.run(
-                    AccessTable.replayStep("etcdserverpb.Auth/Authenticate",
-                            loginRequest(user, password)));
+            JsonObject answer = server.run(AccessTable.replayStep(
+                    "etcdserverpb.Auth/Authenticate", loginRequest(user, password)));
             return new Grpc(server, answer.has("resp")
                     ? answer.getAsJsonObject("resp").get("token").getAsString() : "invalid");
         }
@@ -90,8 +89,8 @@ interface EntranceClient {
 
         @Override
         public WatchReader openWatchStream() throws Exception {
-            step("open:'%s',md:{token:'%s'},send:[%s]".formatted(WATCH_METHOD, token,
-                    CREATE_WATCH_REQUEST));
+            step("open:'%s',md:{token:'%s'},send:[%s]"
+                    .formatted(WATCH_METHOD, token, CREATE_WATCH_REQUEST));
             return new WatchReader(() -> {
                 JsonObject got = step("expect:1,quiet_ms:0");
                 return got + (got.has("end") ? WatchReader.END : "");

@@ -68,9 +68,8 @@ class EntranceRulesIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         backup = Files.createDirectory(folder.resolve("backup-volume"));
-        server = ProcessMember.kvd(folder.resolve("data"))
-                .start("--storage-engine=heap", "--enable-v2",
-                "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
+        server = ProcessMember.kvd(folder.resolve("data")).start("--storage-engine=heap",
+                "--enable-v2", "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
                 "--backup-url=" + backup.toUri(), "--plugin-dir=" + PluginJar.createIn(
                         folder.resolve("plugins"), AuthenticatorProvider.class, TokenPlugin.class));
         proxy = LinkedImage.BUILT.kvd().start("grpc-proxy", "start", "--listen-addr=127.0.0.1:0",
@@ -331,9 +330,8 @@ class EntranceRulesIT {
     void onlyRootReadsTheErrorOfTheBackup() throws Exception {
         Files.move(backup, backup.resolveSibling("gone"));
         write("lost");
-        Await.until("root is told",
-                () -> basicAuthClient("ops").send("GET", "/kvd/backup", "").body()
-                        .contains("backup-volume"));
+        Await.until("root is told", () -> basicAuthClient("ops").send("GET", "/kvd/backup", "")
+                .body().contains("backup-volume"));
         var console = (EntranceClient.Console) visit(Entrance.CONSOLE, READER, PASSWORD);
         for (String shown : List.of(basicAuthClient(READER).send("GET", "/kvd/backup", "").body(),
                 console.client().get("status").body())) {

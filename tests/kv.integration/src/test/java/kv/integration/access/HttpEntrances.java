@@ -90,8 +90,8 @@ record HttpEntrances(HttpClient http, URI server) {
             return AccessTable.outcomeOfError(error.get("message").getAsString());
         }
         return json.has("message") ? AccessTable.outcomeOfError(json.get("message").getAsString())
-                : AccessTable.outcomeOfMessage(json.has("result")
-                        ? json.getAsJsonObject("result") : json);
+                : AccessTable.outcomeOfMessage(
+                        json.has("result") ? json.getAsJsonObject("result") : json);
     }
 
     /// Makes a call through [ServiceCallPlugin].

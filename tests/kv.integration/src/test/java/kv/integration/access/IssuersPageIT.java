@@ -117,9 +117,8 @@ class IssuersPageIT {
                     .replace("https://vault.example.com:8200", url);
             run(VAULT, 4);
             startMember(VAULT);
-            ExternalCommand admin =
-                    vault.withEnv("VAULT_ADDR", url).withEnv("VAULT_CACERT", authority)
-                            .withEnv("VAULT_TOKEN", "admin");
+            ExternalCommand admin = vault.withEnv("VAULT_ADDR", url)
+                    .withEnv("VAULT_CACERT", authority).withEnv("VAULT_TOKEN", "admin");
             String ann = logInAsAnn(admin);
             page.set("VAULT_TOKEN", ann);
             run(VAULT, 3);

@@ -92,9 +92,8 @@ class ServicesDifferentialIT {
             Files.createDirectories(folder);
             // With the gate, kvd has the hashes of past compactions too.
             Object gate = program.isKvd() ? "--feature-gates=CompactHashCheck=true" : List.of();
-            ProcessCluster cluster =
-                    new ProcessCluster(folder, "--bcrypt-cost=4", gate).add(MEMBERS, program)
-                            .start();
+            ProcessCluster cluster = new ProcessCluster(folder, "--bcrypt-cost=4", gate)
+                    .add(MEMBERS, program).start();
             Saved saved = new Saved();
             return new Side(cluster, cluster.members().stream()
                     .map(member -> new Replay(member.clientUrl(), saved)).toList());

@@ -102,7 +102,7 @@ class BlockedFilesIT {
                 .runUntilExit("--heartbeat-interval=5000").exitCode());
         assertEquals(1,
                 withErrorsInPipe(ExternalCommand.of(ServerProgram.KVD.path(), "gateway", "start"))
-                .run("--listen-addr=127.0.0.1:65536").exitCode());
+                        .run("--listen-addr=127.0.0.1:65536").exitCode());
     }
 
     private ExternalCommand withErrorsInPipe(ExternalCommand command) {

@@ -67,9 +67,8 @@ class DisasterIT {
             backupUrl =
                     "s3://" + S3Server.BUCKET + "/kvd?region=us-east-1&endpoint=" + s3.endpoint();
             cluster = ProcessCluster.ofThree(temp);
-            cluster.members().forEach(member ->
-                    member.launchedBy(kvd ->
-                            kvd.withEnv(environment).with("--backup-url", backupUrl)));
+            cluster.members().forEach(member -> member.launchedBy(
+                    kvd -> kvd.withEnv(environment).with("--backup-url", backupUrl)));
             s3.awaitBucket();
             cluster.start();
             Await.until("the first snapshot is stored",

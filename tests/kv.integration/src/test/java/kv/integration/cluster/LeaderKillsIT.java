@@ -90,9 +90,8 @@ class LeaderKillsIT {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).add(1, released).add(2, ServerProgram.KVD)) {
             Set<ProcessMember> old = new HashSet<>(Set.of(cluster.member(1)));
-            killLeaders(cluster.start(), List.of(), REDUCED_KILL_COUNT, false,
-                    member -> member.switchProgram(toggle(old, member)
-                            ? released : ServerProgram.KVD));
+            killLeaders(cluster.start(), List.of(), REDUCED_KILL_COUNT, false, member ->
+                    member.switchProgram(toggle(old, member) ? released : ServerProgram.KVD));
             requireEachPutOnce(cluster);
         }
         assertEquals(List.of(), List.copyOf(failures));
@@ -115,10 +114,10 @@ class LeaderKillsIT {
 
     /// Makes one member after the other the leader and kills it, so that each program is killed.
     ///
-    /// @param silences whether some leaders are suspended for an election before they are killed
+    /// @param suspends whether some leaders are suspended for an election before they are killed
     /// @param beforeStart runs while a killed member is down
     private void killLeaders(ProcessCluster cluster, List<ProcessMember> replicas, int kills,
-            boolean silences, MemberAction beforeStart) throws IOException {
+            boolean suspends, MemberAction beforeStart) throws IOException {
         Map<ProcessMember, Writers> writers = new HashMap<>();
         try {
             cluster.awaitLeader();
@@ -127,7 +126,7 @@ class LeaderKillsIT {
             for (int i = 0; i < kills; i++) {
                 ProcessMember victim = cluster.members().get(i % cluster.members().size());
                 awaitWrites(writers);
-                if (silences && i % KILLS_PER_SUSPENSION == 0) {
+                if (suspends && i % KILLS_PER_SUSPENSION == 0) {
                     makeLeader(cluster, victim, writers);
                     suspendUntilReplaced(victim, writers);
                 }

@@ -170,11 +170,11 @@ final class LockContenders implements AutoCloseable {
                 violations.add(key.toStringUtf8() + " is granted beside another holder");
             }
             Await.pause(random.nextInt(MAX_HOLD_MS));
-            RangeResponse queue =
-                    callUntilSuccess("etcdserverpb.KV/Range", RangeRequest.newBuilder()
+            RangeResponse queue = callUntilSuccess("etcdserverpb.KV/Range",
+                    RangeRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8(resource.name() + "/"))
                             .setRangeEnd(ByteString.copyFromUtf8(resource.name() + "0")).build(),
-                            RangeResponse.getDefaultInstance());
+                    RangeResponse.getDefaultInstance());
             if (queue.getKvsList().stream().min(Comparator.comparing(KeyValue::getCreateRevision))
                     .filter(oldest -> oldest.getKey().equals(key)).isEmpty()) {
                 violations.add(key.toStringUtf8() + " is held, but is not the oldest key at"

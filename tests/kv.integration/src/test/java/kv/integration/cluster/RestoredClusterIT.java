@@ -46,8 +46,8 @@ class RestoredClusterIT {
 
     @Test
     void newMembersKeepTheRestoredKeys() throws IOException {
-        cluster =
-                new ProcessCluster(directory, "--strict-reconfig-check=false", "--max-learners=3");
+        cluster = new ProcessCluster(
+                directory, "--strict-reconfig-check=false", "--max-learners=3");
         List<ProcessMember> restored = cluster.add(2, ServerProgram.KVD).members();
         restore();
         long keys = keys(restored.getFirst());

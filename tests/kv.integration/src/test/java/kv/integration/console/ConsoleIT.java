@@ -52,9 +52,9 @@ class ConsoleIT {
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
         browser = new Browser();
-        server =
-                ProcessMember.kvd(data).start("--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
-                        "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
+        server = ProcessMember.kvd(data).start(
+                "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4",
+                "--admin-environment", "<b>test:red", "--warning-apply-duration", "1ns");
         console = server.consoleUrl();
         api = new ConsoleClient(http, console, "");
         tab = browser.tab();
@@ -456,8 +456,8 @@ class ConsoleIT {
             tab.shows("#sentence", "Healthy");
         }
         tab.shows("#advice", "Last update: ");
-        try (var _ =
-                ProcessMember.kvd(data).start("--listen-admin-urls", url, "--admin-read-only")) {
+        try (var _ = ProcessMember.kvd(data).start(
+                "--listen-admin-urls", url, "--admin-read-only")) {
             logIn("root-password");
             tab.shows("#sentence", "Healthy");
             at("nav [href=leases]").click();

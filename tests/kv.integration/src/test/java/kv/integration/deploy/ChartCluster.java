@@ -83,8 +83,8 @@ final class ChartCluster implements AutoCloseable {
             throws IOException {
         PemCertificate own = authority.issue(user + ".crt", "/CN=" + user, hosts);
         createSecret(secret, Map.of("ca.crt", Files.readString(authority.file()),
-                "tls.crt", Files.readString(own.file()), "tls.key",
-                Files.readString(own.keyFile())));
+                "tls.crt", Files.readString(own.file()),
+                "tls.key", Files.readString(own.keyFile())));
     }
 
     void createSecret(String name, Map<String, String> data) {

@@ -156,10 +156,10 @@ class ChartIT {
 
     @Test
     void passesTheBackupWithItsSecrets() throws IOException {
-        String set =
-                RenderedChart.render("image=kvd,backup.url=s3://b/c?region=r,backup.keySecret=k,"
+        String set = RenderedChart.render(
+                "image=kvd,backup.url=s3://b/c?region=r,backup.keySecret=k,"
                         + "backup.credentialsSecret=aws,backup.claimName=nfs,serviceAccountName=me")
-                        .statefulSet().toString();
+                .statefulSet().toString();
         for (String part : List.of("--backup-url=s3://b/c?region=r", "secretRef={name=aws}",
                 "--backup-key-file=/etc/kvd/backup/key", "mountPath=/etc/kvd/backup",
                 "secretName=k", "claimName=nfs", "serviceAccountName=me")) {

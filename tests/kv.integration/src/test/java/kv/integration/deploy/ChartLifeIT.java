@@ -75,8 +75,8 @@ class ChartLifeIT {
         try (var started = new ChartCluster(directory);
                 var page = new PageCommands("docs/kubernetes.md", directory)) {
             cluster = started;
-            cluster.succeed(
-                    INSTALL + "tls.peerSecret=,'extraArgs={" + firstGroup("(--listen-admin.*?)]",
+            cluster.succeed(INSTALL + "tls.peerSecret=,'extraArgs={" + firstGroup(
+                    "(--listen-admin.*?)]",
                     Files.readString(ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md")))
                     + "}'");
             cluster.awaitMembers(3, 0);

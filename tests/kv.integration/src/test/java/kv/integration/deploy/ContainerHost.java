@@ -142,9 +142,8 @@ final class ContainerHost implements AutoCloseable {
     private ExternalCommand command(List<String> network, ContainerSpec spec, LinkedImage image)
             throws IOException {
         List<String> command = new ArrayList<>(network);
-        command.addAll(
-                List.of("unshare", "--mount", "sh", "-ec", MOUNT_SCRIPT, "sh", root.toString(),
-                image.home().toString()));
+        command.addAll(List.of("unshare", "--mount", "sh", "-ec", MOUNT_SCRIPT, "sh",
+                root.toString(), image.home().toString()));
         Files.createDirectories(Path.of(root + spec.workingDirectory()));
         for (Map.Entry<String, Path> volume : spec.volumes().entrySet()) {
             Files.createDirectories(Path.of(root + volume.getKey()));

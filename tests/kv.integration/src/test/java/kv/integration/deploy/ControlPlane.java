@@ -42,8 +42,8 @@ final class ControlPlane implements AutoCloseable {
                 PemCertificate.Algorithm.RSA).sslContext();
         http = HttpClient.newBuilder().sslContext(tls).build();
         api.awaitReady();
-        controllers = ExternalCommand.of(CONTROLLER_MANAGER).withoutEnv(".*")
-                .start("--kubeconfig=" + api.config(), "--secure-port=0", "--leader-elect=false",
+        controllers = ExternalCommand.of(CONTROLLER_MANAGER).withoutEnv(".*").start(
+                "--kubeconfig=" + api.config(), "--secure-port=0", "--leader-elect=false",
                 "--controllers=statefulset,job,garbagecollector,pvc-protection,disruption");
         api.kubectl().succeed(
                 "label", "namespace/default", "pod-security.kubernetes.io/enforce=restricted");

@@ -99,8 +99,8 @@ class DashboardIT {
         Files.writeString(temp.resolve("prometheus.yml"),
                 CONFIG.formatted(member.clientUrl().getAuthority()));
         return ExternalCommand.of(ExternalProgram.require("prometheus", "prometheus"))
-                .inDirectory(temp).start(
-                        "--config.file=prometheus.yml", "--storage.tsdb.path=series",
+                .inDirectory(temp)
+                .start("--config.file=prometheus.yml", "--storage.tsdb.path=series",
                         "--web.listen-address=" + api.getAuthority());
     }
 

@@ -117,9 +117,9 @@ class LostDisksIT {
 
     private void writeAndLoseDisks() throws IOException {
         cluster.startWritesAsUser();
-        Await.until("writes are older than five seconds", () -> writer
-                .acknowledgedBefore(System.nanoTime() - MAX_BACKUP_LAG_NS)
-                .size() >= MIN_BACKED_UP_WRITES);
+        Await.until("writes are older than five seconds", () ->
+                writer.acknowledgedBefore(System.nanoTime() - MAX_BACKUP_LAG_NS).size()
+                        >= MIN_BACKED_UP_WRITES);
         cluster.succeed("kubectl delete pvc --all --wait=false"); // they go with their pods
         backedUpKeys = writer.acknowledgedBefore(System.nanoTime() - MAX_BACKUP_LAG_NS);
         ORDINALS.forEach(ordinal -> cluster.pod(ordinal).crash());
@@ -183,9 +183,8 @@ class LostDisksIT {
         s3.environment().forEach(page::set);
         return page.set("BACKUP", URL + " --backup-key-file " + directory.resolve("key/key"))
                 .set("DIR", volume.resolve("data")).set("NAME", pod.environment().get("POD_NAME"))
-                .set("PEER_URL",
-                        firstGroup("--initial-advertise-peer-urls=([^,]+)",
-                                pod.command().toString()))
+                .set("PEER_URL", firstGroup(
+                        "--initial-advertise-peer-urls=([^,]+)", pod.command().toString()))
                 .set("CLUSTER", pod.environment().get("ETCD_INITIAL_CLUSTER"))
                 .replace("2026-01-31T09:41:07.130Z", "…");
     }

@@ -51,9 +51,10 @@ final class SteadyWriter implements AutoCloseable {
 
     /// Adds a member to those that receive writes. Thread-safe.
     void add(ContainerHost.Container member) {
-        var client =
-                new RpcClient(Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
-                        .overrideAuthority("kvd.default.svc").build(), CALL_TIMEOUT_SECONDS);
+        var client = new RpcClient(
+                Grpc.newChannelBuilderForAddress(member.address(), 2379, credentials)
+                        .overrideAuthority("kvd.default.svc").build(),
+                CALL_TIMEOUT_SECONDS);
         clients.add(client);
         readyClients.put(member.host(), client);
     }

@@ -49,9 +49,8 @@ final class AgreementCheck {
         long deadline = System.nanoTime() + CONVERGENCE_TIMEOUT.toNanos();
         for (List<String> found = differences(); !found.isEmpty(); found = differences()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(
-                        String.join("\n",
-                                found.subList(0, Math.min(MAX_SHOWN_DIFFERENCES, found.size()))));
+                throw new AssertionError(String.join("\n",
+                        found.subList(0, Math.min(MAX_SHOWN_DIFFERENCES, found.size()))));
             }
             Await.pause(RETRY_DELAY_MS);
         }
@@ -84,9 +83,8 @@ final class AgreementCheck {
     private Map<String, String> read(DrilledMember node) throws IOException {
         Set<String> lost =
                 new TreeSet<>(node.servesAllRequests() ? ledger.acknowledgedKeys() : Set.of());
-        Map<String, String> facts =
-                cluster.callUntilAnswered(node + " tells its state",
-                        () -> MemberFacts.of(cluster, node));
+        Map<String, String> facts = cluster.callUntilAnswered(
+                node + " tells its state", () -> MemberFacts.of(cluster, node));
         lost.removeIf(key -> facts.containsKey(MemberFacts.KEY + key));
         assertEquals(Set.of(), lost, "acknowledged writes that " + node + " lacks");
         return facts;
@@ -116,8 +114,7 @@ final class AgreementCheck {
 
     private static boolean staysBetweenCalls(String name) {
         return Stream.of(MemberFacts.KEY + LedgerWriter.PREFIX, MemberFacts.REVISION,
-                MemberFacts.LOGIN, MemberFacts.MEMBER)
-                .noneMatch(name::startsWith);
+                MemberFacts.LOGIN, MemberFacts.MEMBER).noneMatch(name::startsWith);
     }
 
     private static Map<String, String> filterByName(Map<String, String> facts,

@@ -21,8 +21,8 @@ import kv.harness.ExternalCommand;
 import kv.harness.ServerProgram;
 
 /// One run of the drill: a cluster takes [DrillStep]s under load, with [DrillCalls] between them,
-/// and the [AgreementCheck] of its members is checked after both. The seed decides all choices;
-/// timing, and so who leads, may differ between two runs.
+/// and an [AgreementCheck] compares its members after both. The seed decides all choices; timing,
+/// and so who leads, may differ between two runs.
 final class ClusterDrill {
 
     private static final int CALLS_PER_STEP = 45;

@@ -26,9 +26,8 @@ record ClaimRules(List<String> audiences, String usernameClaim, String usernameP
         }
         return findTimeError(claims, now).or(() -> findClaimError(claims))
                 .<Verdict>map(why -> new Verdict.Invalid("the token of " + name + " " + why))
-                .orElseGet(() ->
-                        new Verdict.Valid(usernamePrefix + name,
-                                claims.getExpirationTime().toInstant()));
+                .orElseGet(() -> new Verdict.Valid(
+                        usernamePrefix + name, claims.getExpirationTime().toInstant()));
     }
 
     private Optional<String> findTimeError(JWTClaimsSet claims, Instant now) {

@@ -91,8 +91,7 @@ record IssuerClient(String issuer, URI discoveryUrl, Optional<URI> keys, Optiona
         }
     }
 
-    /// Parses a signing key. An unusable key is skipped, so that the others still work (RFC 7517
-    /// §5).
+    /// Parses a signing key. Skips an unusable one, so that the others still work (RFC 7517 §5).
     private static Stream<JWK> parseIfUsable(Object listed) {
         try {
             Map<String, Object> fields = JSONObjectUtils.getJSONObject(Map.of("", listed), "");

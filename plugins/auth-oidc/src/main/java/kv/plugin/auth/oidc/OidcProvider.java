@@ -68,8 +68,8 @@ public final class OidcProvider implements AuthenticatorProvider {
     @Override
     public Authenticator create(PluginContext context) {
         return create(context, FileThreads.serial("kvd-oidc"),
-                CompletableFuture.delayedExecutor(IssuerKeys.MIN_FETCH_INTERVAL.toSeconds(),
-                        TimeUnit.SECONDS),
+                CompletableFuture.delayedExecutor(
+                        IssuerKeys.MIN_FETCH_INTERVAL.toSeconds(), TimeUnit.SECONDS),
                 InstantSource.system());
     }
 

@@ -57,8 +57,7 @@ final class S3Download extends InputStream {
         return range.bytes().hasRemaining();
     }
 
-    /// @param tag the ETag of earlier ranges, so that two versions of the object are not mixed; or
-    ///     null
+    /// @param tag the ETag of earlier ranges, or null; keeps two versions of the object apart
     private Range fetch(S3Client s3, long from, int length, String tag) {
         try {
             return s3.getObject(request -> request.bucket(bucket.name()).key(bucket.key(name))

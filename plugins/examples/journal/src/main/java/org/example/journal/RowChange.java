@@ -22,8 +22,8 @@ record RowChange(boolean put, byte[] key, byte[] valueOrEnd) {
         batch.forEach(new WriteBatch.Visitor() {
             @Override
             public void put(Table table, Slice key, Slice value) {
-                changes.add(new RowChange(true, ImmutableRows.key(table, key.toBytes()),
-                        value.toBytes()));
+                changes.add(new RowChange(
+                        true, ImmutableRows.key(table, key.toBytes()), value.toBytes()));
             }
 
             @Override

@@ -48,9 +48,8 @@ class FlowTest {
 
     private static final int LARGE_BYTES = 1_000_000;
 
-    private final ClientMemory memory = new ClientMemory(
-            new MemoryBudget(5 * LARGE_BYTES), new MemoryBudget(LARGE_BYTES),
-            new MemoryBudget(8 * LARGE_BYTES));
+    private final ClientMemory memory = new ClientMemory(new MemoryBudget(5 * LARGE_BYTES),
+            new MemoryBudget(LARGE_BYTES), new MemoryBudget(8 * LARGE_BYTES));
     private final Queue<Reply<PutResponse>> puts = new ArrayDeque<>();
     private final List<ReplyStream<WatchResponse>> watches = new ArrayList<>();
     private final List<EmbeddedClient> clients = new ArrayList<>();

@@ -16,8 +16,7 @@ import org.rocksdb.RocksDBException;
 /// only the oldest files, and it knows neither the free space nor a limit in bytes.
 ///
 /// @param targetBytes the size that the files should stay below
-record BlobCleaning(
-        KeyFiles files, DiskHeadroom headroom, Defragmentation compactions,
+record BlobCleaning(KeyFiles files, DiskHeadroom headroom, Defragmentation compactions,
         AtomicLong targetBytes) {
 
     /// Number of blob files that are tolerated however small they are. Each one stays open.
@@ -50,7 +49,7 @@ record BlobCleaning(
                 (long) ((tight ? TIGHT_GARBAGE_FRACTION : MAX_GARBAGE_FRACTION) * bytes));
         return files.garbageBytes() > Math.max(tolerated, scale.fileBytes())
                 || files.property("num-blob-files")
-                > TOLERATED_FILE_COUNT + bytes / scale.smallFileBytes();
+                        > TOLERATED_FILE_COUNT + bytes / scale.smallFileBytes();
     }
 
     /// By how much the garbage may grow with the present values before a cleaning is due.

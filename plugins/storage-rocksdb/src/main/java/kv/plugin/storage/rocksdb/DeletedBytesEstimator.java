@@ -28,7 +28,7 @@ final class DeletedBytesEstimator implements WriteBatch.Visitor {
     /// compaction of the history must then free its space, or the mode `space` would remove more
     /// history.
     private static final int MERGE_DIVISOR_NEAR_TARGET = 40;
-    /// Target number of large rows sampled per merge.
+    /// The expected number of the largest rows in the sample when a merge is due.
     private static final int TARGET_SAMPLE_COUNT = 32;
     private static final int LARGE_ROW_BYTES = 1 << 20;
 

@@ -183,8 +183,7 @@ final class SpaceReclaimer {
     private boolean mayMerge(DeletedBytesEstimator.DueMerge due) throws RocksDBException {
         long tables = files.tableBytes();
         return checkFitsOnDisk(mergeBytes(tables)) && !files.hasSnapshotBefore(due.sequence())
-                && (!files.hasSnapshots()
-                        || headroom.freeBytes().getAsLong()
+                && (!files.hasSnapshots() || headroom.freeBytes().getAsLong()
                         >= tables + files.scale().workingSpaceBytes());
     }
 

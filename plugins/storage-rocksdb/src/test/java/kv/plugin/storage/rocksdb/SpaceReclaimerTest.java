@@ -200,7 +200,7 @@ class SpaceReclaimerTest {
     void nearTheTargetSizeASmallDeletionIsFreedToo() {
         fillTwoLevels();
         engine.setTargetSize(25_000_000);
-        // The first merge takes the deletions before the start, which were not weighed.
+        // The first merge takes the deletions before the start, which were not sampled.
         delete(IntStream.of(1));
         await(this::isReleased, this::state);
         engine.sync();

@@ -74,8 +74,8 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
         Optional<MessageLite> like = below(exchange.path(), KeysHandler.PREFIX)
                 ? keys.like(exchange) : MembersHandler.like(exchange);
         like.ifPresent(
-                request -> client.serveThroughGate(exchange, request, gate -> gate.fail(refusal),
-                        _ -> { }));
+                request -> client.serveThroughGate(
+                        exchange, request, gate -> gate.fail(refusal), _ -> { }));
         keys.refuse(exchange, refusal.status() == StatusCode.RESOURCE_EXHAUSTED
                 ? new V2Failure(V2Error.RAFT_INTERNAL, refusal.getMessage())
                 : KeysHandler.unauthorized());

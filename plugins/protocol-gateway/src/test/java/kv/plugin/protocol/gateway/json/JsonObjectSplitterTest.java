@@ -24,13 +24,13 @@ class JsonObjectSplitterTest {
             ends.add(text.append(PARTS.get(random.nextInt(PARTS.size()))).length());
         }
         byte[] body = text.toString().getBytes(UTF_8);
-        var cutter = new JsonObjectSplitter();
+        var splitter = new JsonObjectSplitter();
         for (int from = 0; from < body.length;) {
             int to = Math.min(body.length, from + 1 + random.nextInt(20));
             assertEquals(text.substring(ends.floor(from), ends.floor(to)),
-                    new String(cutter.add(Arrays.copyOfRange(body, from, to)), UTF_8),
+                    new String(splitter.add(Arrays.copyOfRange(body, from, to)), UTF_8),
                     "seed " + seed);
-            assertEquals(to - ends.floor(to), cutter.bufferedBytes());
+            assertEquals(to - ends.floor(to), splitter.bufferedBytes());
             from = to;
         }
     }

@@ -122,7 +122,7 @@ final class FailoverChannel extends Channel {
 
     /// Probes the endpoints in their order, without giving up on the earlier ones.
     ///
-    /// @param probes the results of the probes that were started so far
+    /// @param probes the results, possibly pending, of the probes that were started so far
     private void probeNext(List<ManagedChannel> order, List<CompletableFuture<ProbeResult>> probes,
             CompletableFuture<ManagedChannel> found) {
         if (found.isDone()) {

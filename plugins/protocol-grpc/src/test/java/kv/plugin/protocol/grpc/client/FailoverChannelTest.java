@@ -66,8 +66,8 @@ class FailoverChannelTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HANGS", "REFUSES"})
-    void noCallGoesToAnEndpointThatDoesNotRespond(Behavior habit) {
-        first.behavior = habit;
+    void noCallGoesToAnEndpointThatDoesNotRespond(Behavior behavior) {
+        first.behavior = behavior;
         assertEquals(StatusCode.OK, ask(KvMethods.TXN, WRITE));
         assertEquals(StatusCode.OK, ask(KvMethods.RANGE, GET));
         assertEquals(List.of("second Txn", "second Range"), received);
@@ -75,8 +75,8 @@ class FailoverChannelTest {
 
     @ParameterizedTest
     @EnumSource(names = {"HANGS_AT_A_CALL", "DIES_AT_A_CALL"})
-    void aReadIsRepeated(Behavior habit) {
-        first.behavior = habit;
+    void aReadIsRepeated(Behavior behavior) {
+        first.behavior = behavior;
         assertEquals(StatusCode.OK, ask(KvMethods.RANGE, GET));
         assertEquals(List.of("first Range", "second Range"), received);
     }

@@ -33,8 +33,8 @@ class MemberEndpointTest {
     void refusesOtherForms() {
         Stream.of("a", "a:70000", "ftp://a:1", "http://u@a", "unix://", ":", "a:1,unix://s")
                 .forEach(text -> assertThrows(IllegalArgumentException.class,
-                        () -> MemberEndpoint.parseAll(List.of(text.split(",")), false,
-                                Transports.SOCKETS),
+                        () -> MemberEndpoint.parseAll(
+                                List.of(text.split(",")), false, Transports.SOCKETS),
                         text));
     }
 }

@@ -37,8 +37,8 @@ final class StreamQuota {
         boolean fits = openCount < GUARANTEED_STREAMS || openCount < free
                 || openCount < RESERVE_STREAM_LIMIT && free + maxPortStreams / 2 > 0;
         if (!fits && portStreams.tryLogRefusal(System.nanoTime())) {
-            LOG.log(System.Logger.Level.WARNING,
-                    "refused a call of " + peer + ", which has " + openCount
+            LOG.log(System.Logger.Level.WARNING, "refused a call of " + peer
+                    + ", which has " + openCount
                     + " open. Next: see whether it leaks streams, or give the process more memory");
         }
         return fits && openCount < maxConnectionStreams;
