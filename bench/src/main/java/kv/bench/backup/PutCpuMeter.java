@@ -46,9 +46,8 @@ final class PutCpuMeter implements AutoCloseable {
         }
         ServerCluster cluster =
                 ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS, setup).healthy();
-        return new PutCpuMeter(cluster.members(),
-                Clients.connect(cluster.endpoints(), BackupTrial.CONNECTION_COUNT,
-                        tls.get().clientTls()));
+        return new PutCpuMeter(cluster.members(), Clients.connect(
+                cluster.endpoints(), BackupTrial.CONNECTION_COUNT, tls.get().clientTls()));
     }
 
     void put(int count) {

@@ -36,7 +36,7 @@ public record BenchCertificates(Path directory) {
             made.runOpenssl(NEW_KEY_ARGUMENTS + "-out %1$s.csr", owner);
             made.runOpenssl(
                     "x509 -req -in %1$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 30"
-                    + " -extfile extensions -out %1$s.crt", owner);
+                            + " -extfile extensions -out %1$s.crt", owner);
         }
         return made;
     }

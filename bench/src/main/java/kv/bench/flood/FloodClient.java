@@ -75,8 +75,8 @@ final class FloodClient implements AutoCloseable {
                 .start(() -> flood.runRangeLoop(size.concurrentRanges()));
         KeySpace values = new KeySpace(1, 32, size.putBytes());
         for (int i = 0; i < size.concurrentPuts(); i++) {
-            flood.putRepeatedly(
-                    PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("flood/" + i))
+            flood.putRepeatedly(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("flood/" + i))
                     .setValue(values.value(new SplittableRandom(i))).build());
         }
         return flood;

@@ -61,9 +61,9 @@ public final class FloodCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         CommandLine command = spec.commandLine();
-        var settings =
-                new FloodTrial.Settings(new FloodClient.Size(ranges, rangeKeys, puts, putBytes),
-                        rate, Duration.ofSeconds(brief ? SHORT_RUN_SECONDS : durationS), cluster);
+        var settings = new FloodTrial.Settings(
+                new FloodClient.Size(ranges, rangeKeys, puts, putBytes),
+                rate, Duration.ofSeconds(brief ? SHORT_RUN_SECONDS : durationS), cluster);
         return contest.run(command.getOut(), command.getErr(),
                 turn -> new FloodTrial(settings, turn).run());
     }

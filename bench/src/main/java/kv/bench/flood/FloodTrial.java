@@ -96,9 +96,9 @@ final class FloodTrial {
     }
 
     private double measureP99Ms(Clients client, Operation operation, Measure measure) {
-        LoadResult result = LoadRun.of(client, new LoadPlan(operation, KEYS, MAX_IN_FLIGHT,
-                settings.requestsPerSecond(), STABILIZATION_TIME, settings.measuredTime()),
-                () -> { });
+        LoadResult result = LoadRun.of(client,
+                new LoadPlan(operation, KEYS, MAX_IN_FLIGHT, settings.requestsPerSecond(),
+                        STABILIZATION_TIME, settings.measuredTime()), () -> { });
         // If no request was answered, all have waited longer than the measurement lasted.
         double p99 = result.answered() == 0
                 ? settings.measuredTime().toMillis() : result.millisAt(99);

@@ -80,9 +80,8 @@ public final class ApiServerStore implements KubeObjectStore {
     private CompletableFuture<Long> sumPageRevisions(String query, String from, long before) {
         return get(query + from).thenCompose(page -> {
             int items = page.indexOf("\"items\":");
-            long sum =
-                    before + RESOURCE_VERSION.matcher(page).region(items, page.length()).results()
-                            .mapToLong(found -> Long.parseLong(found.group(1))).sum();
+            long sum = before + RESOURCE_VERSION.matcher(page).region(items, page.length())
+                    .results().mapToLong(found -> Long.parseLong(found.group(1))).sum();
             Matcher next = CONTINUE_TOKEN.matcher(page).region(0, items);
             return next.find()
                     ? sumPageRevisions(query, "&continue="

@@ -17,10 +17,10 @@ import kv.bench.load.LoadResult;
 public final class KubeLoad implements AutoCloseable {
 
     private static final int WRITES_PER_SECOND = 160;
-    private static final List<KubeObjectKind> WRITE_PATTERN =
-            List.of(KubeObjectKind.LEASES, KubeObjectKind.CONFIGMAPS, KubeObjectKind.LEASES,
-                    KubeObjectKind.LEASES, KubeObjectKind.EVENTS, KubeObjectKind.CONFIGMAPS,
-                    KubeObjectKind.LEASES, KubeObjectKind.LEASES);
+    private static final List<KubeObjectKind> WRITE_PATTERN = List.of(
+            KubeObjectKind.LEASES, KubeObjectKind.CONFIGMAPS, KubeObjectKind.LEASES,
+            KubeObjectKind.LEASES, KubeObjectKind.EVENTS, KubeObjectKind.CONFIGMAPS,
+            KubeObjectKind.LEASES, KubeObjectKind.LEASES);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int LIST_INTERVAL_SECONDS = 10;
     /// Maximum number of unanswered writes. The latency of a write that waits for this limit still

@@ -57,15 +57,12 @@ final class WriteEventMatcher {
         if (!writesWithoutEvent.isEmpty() || outOfOrderCount > 0
                 || Math.max(eventsWithoutWrite.size(), conflictCount) > failedWriteCount) {
             throw new IllegalStateException(kind + ": " + writesWithoutEvent.size()
-                    + " acknowledged writes had no event, " + outOfOrderCount
-                    + " events were out of"
+                    + " acknowledged writes had no event, "
+                    + outOfOrderCount + " events were out of"
                     + " order; " + eventsWithoutWrite.size() + " events without a write and "
-                    + conflictCount
-                    + " conflicts after " + failedWriteCount
-                    + " failed writes; the watch is at revision "
-                    + lastEventRevision + ", and lacks "
-                    + writesWithoutEvent.stream().sorted().limit(3)
-                            .toList());
+                    + conflictCount + " conflicts after " + failedWriteCount
+                    + " failed writes; the watch is at revision " + lastEventRevision
+                    + ", and lacks " + writesWithoutEvent.stream().sorted().limit(3).toList());
         }
         return failedWriteCount == 0;
     }

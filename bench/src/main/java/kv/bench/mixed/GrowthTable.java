@@ -49,8 +49,8 @@ final class GrowthTable {
     /// The names of the quantities that have not levelled off.
     List<String> growingQuantities() {
         return rows.keySet().stream().filter(name -> !rows.get(name).levelsOff())
-                .filter(name -> !name.endsWith(LOG_NAME_SUFFIX) || rows.get(name)
-                        .lastPeak() > FULL_LOG_MB)
+                .filter(name -> !name.endsWith(LOG_NAME_SUFFIX)
+                        || rows.get(name).lastPeak() > FULL_LOG_MB)
                 .toList();
     }
 

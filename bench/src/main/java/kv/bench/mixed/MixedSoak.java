@@ -29,8 +29,8 @@ import kv.client.call.Caller;
 final class MixedSoak {
 
     /// Minimum length of a run in which resource growth is judged. The baseline is the run's second
-    /// quarter, and the log takes 15 minutes to reach its full size, because each member keeps 512
-    /// MB for the backup.
+    /// quarter, and the log takes 15 minutes to reach its full size, because each member keeps
+    /// 512 MB for the backup.
     static final int MIN_MINUTES_TO_JUDGE_GROWTH = 40;
 
     private static final int PERIOD_COUNT = 12;

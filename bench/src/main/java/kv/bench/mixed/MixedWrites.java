@@ -59,20 +59,20 @@ final class MixedWrites {
     /// Returns puts of random values, which do not compress.
     List<RequestOp> randomValues() {
         return random.ints(0, RANDOM_KEY_COUNT).distinct().limit(LARGE_PUTS_PER_TXN)
-                .mapToObj(number ->
-                        trackedPut("random/" + number,
-                                randomBytes(random.nextInt(MAX_VALUE_BYTES)))).toList();
+                .mapToObj(number -> trackedPut(
+                        "random/" + number, randomBytes(random.nextInt(MAX_VALUE_BYTES))))
+                .toList();
     }
 
     /// Returns puts of long keys with one-byte values.
     List<RequestOp> longKeys() {
         return random.ints(0, LONG_KEY_COUNT).distinct().limit(SMALL_PUTS_PER_TXN)
                 .mapToObj(number -> {
-            StringBuilder key = new StringBuilder("long");
-            new SplittableRandom(number).longs(LONG_KEY_PARTS)
-                    .forEach(part -> key.append('/').append(Long.toHexString(part)));
-            return trackedPut(key.toString(), randomBytes(1));
-        }).toList();
+                    StringBuilder key = new StringBuilder("long");
+                    new SplittableRandom(number).longs(LONG_KEY_PARTS)
+                            .forEach(part -> key.append('/').append(Long.toHexString(part)));
+                    return trackedPut(key.toString(), randomBytes(1));
+                }).toList();
     }
 
     /// A large transaction whose comparison fails, so that it only fills the log.

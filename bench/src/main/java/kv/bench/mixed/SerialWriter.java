@@ -90,8 +90,8 @@ final class SerialWriter implements Runnable {
     @Override
     public String toString() {
         return acknowledgedCount + " writes acknowledged, " + lostWriteCount + " lost, "
-                + noSpaceCount
-                + " attempts refused for space, " + retryCount + " repeated after other errors";
+                + noSpaceCount + " attempts refused for space, "
+                + retryCount + " repeated after other errors";
     }
 
     private void writeUnlessExpired(List<RequestOp> operations) {
@@ -148,9 +148,9 @@ final class SerialWriter implements Runnable {
                 }
                 (code == ErrorCode.NO_SPACE ? noSpaceCount : retryCount).incrementAndGet();
                 if (System.nanoTime() - startNs > RETRY_TIMEOUT.toNanos()) {
-                    throw new IllegalStateException("no member accepts a write for "
-                            + RETRY_TIMEOUT.toMinutes() + " minutes: " + failure.getMessage(),
-                            failure);
+                    throw new IllegalStateException(
+                            "no member accepts a write for " + RETRY_TIMEOUT.toMinutes()
+                                    + " minutes: " + failure.getMessage(), failure);
                 }
                 memberNumber++;
                 LockSupport.parkNanos(WRITE_INTERVAL_NS);

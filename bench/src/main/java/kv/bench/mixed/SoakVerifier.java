@@ -48,9 +48,8 @@ record SoakVerifier(List<ServerProcess> members, Map<String, Integer> expectedHa
             await("the keys of the leases do not end",
                     () -> readPage(first, MixedWrites.LEASED_PREFIX, MixedWrites.LEASED_PREFIX)
                             .getCount() == 0);
-            long revision =
-                    readPage(first, MixedWrites.LEASED_PREFIX, MixedWrites.LEASED_PREFIX)
-                            .getHeader().getRevision();
+            long revision = readPage(first, MixedWrites.LEASED_PREFIX, MixedWrites.LEASED_PREFIX)
+                    .getHeader().getRevision();
             for (int i = 0; i < members.size(); i++) {
                 compareKeys("m" + i, clients.caller(i));
             }

@@ -27,9 +27,8 @@ record ClusterFiller(ApiServerConnections connections, ObjectInventory inventory
         for (int done = 0; done < batches.size(); done++) {
             while (replies.size() < Math.min(MAX_IN_FLIGHT, batches.size() - done)) {
                 int next = done + replies.size();
-                replies.add(
-                        ApiServerConnections.call(connections.pick(next), GrpcMethods.TXN,
-                                putTransaction(batches.get(next))));
+                replies.add(ApiServerConnections.call(connections.pick(next), GrpcMethods.TXN,
+                        putTransaction(batches.get(next))));
             }
             long revision =
                     awaitOrRetry(replies.remove(), batches.get(done)).getHeader().getRevision();

@@ -47,8 +47,7 @@ record FollowerRecovery(PodTestbed testbed, int writesPerSecond) {
         follower.forget();
         testbed.connections().callWithRetry(GrpcMethods.MEMBER_REMOVE,
                 MemberRemoveRequest.newBuilder().setID(id).build());
-        testbed.connections().callWithRetry(
-                GrpcMethods.MEMBER_ADD,
+        testbed.connections().callWithRetry(GrpcMethods.MEMBER_ADD,
                 MemberAddRequest.newBuilder().addPeerURLs(follower.peerUrl()).build());
         // The new member may ask any other member for the member list, so all must have applied the
         // membership change.
@@ -79,8 +78,8 @@ record FollowerRecovery(PodTestbed testbed, int writesPerSecond) {
                 testbed.progress().accept("  waiting for the member: " + second + " s");
             }
         }
-        testbed.progress()
-                .accept("  meanwhile: " + meter.costPerWrite(testbed.load().takeWindow()));
+        testbed.progress().accept(
+                "  meanwhile: " + meter.costPerWrite(testbed.load().takeWindow()));
         return served.join();
     }
 }

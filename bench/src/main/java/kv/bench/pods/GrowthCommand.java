@@ -63,9 +63,8 @@ public final class GrowthCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    private record Quantity(
-            ToDoubleFunction<CostMeter.CostPerWrite> value, Measure small, Measure large,
-            Measure growth) {
+    private record Quantity(ToDoubleFunction<CostMeter.CostPerWrite> value,
+            Measure small, Measure large, Measure growth) {
     }
 
     @Override
@@ -88,8 +87,8 @@ public final class GrowthCommand implements Callable<Integer> {
     }
 
     private CostMeter.CostPerWrite measure(Contest.Turn turn, TestbedSwitcher stage,
-            double gigabytes, Function<Quantity, Measure> row) throws IOException,
-            InterruptedException {
+            double gigabytes, Function<Quantity, Measure> row)
+            throws IOException, InterruptedException {
         int pods = Math.toIntExact(Math.round(gigabytes * 1e9 / ObjectInventory.POD_BYTES));
         turn.progress().accept("  " + gigabytes + " GB in " + pods + " pods");
         PodTestbed rig = stage.switchTo(turn,

@@ -40,8 +40,8 @@ final class GrpcMethods {
 
     private static <R> MethodDescriptor<MessageLite, R> unary(String name,
             ValueSkippingParser.Reader<R> reader) {
-        return MethodDescriptor.newBuilder(new RequestMarshaller(),
-                new ResponseMarshaller<>(reader))
+        return MethodDescriptor
+                .newBuilder(new RequestMarshaller(), new ResponseMarshaller<>(reader))
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName("etcdserverpb." + name).build();
     }

@@ -133,9 +133,8 @@ final class ObjectInventory {
         long expected = expectedRevisions[number];
         if (firstMismatch == null
                 && (unknownOutcomes.get(number) ? revision < expected : revision != expected)) {
-            firstMismatch =
-                    key(number).toStringUtf8() + " has revision " + revision + ", but " + expected
-                            + " was acknowledged";
+            firstMismatch = key(number).toStringUtf8() + " has revision " + revision
+                    + ", but " + expected + " was acknowledged";
         }
         expectedRevisions[number] = revision;
     }

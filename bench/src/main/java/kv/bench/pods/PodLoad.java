@@ -63,9 +63,8 @@ final class PodLoad {
 
     private ValueSkippingParser.Page range(int member, RangeRequest request)
             throws InterruptedException {
-        return ApiServerConnections.awaitWithRetry(
-                () -> ApiServerConnections.call(connections.channelTo(member), GrpcMethods.RANGE,
-                        request));
+        return ApiServerConnections.awaitWithRetry(() -> ApiServerConnections.call(
+                connections.channelTo(member), GrpcMethods.RANGE, request));
     }
 
     /// Compacts the key history to the length that it would have at `rate` writes a second, so that

@@ -108,23 +108,20 @@ public final class PodsCommand implements Callable<Integer> {
             trials.add(trial(stage, size, Measure.PODS_FIXED_ELECTIONS, this::measureFixedRate));
         }
         if (groups.contains(Group.RESTART)) {
-            trials.add(trial(stage, size, Measure.PODS_RESTART_ELECTIONS,
-                    (turn, rig) ->
-                            turn.read(Measure.PODS_RESTART, recovery(rig).measureSeconds(false))));
+            trials.add(trial(stage, size, Measure.PODS_RESTART_ELECTIONS, (turn, rig) ->
+                    turn.read(Measure.PODS_RESTART, recovery(rig).measureSeconds(false))));
         }
         if (groups.contains(Group.REPLACE)) {
-            trials.add(trial(stage, size, Measure.PODS_REPLACE_ELECTIONS,
-                    (turn, rig) ->
-                            turn.read(Measure.PODS_REPLACE, recovery(rig).measureSeconds(true))));
+            trials.add(trial(stage, size, Measure.PODS_REPLACE_ELECTIONS, (turn, rig) ->
+                    turn.read(Measure.PODS_REPLACE, recovery(rig).measureSeconds(true))));
         }
         return trials;
     }
 
     /// Wraps a measurement in a trial that also counts the elections during it. Elections caused by
     /// suspending the cluster between two runs are not counted.
-    private static Contest.Trial trial(
-            TestbedSwitcher stage, PodTestbed.Size size, Measure elections,
-            Measurement measurement) {
+    private static Contest.Trial trial(TestbedSwitcher stage, PodTestbed.Size size,
+            Measure elections, Measurement measurement) {
         return turn -> {
             PodTestbed rig = stage.switchTo(turn, size);
             long term = rig.highestTerm();
@@ -175,9 +172,9 @@ public final class PodsCommand implements Callable<Integer> {
     }
 
     private int fixedRate() throws IOException {
-        return rate != 0 ? rate : (int) Math.ceil(
-                SUSTAINABLE_RATE_FRACTION * contest.ofPeer(Measure.PODS_HIGHEST_RATE)
-                .orElseThrow(() -> new IllegalArgumentException("the peer's highest rate is not"
-                        + " known: set --rate, or --results to a file that has it")));
+        return rate != 0 ? rate : (int) Math.ceil(SUSTAINABLE_RATE_FRACTION
+                * contest.ofPeer(Measure.PODS_HIGHEST_RATE).orElseThrow(
+                        () -> new IllegalArgumentException("the peer's highest rate is not"
+                                + " known: set --rate, or --results to a file that has it")));
     }
 }

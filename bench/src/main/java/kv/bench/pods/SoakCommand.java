@@ -151,8 +151,7 @@ public final class SoakCommand implements Callable<Integer> {
     private static void show(Contest.Turn turn, List<Usage> members, String title,
             Function<Usage, QuarterPeaks> quantity, Measure measure) {
         show(turn, members, title, quantity);
-        turn.read(measure,
-                members.stream().map(quantity).mapToDouble(QuarterPeaks::lastPeak).max()
-                        .orElseThrow());
+        turn.read(measure, members.stream().map(quantity)
+                .mapToDouble(QuarterPeaks::lastPeak).max().orElseThrow());
     }
 }

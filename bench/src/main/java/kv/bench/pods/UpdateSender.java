@@ -63,8 +63,9 @@ final class UpdateSender {
     private void write(ObjectInventory kind, int number, long dueNs) {
         // Shift the round-robin, or one of three members would get all pod updates.
         ManagedChannel channel = connections.pick(sentCount + sentCount / WRITES_PER_POD_WRITE);
-        ApiServerConnections.call(channel, GrpcMethods.TXN, kind.updateTransaction(number))
-                .whenCompleteAsync((txn, error) -> {
+        var reply =
+                ApiServerConnections.call(channel, GrpcMethods.TXN, kind.updateTransaction(number));
+        reply.whenCompleteAsync((txn, error) -> {
             if (error != null) {
                 kind.onWriteFailure(number);
                 recorder.onFailure(error);
@@ -77,9 +78,8 @@ final class UpdateSender {
                 recorder.onSuccess(dueNs);
                 onWriteEnd();
             } else {
-                kind.onRevisionRead(number,
-                        txn.getResponses(0).getResponseRange().getKvsList().stream()
-                        .mapToLong(KeyValue::getModRevision).sum());
+                kind.onRevisionRead(number, txn.getResponses(0).getResponseRange().getKvsList()
+                        .stream().mapToLong(KeyValue::getModRevision).sum());
                 write(kind, number, dueNs);
             }
         }, connections.loop());

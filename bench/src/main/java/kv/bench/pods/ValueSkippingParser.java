@@ -76,11 +76,10 @@ final class ValueSkippingParser {
         boolean hasPrevious = false;
         while (in.readTag() != 0) {
             switch (lastFieldNumber(in)) {
-                case Event.KV_FIELD_NUMBER -> revision =
-                        parseNested(in, ValueSkippingParser::parseRow).revision();
-                case Event.PREV_KV_FIELD_NUMBER ->
-                        hasPrevious =
-                                parseNested(in, ValueSkippingParser::parseRow).valueBytes() > 0;
+                case Event.KV_FIELD_NUMBER ->
+                        revision = parseNested(in, ValueSkippingParser::parseRow).revision();
+                case Event.PREV_KV_FIELD_NUMBER -> hasPrevious =
+                        parseNested(in, ValueSkippingParser::parseRow).valueBytes() > 0;
                 default -> in.skipField(in.getLastTag());
             }
         }

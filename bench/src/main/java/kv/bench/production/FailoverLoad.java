@@ -91,12 +91,12 @@ final class FailoverLoad {
                 && System.nanoTime() - pendingRequests.element().sentNs() > DELAY_THRESHOLD_NS;
     }
 
-    private void track(LatencyRecorder tally, long sentNs, CompletableFuture<?> response) {
+    private void track(LatencyRecorder recorder, long sentNs, CompletableFuture<?> response) {
         pendingRequests.add(new Request(sentNs, response.whenComplete((_, failure) -> {
             if (failure == null) {
-                tally.onSuccess(sentNs);
+                recorder.onSuccess(sentNs);
             } else {
-                tally.onFailure(failure, sentNs);
+                recorder.onFailure(failure, sentNs);
             }
         })));
     }

@@ -20,9 +20,8 @@ final class FreshClusterTrial {
     private static final KeySpace KEYS = new KeySpace(100_000, 64, 256);
     private static final int CLIENT_COUNT = 100;
     private static final int GENERATOR_WARM_UP_PUTS = 100_000;
-    private static final LoadPlan HALF_MINUTE_PLAN =
-            new LoadPlan(Operation.PUT, KEYS, CLIENT_COUNT, 300, Duration.ZERO,
-                    Duration.ofSeconds(30));
+    private static final LoadPlan HALF_MINUTE_PLAN = new LoadPlan(
+            Operation.PUT, KEYS, CLIENT_COUNT, 300, Duration.ZERO, Duration.ofSeconds(30));
 
     private boolean generatorIsWarm;
 

@@ -58,8 +58,8 @@ final class RequestsTrial {
                     MeasureGroup.PUTS, () -> measureEarlyPuts(site, cluster),
                     MeasureGroup.LIGHT, () -> measureLightLoad(site, cluster),
                     MeasureGroup.RENEWALS, () -> measureRenewals(site, cluster),
-                    MeasureGroup.WARM,
-                    () -> measureAfterWarmUp(site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
+                    MeasureGroup.WARM, () -> measureAfterWarmUp(
+                            site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
                     MeasureGroup.GETS, () -> measureGets(site, cluster),
                     MeasureGroup.OTHERS, () -> measureOtherRequests(site, cluster));
             site.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
@@ -104,8 +104,8 @@ final class RequestsTrial {
         double sumNs = 0;
         for (String endpoint : cluster.endpoints()) {
             try (Clients client = site.connect(List.of(endpoint), 1)) {
-                sumNs += site.requireFewFailures(LoadRun.of(client, lone, () -> { })).latencies()
-                        .getMean();
+                sumNs += site.requireFewFailures(LoadRun.of(client, lone, () -> { }))
+                        .latencies().getMean();
             }
         }
         site.recordMeasure(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
@@ -136,9 +136,8 @@ final class RequestsTrial {
         site.recordMeasure(measure, spent.cpuMsPerRequest() * 1e3);
     }
 
-    private TrialEnvironment.LoadCost runLoad(
-            TrialEnvironment site, ServerCluster cluster, Operation operation, int perSecond,
-            Duration warmup) {
+    private TrialEnvironment.LoadCost runLoad(TrialEnvironment site, ServerCluster cluster,
+            Operation operation, int perSecond, Duration warmup) {
         KeySpace space = operation == Operation.PUT ? PUT_KEYS : READ_KEYS;
         LoadPlan plan = new LoadPlan(
                 operation, space, CLIENT_COUNT, perSecond, warmup, Duration.ofSeconds(durationS));

@@ -80,8 +80,7 @@ final class StartTrial {
             member.start();
             try (Clients clients = site.connect(List.of(member.endpoint()), CONNECTION_COUNT)) {
                 new BulkLoad(clients, site.turn().progress()).keys(space);
-                LoadRun.scatter(
-                        clients, Operation.PUT, space, CLIENT_COUNT,
+                LoadRun.scatter(clients, Operation.PUT, space, CLIENT_COUNT,
                         Math.min(keys, PUTS_BEFORE_KILL));
                 member.kill();
             }

@@ -52,9 +52,8 @@ final class WatchGapMeter {
         List<CompletableFuture<Void>> ranges =
                 Stream.generate(this::repeatRanges).limit(CONCURRENT_RANGES).toList();
         try {
-            site.requireFewFailures(
-                    LoadRun.of(writer, new LoadPlan(Operation.PUT, WATCHED_KEY, PUTS_PER_SECOND,
-                    PUTS_PER_SECOND, Duration.ZERO, time), () -> { }));
+            site.requireFewFailures(LoadRun.of(writer, new LoadPlan(Operation.PUT, WATCHED_KEY,
+                    PUTS_PER_SECOND, PUTS_PER_SECOND, Duration.ZERO, time), () -> { }));
             return endGap() / 1e6;
         } finally {
             ended = true;

@@ -56,8 +56,8 @@ class ObjectInventoryTest {
         ObjectInventory mixed = ObjectInventory.pods(100, PodSizes.MIXED);
         for (int pod = 0; pod < 100; pod++) {
             int bytes = mixed.put(pod).getRequestPut().getValue().size();
-            assertTrue(
-                    mixed.hasExpectedSize(new ValueSkippingParser.Row(mixed.key(pod), 1, bytes)));
+            assertTrue(mixed.hasExpectedSize(
+                    new ValueSkippingParser.Row(mixed.key(pod), 1, bytes)));
             assertFalse(mixed.hasExpectedSize(
                     new ValueSkippingParser.Row(mixed.key(pod), 1, bytes + 1)));
         }

@@ -33,8 +33,8 @@ final class Application {
         for (int i = 1; i <= START_COUNT; i++) {
             long startNs = System.nanoTime();
             List<String> flags = flags(Path.of(arguments[0], "m" + i), i >= FIRST_START_WITH_TLS);
-            try (var _ =
-                    arguments[1].equals("bundle") ? startBundled(flags) : startEmbedded(flags)) {
+            try (var _ = arguments[1].equals("bundle")
+                    ? startBundled(flags) : startEmbedded(flags)) {
                 System.out.printf("start %d%s: %d ms, %s%n", i,
                         i >= FIRST_START_WITH_TLS ? " (TLS)" : "",
                         (System.nanoTime() - startNs) / 1_000_000, residentMemory());

@@ -229,9 +229,8 @@ public final class KvdCluster implements AutoCloseable,
 
         /// Creates the cluster, without starting it.
         public KvdCluster build() {
-            return new KvdCluster(
-                    new KvdClusterSettings(memberCount, tls, rootPassword, List.copyOf(users),
-                    List.copyOf(arguments), List.copyOf(pluginClasses)));
+            return new KvdCluster(new KvdClusterSettings(memberCount, tls, rootPassword,
+                    List.copyOf(users), List.copyOf(arguments), List.copyOf(pluginClasses)));
         }
     }
 }

@@ -11,8 +11,8 @@ final class LogReport extends Exception {
 
     private LogReport(KvdMember member, List<String> log) {
         super("the log of " + member + " ends with:\n" + String.join("\n",
-                log.subList(Math.max(0, log.size() - MAX_RECORDS), log.size())), null,
-                false, false);
+                log.subList(Math.max(0, log.size() - MAX_RECORDS), log.size())),
+                null, false, false);
     }
 
     /// Attaches the log of each member to a failure, unless logs are already attached.

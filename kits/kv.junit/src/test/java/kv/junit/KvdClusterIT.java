@@ -64,8 +64,8 @@ class KvdClusterIT {
             assertTrue(none.getMessage().contains("majority"), none.getMessage());
             cluster.members().forEach(KvdMember::restart);
             KvdMember leader = cluster.leader();
-            assertTrue(
-                    new JsonGatewayClient(cluster, leader).logIn("root", "x").hasKey("a", false));
+            assertTrue(new JsonGatewayClient(cluster, leader).logIn("root", "x")
+                    .hasKey("a", false));
             assertTrue(leader.log().toString().contains("rocksdb ("), leader.log()::toString);
         }
     }

@@ -26,7 +26,7 @@ record SizeInUseCheck(StorageEngine engine) {
         addRows(engine, ROW_COUNT);
         long added = inUseBytes(exact) - empty;
         assertTrue(exact ? added >= TOTAL_VALUE_BYTES && added <= 2 * TOTAL_VALUE_BYTES
-                : added >= TOTAL_VALUE_BYTES / 2 && added <= 4 * TOTAL_VALUE_BYTES,
+                        : added >= TOTAL_VALUE_BYTES / 2 && added <= 4 * TOTAL_VALUE_BYTES,
                 "the size in use grew by " + added + " for " + TOTAL_VALUE_BYTES + " random bytes");
 
         engine.commit(RecordedBatch.after(engine.lastCommit())

@@ -41,8 +41,8 @@ final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
     }
 
     private IndexedFile empty() {
-        return new IndexedFile(path, IndexedFile.format(CommitPoint.NONE, addedRows, checkGap),
-                checkGap);
+        return new IndexedFile(
+                path, IndexedFile.format(CommitPoint.NONE, addedRows, checkGap), checkGap);
     }
 
     private IndexedFile read(CheckGap unchecked) {

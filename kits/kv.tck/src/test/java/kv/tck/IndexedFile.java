@@ -77,9 +77,8 @@ final class IndexedFile implements StorageSnapshot {
         int end = out.position();
         byte[] bits = Arrays.copyOf(keys.toByteArray(), FILTER_BYTES);
         out.put(bits).putInt(Arrays.hashCode(bits));
-        blocks.forEach(block ->
-                out.put(block.firstKey()).putInt(block.position())
-                        .putInt(blockChecksum(block, gap)));
+        blocks.forEach(block -> out.put(block.firstKey()).putInt(block.position())
+                .putInt(blockChecksum(block, gap)));
         out.flip().putLong(point.sequence()).putLong(point.consistentIndex()).putInt(end)
                 .putInt(blocks.size()).putInt(headerChecksum(point, end, blocks.size(), gap));
         return Arrays.copyOf(out.array(), out.limit());

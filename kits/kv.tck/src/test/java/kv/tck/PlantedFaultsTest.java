@@ -39,8 +39,7 @@ class PlantedFaultsTest {
 
     @Test
     void findsAMissingLock() throws IOException {
-        assertFinds(EngineFault.TAKES_NO_LOCK, kit::refusesADirectoryThatIsOpen,
-                "must be refused");
+        assertFinds(EngineFault.TAKES_NO_LOCK, kit::refusesADirectoryThatIsOpen, "must be refused");
     }
 
     @Test
@@ -51,21 +50,18 @@ class PlantedFaultsTest {
 
     @Test
     void findsAConstantExactSize() throws IOException {
-        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
-                "grew by 0");
+        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows, "grew by 0");
     }
 
     @Test
     void findsAConstantEstimate() throws IOException {
         kit.provider().capabilities().remove(Capability.EXACT_SIZES);
-        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows,
-                "grew by 0");
+        assertFinds(EngineFault.REPORTS_ONE_BYTE, kit::reportsTheSpaceOfItsRows, "grew by 0");
     }
 
     @Test
     void findsASizeThatNeverShrinks() throws IOException {
-        assertFinds(EngineFault.COUNTS_DELETED_ROWS, kit::reportsTheSpaceOfItsRows,
-                "deleted rows");
+        assertFinds(EngineFault.COUNTS_DELETED_ROWS, kit::reportsTheSpaceOfItsRows, "deleted rows");
     }
 
     @Test

@@ -28,7 +28,7 @@ final class ClusterRecords {
 
     /// The slow requests of one kind from one client.
     ///
-    /// @param stageMillis the total time, divided by stage of processing
+    /// @param stageMillis the total time spent in each stage of processing
     record Group(String call, String prefix, String user, String address, long count,
             double totalMillis, double longestMillis, String latest,
             Map<String, Double> stageMillis, List<String> members) {

@@ -22,8 +22,8 @@ public final class ClientsArea {
 
     /// The users, addresses or prefixes with the most load.
     ///
-    /// @param errorPerSecond by how much the load of any row may be undercounted, in requests plus
-    ///     KiB
+    /// @param errorPerSecond by how much any load may be undercounted, even that of a name without
+    ///     a row, in requests plus KiB
     record Table(List<Row> rows, double errorPerSecond) {
     }
 

@@ -62,18 +62,16 @@ final class LimitCalls {
                 .needs("name", Type.STRING, NAME_HELP)
                 .takes("requests", Type.INTEGER, "Requests per second at each member; 0 blocks.")
                 .takes("bytes", Type.INTEGER, "Bytes per second at each member.")
-                .returns(Done.class,
-                        visit -> done("set",
-                                ClusterLimits.set(visit.members(), limit(visit.values()))));
+                .returns(Done.class, visit ->
+                        done("set", ClusterLimits.set(visit.members(), limit(visit.values()))));
     }
 
     static Call lift() {
         return Call.change("clients/lift", "Lifts a limit at all members.")
                 .needs("kind", Type.STRING, KIND_HELP)
                 .needs("name", Type.STRING, NAME_HELP)
-                .returns(Done.class, visit ->
-                        done("lifted",
-                                ClusterLimits.lift(visit.members(), subject(visit.values()))));
+                .returns(Done.class, visit -> done("lifted",
+                        ClusterLimits.lift(visit.members(), subject(visit.values()))));
     }
 
     private static Entries entries(ClusterLimits limits) {
@@ -110,8 +108,8 @@ final class LimitCalls {
         if (limits.missingAnswers().isEmpty()) {
             return new Done(sentence);
         }
-        throw new Refusal(502,
-                sentence + limits.missingAnswers().stream().map(MissingAnswer::toString)
+        throw new Refusal(502, sentence + limits.missingAnswers().stream()
+                .map(MissingAnswer::toString)
                 .collect(Collectors.joining("; ", " Not at ", ". Repeat it when they can.")));
     }
 }

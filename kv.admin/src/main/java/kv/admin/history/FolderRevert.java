@@ -92,8 +92,8 @@ final class FolderRevert {
         try {
             revert.run(outcomes.andThen(outcome -> done.add(outcome.effect())));
         } catch (KvException refusal) {
-            throw done.sum(Effect::writes) == 0
-                    ? refusal : new UnfinishedChange(refusal, "revert", done,
+            throw done.sum(Effect::writes) == 0 ? refusal : new UnfinishedChange(
+                    refusal, "revert", done,
                     refusal.code().equals(Optional.of(ErrorCode.COMPACTED))
                             ? "Only a backup has the rest."
                             : "To continue, revert again from revision " + revert.period().from()

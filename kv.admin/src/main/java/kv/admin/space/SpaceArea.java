@@ -54,14 +54,14 @@ public final class SpaceArea {
                 .limit(MAX_FOLDERS).toList(),
                 space.hasMoreFolders() || space.folders().size() > MAX_FOLDERS,
                 space.longestHistories().stream()
-                        .map(key -> new Key(Blob.of(key.name()), key.changes()))
-                        .toList(), space.isMostlyHistory(), space.largestKeys().stream()
+                        .map(key -> new Key(Blob.of(key.name()), key.changes())).toList(),
+                space.isMostlyHistory(),
+                space.largestKeys().stream()
                         .map(key -> new LargeKey(Blob.of(key.key()), key.bytes())).toList());
     }
 
     private static Folder folder(FolderSpaceUsage.Folder folder) {
-        return new Folder(
-                Blob.of(folder.name()), folder.keyCount(), folder.valueBytes(),
+        return new Folder(Blob.of(folder.name()), folder.keyCount(), folder.valueBytes(),
                 folder.historyBytes());
     }
 }

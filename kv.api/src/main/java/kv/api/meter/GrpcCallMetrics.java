@@ -49,8 +49,8 @@ public final class GrpcCallMetrics {
                 handledCounters(labels),
                 metrics.histogram("grpc_server_handling_seconds",
                         "Histogram of response latency (seconds) of gRPC that had been "
-                                + "application-level handled by the server.", labels,
-                                BUCKET_SECONDS),
+                                + "application-level handled by the server.",
+                        labels, BUCKET_SECONDS),
                 receivedBytes, sentBytes);
     }
 

@@ -14,10 +14,9 @@ import kv.api.spi.metrics.MetricRegistry.Histogram;
 /// @param handlingSeconds durations of the calls
 /// @param receivedBytes size of the requests, counted for all methods together
 /// @param sentBytes size of the responses, counted for all methods together
-public record GrpcMethodMetrics(
-        Counter startedCalls, Counter messagesReceived, Counter messagesSent,
-        Counter[] handledByStatus, Histogram handlingSeconds, Counter receivedBytes,
-        Counter sentBytes) {
+public record GrpcMethodMetrics(Counter startedCalls, Counter messagesReceived,
+        Counter messagesSent, Counter[] handledByStatus, Histogram handlingSeconds,
+        Counter receivedBytes, Counter sentBytes) {
 
     private static final double NS_PER_SECOND = 1e9;
 

@@ -32,8 +32,8 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
             Services services, Class<S> type, CallGate gate, Collection<Route<?, ?>> all) {
         Map<String, Route<?, ?>> routes = all.stream()
                 .filter(route -> route.method().service() == type)
-                .collect(Collectors.toMap(route -> routeKey(route.method().fullName()),
-                        route -> route));
+                .collect(Collectors.toMap(
+                        route -> routeKey(route.method().fullName()), route -> route));
         S service = unwrap(type, services.find(type).orElseThrow(), gate);
         return services.with(type, type.cast(Proxy.newProxyInstance(type.getClassLoader(),
                 new Class<?>[] {type}, new GatedService(service, gate, routes))));

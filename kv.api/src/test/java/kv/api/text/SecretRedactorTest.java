@@ -14,8 +14,8 @@ class SecretRedactorTest {
                 List.of("--name", "a", "--discovery-password", "<hidden>", "--debug",
                         "-discovery-password=<hidden>", "--discovery-user=me:<hidden>",
                         "--discovery-user", "me"),
-                SecretRedactor.redactArguments(
-                        List.of("--name", "a", "--discovery-password", "-s3cret",
+                SecretRedactor.redactArguments(List.of(
+                        "--name", "a", "--discovery-password", "-s3cret",
                         "--debug", "-discovery-password=a=b", "--discovery-user=me:s3cret",
                         "--discovery-user", "me")));
     }

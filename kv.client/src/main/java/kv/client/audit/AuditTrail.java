@@ -37,9 +37,8 @@ public record AuditTrail(List<AuditEntry> entries, long lostCount,
     }
 
     private static AuditTrail read(MemberCalls calls, List<Long> revisions, int most) {
-        MemberAnswers<AuditTrail> answers =
-                calls.askAll("audit", new AuditQuery((long) most, revisions),
-                        AuditReport.class, AuditTrail::ofMember);
+        MemberAnswers<AuditTrail> answers = calls.askAll("audit",
+                new AuditQuery((long) most, revisions), AuditReport.class, AuditTrail::ofMember);
         List<AuditTrail> each = answers.values();
         return new AuditTrail(each.stream().flatMap(one -> one.entries.stream())
                 .sorted(Comparator.comparing(AuditEntry::time).reversed()).limit(most).toList(),

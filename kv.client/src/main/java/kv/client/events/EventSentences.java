@@ -8,7 +8,7 @@ import java.util.Set;
 import kv.api.events.EventCause;
 import kv.api.events.EventKind;
 
-/// Turns the events of a [EventTimeline] into sentences.
+/// Turns the events of an [EventTimeline] into sentences.
 ///
 /// @param names the members' names by their ids
 /// @param removals when members were removed, by their ids

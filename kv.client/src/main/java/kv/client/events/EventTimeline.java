@@ -19,8 +19,7 @@ import kv.client.local.MissingAnswer;
 /// @param clockNotes a sentence for each member whose times were corrected
 /// @param answeredCount the number of members that have answered
 /// @param missingAnswers the members whose records are missing
-public record EventTimeline(
-        List<Event> events, List<String> clockNotes, int answeredCount,
+public record EventTimeline(List<Event> events, List<String> clockNotes, int answeredCount,
         List<MissingAnswer> missingAnswers) {
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofMillis(500);

@@ -54,7 +54,6 @@ public record LostMembers(Map<Long, Instant> downSince) {
                 view.member(lost.getKey()).orElseThrow().shownName() + " has been down since "
                 + lost.getValue().truncatedTo(ChronoUnit.SECONDS) + ", for "
                 + EventSentences.formatDuration(Duration.between(lost.getValue(), now).toMillis())
-                + ".")
-                .sorted().toList();
+                + ".").sorted().toList();
     }
 }

@@ -57,9 +57,8 @@ record MemberExits(List<EventSighting> lifecycle) {
     /// none since its last start.
     private Optional<EventSighting> exitBefore(EventSighting loss) {
         return lifecycle.reversed().stream().filter(own -> own.subjectId().equals(loss.subjectId()))
-                .filter(own -> !own.time().isAfter(
-                        own.kind() == EventKind.START
-                                ? loss.time() : loss.time().plus(MAX_LOSS_LEAD)))
+                .filter(own -> !own.time().isAfter(own.kind() == EventKind.START
+                        ? loss.time() : loss.time().plus(MAX_LOSS_LEAD)))
                 .findFirst().filter(own -> own.kind() != EventKind.START);
     }
 

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.client.events.EventTimeline.Event;
 
-/// Finds the events that are new in successive readings of a [EventTimeline]. An event is held back
-/// for one more reading, in which its other witnesses and its cause may arrive. Used by one thread.
+/// Finds the events that are new in successive readings of an [EventTimeline]. An event is held
+/// back for one more reading, in which its other witnesses and its cause may arrive. Used by one
+/// thread.
 public final class NewEventFilter {
 
     private final Instant notBefore;

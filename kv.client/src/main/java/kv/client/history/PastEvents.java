@@ -48,9 +48,8 @@ public final class PastEvents {
     public PastEvents(Caller caller, KeyRange range, long to) {
         this.caller = caller;
         this.range = range;
-        RangeResponse end = KeySpace.of(caller).range(
-                range.request().setRevision(to).setKeysOnly(true).setLimit(SAMPLE_KEY_COUNT)
-                        .build());
+        RangeResponse end = KeySpace.of(caller).range(range.request()
+                .setRevision(to).setKeysOnly(true).setLimit(SAMPLE_KEY_COUNT).build());
         lastRevision = to == 0 ? end.getHeader().getRevision() : to;
         expectedRevision =
                 end.getKvsList().stream().mapToLong(KeyValue::getModRevision).max().orElse(0);

@@ -187,8 +187,7 @@ public final class RangeRevert {
         return planned;
     }
 
-    private static Effect plan(
-            Difference difference, KeyValue now, LeaseRestorePolicy leases,
+    private static Effect plan(Difference difference, KeyValue now, LeaseRestorePolicy leases,
             TxnRequest.Builder request) {
         boolean exists = now.getModRevision() != 0;
         boolean untouched = now.getModRevision() == difference.to().getModRevision();

@@ -28,7 +28,7 @@ public sealed interface RevisionOrTime {
     /// @throws KvException if the members do not know the revision at this time
     long revision(Supplier<RevisionTimes> times);
 
-    /// A moment that is given as a revision.
+    /// A point in the history that is given as a revision.
     record Revision(long number) implements RevisionOrTime {
 
         @Override
@@ -37,7 +37,7 @@ public sealed interface RevisionOrTime {
         }
     }
 
-    /// A moment that is given as a time or an age.
+    /// A point in the history that is given as a time or an age.
     ///
     /// @param fromNow computes the time, given the current time of a member
     record Time(UnaryOperator<Instant> fromNow, ZoneId zone) implements RevisionOrTime {
@@ -48,8 +48,8 @@ public sealed interface RevisionOrTime {
         }
     }
 
-    /// Reads one of the [#FORMS_HELP], without the `@`. A time of day means its most recent
-    /// occurrence.
+    /// Reads one of the forms in [#FORMS_HELP], without the `@`. A time of day means its most
+    /// recent occurrence.
     ///
     /// @param zone for a time without an offset
     /// @return empty if the text has none of these forms

@@ -65,8 +65,8 @@ public final class RevisionTimes {
     /// @throws KvException if no member knows the revision precisely enough
     long revisionAt(UnaryOperator<Instant> time, ZoneId zone) {
         MemberRevisionTimes best = members.stream()
-                .min(Comparator.comparing(member -> member.revisionAt(time.apply(member.now()))
-                        .uncertainty()))
+                .min(Comparator.comparing(
+                        member -> member.revisionAt(time.apply(member.now())).uncertainty()))
                 .orElseThrow(() ->
                         refusal("no member knows the times of revisions (" + missingReasons + ")"));
         Instant wanted = time.apply(best.now());

@@ -33,8 +33,8 @@ public final class ValueAtRevision {
 
     /// Searches for the oldest readable revision by bisection, because a read does not report the
     /// compact revision.
-    private static Optional<KeyValue> keptByCompaction(KeySpace keys, ByteString key,
-            long revision) {
+    private static Optional<KeyValue> keptByCompaction(
+            KeySpace keys, ByteString key, long revision) {
         RangeResponse oldest = keys.range(KeyRange.key(key).request().build());
         long compacted = revision;
         long readable = oldest.getHeader().getRevision();

@@ -19,9 +19,8 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 /// @param comparedValues the current state of each comparison's key, if [Detail#readsComparedKeys]
 ///     requests it
 /// @param steps the operations that would run
-public record TxnPreview(
-        boolean comparisonsHold, long revision, List<RangeResponse> comparedValues,
-        List<Step> steps) {
+public record TxnPreview(boolean comparisonsHold, long revision,
+        List<RangeResponse> comparedValues, List<Step> steps) {
 
     /// How much a preview reads.
     ///

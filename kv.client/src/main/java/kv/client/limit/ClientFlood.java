@@ -35,11 +35,10 @@ public record ClientFlood(ClientLimit.Subject subject, ClientTraffic.Row row, do
     private static Optional<ClientFlood> find(ClientTraffic.Table table, ClientLimit.Kind kind) {
         double all = table.rows().stream().mapToDouble(ClientFlood::servedLoad).sum();
         return table.rows().stream()
-                .filter(row -> !row.name()
-                        .isEmpty() && isHeavy(row) && servedLoad(row) >= MIN_LOAD_FRACTION * all)
-                .findFirst().map(row ->
-                        new ClientFlood(new ClientLimit.Subject(kind, row.name()), row,
-                                servedLoad(row) / all));
+                .filter(row -> !row.name().isEmpty() && isHeavy(row)
+                        && servedLoad(row) >= MIN_LOAD_FRACTION * all)
+                .findFirst().map(row -> new ClientFlood(
+                        new ClientLimit.Subject(kind, row.name()), row, servedLoad(row) / all));
     }
 
     /// A client's load without its failed calls, so that a client under a limit is not reported

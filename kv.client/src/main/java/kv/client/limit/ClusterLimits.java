@@ -65,9 +65,9 @@ public record ClusterLimits(List<Entry> entries, List<String> members,
                 .map(row -> new Entry(ClientLimit.of(row), List.of(member), row.refused()))
                 .toList();
         return new ClusterLimits(entries, List.of(member), report.unsaved() == null ? List.of()
-                : List.of(
-                        new MissingAnswer(member, "it applies its limits, but a restart would undo"
-                        + " the last change: " + report.unsaved())));
+                : List.of(new MissingAnswer(member,
+                        "it applies its limits, but a restart would undo"
+                                + " the last change: " + report.unsaved())));
     }
 
     static ClusterLimits of(MemberAnswers<ClusterLimits> answers) {
