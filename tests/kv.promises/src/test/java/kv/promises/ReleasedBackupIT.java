@@ -43,9 +43,9 @@ class ReleasedBackupIT {
     @Test
     void historyOfARestoredClusterIsChosen() throws IOException {
         String name = "backup/8171441c/restored";
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
         assertRestored(name, List.of("--backup-key-file=" + Released.file(name + ".key")),
-                "--to-revision="
-                        + (ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS));
+                "--to-revision=" + earlier);
     }
 
     /// @param access the flags for reading the backup

@@ -68,9 +68,8 @@ class ReleasedFeaturesIT {
             assertEquals(200, statusOfKeyCall(url, editor, "deleterange", "inbox"));
 
             String root = token(url, "root", "root-password");
-            assertEquals(200,
-                    HttpRequests.post(url.resolve("/v3/auth/disable"), root, Map.of())
-                            .statusCode());
+            assertEquals(200, HttpRequests.post(
+                    url.resolve("/v3/auth/disable"), root, Map.of()).statusCode());
             ServedState.assertMatchesRecording(USERS, server);
         }
     }
@@ -125,7 +124,7 @@ class ReleasedFeaturesIT {
             ServedState.assertMatchesRecording(TAKEOVER, server);
             assertEquals("3.4.0",
                     HttpRequests.json(HttpRequests.get(server.clientUrl().resolve("/version")))
-                    .get("etcdcluster").getAsString());
+                            .get("etcdcluster").getAsString());
         }
         String database = "etcd-original/member/snap/db";
         try (ZipFile zip = Released.archive(TAKEOVER)) {

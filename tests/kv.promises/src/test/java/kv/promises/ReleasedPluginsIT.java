@@ -61,9 +61,8 @@ class ReleasedPluginsIT {
                     .withEnv("ETCD_PLUGIN_DIR", plugins).withEnv("ETCD_PLUGIN_OPTION", ports)
                     .succeed("--endpoints=registry://m1", "--dial-timeout=30s",
                             "--command-timeout=30s", "put", "key", "hello"));
-            assertEquals("GET /echo/there\nanswer=42",
-                    HttpRequests.get(server.clientUrl().resolve("/echo/there?answer=42")).body()
-                            .strip());
+            assertEquals("GET /echo/there\nanswer=42", HttpRequests.get(
+                    server.clientUrl().resolve("/echo/there?answer=42")).body().strip());
 
             server.stop();
             server.start();

@@ -104,8 +104,8 @@ record ServedState(long revision, List<Row> kvs, List<Row> old, long hashkv, Set
                 HashKVRequest.getDefaultInstance(), HashKVResponse.getDefaultInstance());
         LeaseLeasesResponse leases = client.unary("etcdserverpb.Lease/LeaseLeases",
                 LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance());
-        return new ServedState(revision, rows(now),
-                rows(range(client, revision - OLD_AGE_REVISIONS)),
+        return new ServedState(revision,
+                rows(now), rows(range(client, revision - OLD_AGE_REVISIONS)),
                 Integer.toUnsignedLong(hash.getHash()),
                 leases.getLeasesList().stream().map(LeaseStatus::getID)
                         .collect(Collectors.toCollection(TreeSet::new)),

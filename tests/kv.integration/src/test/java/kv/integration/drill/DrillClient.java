@@ -93,8 +93,8 @@ final class DrillClient {
     /// Logs in and returns the token.
     String login(DrilledMember at, String user, String password) {
         return firstResponse(at,
-                AuthenticateRequest.newBuilder().setName(user).setPassword(password)
-                .build(), AuthenticateResponse.getDefaultInstance(), "").getToken();
+                AuthenticateRequest.newBuilder().setName(user).setPassword(password).build(),
+                AuthenticateResponse.getDefaultInstance(), "").getToken();
     }
 
     /// Gets a new token for root from a voter. The token is also valid at learners, which serve no

@@ -60,9 +60,10 @@ class DrillIT {
             given.add(ServerProgram.etcd(Path.of(path)));
         }
         List<String> versions = split(System.getProperty("kvd.drill.versions", ""));
-        List<ServerProgram> drilled = given.isEmpty()
-                ? List.of(ServerProgram.debianEtcd()) : given.stream()
-                .filter(etcd -> versions.isEmpty() || versions.contains(etcd.version())).toList();
+        List<ServerProgram> drilled = given.isEmpty() ? List.of(ServerProgram.debianEtcd())
+                : given.stream()
+                        .filter(etcd -> versions.isEmpty() || versions.contains(etcd.version()))
+                        .toList();
         assertFalse(drilled.isEmpty(), "kvd.drill.etcd has none of the versions " + versions);
         ExecutorService runs =
                 Executors.newFixedThreadPool(Integer.getInteger("kvd.drill.parallel", 2));
@@ -124,17 +125,15 @@ class DrillIT {
     private static List<DrillStep> stepsOfMove(ClusterDrill drill) {
         List<DrillStep> steps = new ArrayList<>(
                 List.of(DrillStep.TAKEOVER, DrillStep.JOIN_KVD, DrillStep.MINORITY));
-        steps.addAll(drill.shuffled(
-                List.of(DrillStep.TAKEOVER, DrillStep.RETURN, DrillStep.RETURN, DrillStep.KILL,
+        steps.addAll(drill.shuffled(List.of(
+                DrillStep.TAKEOVER, DrillStep.RETURN, DrillStep.RETURN, DrillStep.KILL,
                 DrillStep.MOVE_LEADER, DrillStep.MOVE_LEADER, DrillStep.ALARM,
-                DrillStep.SWITCH_USERS, DrillStep.JOIN_ETCD,
-                DrillStep.REMOVE, DrillStep.UPDATE, DrillStep.UPDATE_LEARNER, DrillStep.RESTORE,
-                DrillStep.RESTORE_AND_RETURN)));
+                DrillStep.SWITCH_USERS, DrillStep.JOIN_ETCD, DrillStep.REMOVE, DrillStep.UPDATE,
+                DrillStep.UPDATE_LEARNER, DrillStep.RESTORE, DrillStep.RESTORE_AND_RETURN)));
         return drill.shuffled(steps.subList(0, MOVE_STEPS));
     }
 
-    /// The newest etcd in `given` of the minor version before `etcd`; `etcd` itself if there is
-    /// none.
+    /// The newest etcd in `given` of the minor version before `etcd`, or else `etcd` itself.
     private static ServerProgram previousMinorEtcd(ServerProgram etcd, List<ServerProgram> given) {
         String minor = "3." + (Integer.parseInt(etcd.minorVersion().substring("3.".length())) - 1);
         return given.stream().filter(other -> other.minorVersion().equals(minor))

@@ -134,9 +134,9 @@ final class DrilledCluster implements AutoCloseable {
         DrilledMember node = create(program);
         node.learner = learner;
         journal.logStep("  add " + node + " at " + at);
-        sendUntilAnswered(at,
-                MemberAddRequest.newBuilder().addPeerURLs(node.process.peerUrl().toString())
-                .setIsLearner(learner).build(), "Peer URLs already exists");
+        sendUntilAnswered(at, MemberAddRequest.newBuilder()
+                .addPeerURLs(node.process.peerUrl().toString()).setIsLearner(learner).build(),
+                "Peer URLs already exists");
         awaitPeerUrl(node);
         members.add(node);
         return node;
@@ -146,13 +146,12 @@ final class DrilledCluster implements AutoCloseable {
         journal.logStep("  promote " + learner + " at " + at);
         await(learner + " is promoted", () -> {
             DrilledMember leader = leader();
-            boolean refused =
-                    client.authEnabled()
-                            && EtcdFault.FORWARDED_PROMOTION_REFUSED.affects(leader.program);
+            boolean refused = client.authEnabled()
+                    && EtcdFault.FORWARDED_PROMOTION_REFUSED.affects(leader.program);
             try {
                 sendUntilAnswered(refused ? leader : at,
-                        MemberPromoteRequest.newBuilder().setID(learner.id)
-                        .build(), "can only promote a learner member$");
+                        MemberPromoteRequest.newBuilder().setID(learner.id).build(),
+                        "can only promote a learner member$");
                 return true;
             } catch (StatusRuntimeException behind) {
                 if (behind.getMessage().matches("(?s).*(in sync with leader|not leader).*")) {
@@ -182,9 +181,8 @@ final class DrilledCluster implements AutoCloseable {
         sendUntilAnswered(at, MemberRemoveRequest.newBuilder().setID(node.id).build(),
                 "member not found");
         for (DrilledMember voter : voters()) {
-            await(voter + " knows about the removal",
-                    () -> listMembers(voter).stream()
-                            .noneMatch(listed -> listed.getID() == node.id));
+            await(voter + " knows about the removal", () ->
+                    listMembers(voter).stream().noneMatch(listed -> listed.getID() == node.id));
         }
         kill(node);
     }

@@ -20,8 +20,7 @@ final class DrilledMember {
     volatile boolean replica;
     /// Whether the member's peer URL was changed while it was a learner.
     boolean updatedAsLearner;
-    /// Whether the member runs etcd or has etcd's files, and so keeps the cluster at etcd's
-    /// version.
+    /// Whether the member runs etcd or has etcd's files, which keeps the cluster at etcd's version.
     boolean pinsClusterVersion;
     /// Whether the drill has started the process and not stopped it.
     volatile boolean started;

@@ -10,8 +10,8 @@ enum EtcdFault {
     /// permitted, that member drops the writes and the others apply them (etcd issue 18667).
     RANGE_CHECKED_BY_ONE_MEMBER("3.7.0"),
 
-    /// With authentication on, the leader refuses a promotion that a follower forwards (etcd issue
-    /// 20757).
+    /// With authentication on, the leader refuses a promotion that a follower forwards
+    /// (etcd issue 20757).
     FORWARDED_PROMOTION_REFUSED("3.5.33"),
 
     /// After `member update`, a learner is listed as a voter and cannot be promoted, although it

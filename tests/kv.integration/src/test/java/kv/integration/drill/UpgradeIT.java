@@ -24,8 +24,8 @@ class UpgradeIT {
         ServerProgram released = ServerProgram.kvd(image);
         String repeat = DrillIT.MAVEN_COMMAND + "UpgradeIT -Dkvd.released=" + image.home()
                 + " -Dkvd.upgrade.seed=" + SEED;
-        ClusterDrill.run(new ClusterDrill.Programs(released, released, ServerProgram.KVD), SEED,
-                repeat, drill -> {
+        var programs = new ClusterDrill.Programs(released, released, ServerProgram.KVD);
+        ClusterDrill.run(programs, SEED, repeat, drill -> {
             drill.foundCluster(3);
             drill.take(List.of(DrillStep.SWITCH_USERS));
             drill.beginMove();

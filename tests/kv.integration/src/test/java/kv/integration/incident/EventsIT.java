@@ -47,15 +47,14 @@ class EventsIT {
                     cluster.members().stream().filter(one -> one != killed).toList();
             ProcessMember last = others.getFirst();
             awaitEventsOnce(last, killed.name() + " started");
-            eventsFollowProcess =
-                    LinkedImage.BUILT.kvsh().start("--endpoints", last.clientUrl(), "events",
-                            "--follow");
+            eventsFollowProcess = LinkedImage.BUILT.kvsh()
+                    .start("--endpoints", last.clientUrl(), "events", "--follow");
             eventsFollowProcess.awaitLine(killed.name() + " started");
             long before = last.status().getRaftTerm();
             killed.kill();
             Await.until("another member leads",
                     () -> others.stream().anyMatch(ProcessMember::isLeader)
-                    && last.status().getRaftTerm() > before);
+                            && last.status().getRaftTerm() > before);
             long term = last.status().getRaftTerm();
             awaitEventsOnce(last, "(term " + term + "), because",
                     "lost contact with " + killed.name());

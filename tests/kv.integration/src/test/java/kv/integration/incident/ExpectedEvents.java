@@ -23,8 +23,7 @@ final class ExpectedEvents {
     ///     once, in the order of its list
     /// @param allowedPatterns patterns for correct event sentences that may or may not occur,
     ///     depending on timing
-    private record Fault(
-            String name, Instant startTime, List<List<String>> requiredSequences,
+    private record Fault(String name, Instant startTime, List<List<String>> requiredSequences,
             List<String> allowedPatterns) {
     }
 
@@ -96,8 +95,8 @@ final class ExpectedEvents {
     private List<String> sentences(List<Event> all, int fault) {
         Instant end = fault + 1 < faults.size() ? faults.get(fault + 1).startTime() : Instant.MAX;
         return all.stream().filter(event -> event.time().isBefore(end)
-                && !event.time().isBefore(faults.get(fault).startTime())).map(Event::sentence)
-                        .toList();
+                && !event.time().isBefore(faults.get(fault).startTime()))
+                .map(Event::sentence).toList();
     }
 
     String endpoints() {

@@ -23,12 +23,11 @@ class SocketOutputIT {
     @Test
     void theLogAndTheAuditReachIt(@TempDir Path folder) throws IOException {
         try (var journal = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
-                ProcessMember member =
-                        ProcessMember.kvd(folder).launchedBy(command -> command.wrappedBy("bash",
-                                "-c", "exec \"$@\" >/dev/tcp/127.0.0.1/" + journal.getLocalPort(),
+                ProcessMember member = ProcessMember.kvd(folder)
+                        .launchedBy(command -> command.wrappedBy("bash", "-c",
+                                "exec \"$@\" >/dev/tcp/127.0.0.1/" + journal.getLocalPort(),
                                 "bash"))
-                                .start("--audit-file=/dev/stdout",
-                                        "--log-outputs=stderr,/dev/fd/1");
+                        .start("--audit-file=/dev/stdout", "--log-outputs=stderr,/dev/fd/1");
                 Socket output = journal.accept()) {
             LinkedImage.BUILT.kvsh()
                     .succeed("--endpoints", member.clientUrl(), "del", "a", "--prefix");

@@ -219,9 +219,8 @@ class TimelineDrillIT {
         events.beginFault("a wrong clock that is corrected");
         List<ProcessMember> others = followers();
         ProcessMember wrong = others.getFirst();
-        ExternalCommand step =
-                ExternalCommand.of(ExternalProgram.require("python3", "python3"), STEP_CLOCK,
-                        wrong.process().pid());
+        ExternalCommand step = ExternalCommand.of(
+                ExternalProgram.require("python3", "python3"), STEP_CLOCK, wrong.process().pid());
         step.succeed(600);
         events.await("The clock of " + wrong.name() + " was set forward by 10 min.");
         killAndStart(others.getLast());

@@ -111,10 +111,9 @@ class SecureClusterIT {
     }
 
     private CommandResult curl(String authority, String place, String... own) throws IOException {
-        return ExternalCommand.of("curl", "--noproxy", "*", "-so", "/dev/null", "-w",
-                "%{http_code}", "--cacert", authority, "https://" + place)
-                        .inDirectory(folder.resolve("kvd-cluster"))
-                .run(List.of(own));
+        return ExternalCommand.of("curl", "--noproxy", "*", "-so", "/dev/null",
+                        "-w", "%{http_code}", "--cacert", authority, "https://" + place)
+                .inDirectory(folder.resolve("kvd-cluster")).run(List.of(own));
     }
 
     private boolean admits(int port, String files) throws IOException {
@@ -168,7 +167,6 @@ class SecureClusterIT {
                 Files.readString(folder.resolve("kvd-cluster/members/m" + member + "/" + file));
         Await.until("port " + port + " of m" + member + " has its new certificate", () ->
                 ExternalCommand.of("openssl", "s_client", "-connect",
-                        "10.0.0." + member + ":" + port)
-                        .run().out().contains(renewed));
+                        "10.0.0." + member + ":" + port).run().out().contains(renewed));
     }
 }

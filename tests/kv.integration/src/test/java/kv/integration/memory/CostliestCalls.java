@@ -103,8 +103,8 @@ final class CostliestCalls {
 
     List<CallSpec> all() {
         return Stream.of(List.of(authEnable()), reads(), maintenance(), removals(), writes(),
-                elections(), members(), users(), List.of(authDisable(), deleteAll()))
-                        .flatMap(List::stream).toList();
+                        elections(), members(), users(), List.of(authDisable(), deleteAll()))
+                .flatMap(List::stream).toList();
     }
 
     CallSpec authEnable() {
@@ -128,9 +128,9 @@ final class CostliestCalls {
                 etcdCall("KV/Range", USER, client -> largeValueRange(client)).asSlow(),
                 etcdCall("KV/RangeStream", USER, client -> everything().setLimit(-1)).asSlow(),
                 etcdCall("KV/Txn", USER, CostliestCalls::readingTxn).asSlow(),
-                etcdCall("Lease/LeaseTimeToLive", USER,
-                        client -> LeaseTimeToLiveRequest.newBuilder()
-                        .setID(LARGE_LEASE_ID).setKeys(true)).asSlow(),
+                etcdCall("Lease/LeaseTimeToLive", USER, client ->
+                        LeaseTimeToLiveRequest.newBuilder().setID(LARGE_LEASE_ID).setKeys(true))
+                        .asSlow(),
                 emptyCall("Lease/LeaseLeases", ROOT),
                 streamCall("Lease/LeaseKeepAlive", client -> Collections.nCopies(RENEWAL_COUNT,
                         LeaseKeepAliveRequest.newBuilder().setID(LASTING_LEASE_ID).build())),
@@ -154,9 +154,8 @@ final class CostliestCalls {
 
     private static List<Message> watchers(int client) {
         int keyBytes = client == 0 ? MEGABYTE : CROWD_REQUEST_BYTES / WATCHER_COUNT;
-        return IntStream.range(0, WATCHER_COUNT)
-                .<Message>mapToObj(watcher -> WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder()
+        return IntStream.range(0, WATCHER_COUNT).<Message>mapToObj(watcher -> WatchRequest
+                .newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(text(watcher + "/").concat(VALUE.substring(0, keyBytes))))
                 .build()).toList();
     }
@@ -210,8 +209,8 @@ final class CostliestCalls {
 
     List<CallSpec> writes() {
         return List.of(
-                etcdCall("KV/Put", USER,
-                        client -> PutRequest.newBuilder().setKey(largeValueRange(client).getKey())
+                etcdCall("KV/Put", USER, client -> PutRequest.newBuilder()
+                        .setKey(largeValueRange(client).getKey())
                         .setValue(VALUE.substring(0, client == 0 ? MAX_VALUE_BYTES : MEGABYTE))
                         .setPrevKv(true)),
                 etcdCall("KV/Txn", USER, CostliestCalls::writingTxn),
@@ -240,9 +239,8 @@ final class CostliestCalls {
                         .setName(election(client)).setLease(LASTING_LEASE_ID)
                         .setValue(value(client))),
                 CallSpec.of(service + "Leader", USER, leader).allowingErrors(lost),
-                CallSpec.of(service + "Observe", USER,
-                        client -> LeaderRequest.newBuilder().setName(election(0)))
-                                .cancelledAfter(1),
+                CallSpec.of(service + "Observe", USER, client -> LeaderRequest.newBuilder()
+                        .setName(election(0))).cancelledAfter(1),
                 CallSpec.of(service + "Proclaim", USER, client -> ProclaimRequest.newBuilder()
                         .setLeader(facts.electionLeaderKey(election(0))).setValue(value(client))),
                 CallSpec.of(service + "Resign", USER, client -> ResignRequest.newBuilder()
@@ -292,12 +290,11 @@ final class CostliestCalls {
                         client -> AuthUserGetRequest.newBuilder().setName(USER)).asSlow(),
                 etcdCall("Auth/RoleGet", ROOT,
                         client -> AuthRoleGetRequest.newBuilder().setRole(USER)).asSlow(),
-                etcdCall("Auth/UserRevokeRole", ROOT,
-                        client -> AuthUserRevokeRoleRequest.newBuilder()
-                        .setName(USER).setRole(name(client))),
+                etcdCall("Auth/UserRevokeRole", ROOT, client ->
+                        AuthUserRevokeRoleRequest.newBuilder().setName(USER).setRole(name(client))),
                 etcdCall("Auth/RoleRevokePermission", ROOT,
-                        client -> AuthRoleRevokePermissionRequest
-                        .newBuilder().setRole(USER).setKey(text(name(client)))),
+                        client -> AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole(USER).setKey(text(name(client)))),
                 etcdCall("Auth/UserDelete", ROOT,
                         client -> AuthUserDeleteRequest.newBuilder().setName(name(client))),
                 etcdCall("Auth/RoleDelete", ROOT,
@@ -308,9 +305,8 @@ final class CostliestCalls {
 
     /// The call that deletes all keys and returns their previous values.
     CallSpec deleteAll() {
-        return etcdCall("KV/DeleteRange", NOBODY, client ->
-                DeleteRangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS)
-                        .setPrevKv(true));
+        return etcdCall("KV/DeleteRange", NOBODY, client -> DeleteRangeRequest.newBuilder()
+                .setKey(ALL_KEYS).setRangeEnd(ALL_KEYS).setPrevKv(true));
     }
 
     private static CallSpec etcdCall(String method, String user,

@@ -57,9 +57,9 @@ final class LowMemoryCluster implements CostliestCalls.ClusterFacts, AutoCloseab
             throws IOException {
         // The members share their processors with hundreds of clients.
         cluster = new ProcessCluster(directory, "--election-timeout", ELECTION_TIMEOUT_MS,
-                "--bcrypt-cost=4", "--memory-limit", megabytes + "m", "--quota-backend-bytes",
-                1L << 40, "--snapshot-count=100", "--snapshot-catchup-entries=10")
-                        .add(size, ServerProgram.KVD);
+                "--bcrypt-cost=4", "--memory-limit", megabytes + "m",
+                "--quota-backend-bytes", 1L << 40, "--snapshot-count=100",
+                "--snapshot-catchup-entries=10").add(size, ServerProgram.KVD);
         String options = "-XX:ActiveProcessorCount=" + processors + " "
                 + System.getenv().getOrDefault("KVD_JVM_OPTS", "");
         for (ProcessMember member : members()) {
@@ -130,9 +130,8 @@ final class LowMemoryCluster implements CostliestCalls.ClusterFacts, AutoCloseab
     }
 
     void disarmAlarms() throws IOException {
-        for (AlarmMember alarm
-                : callAsRoot("etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder(),
-                AlarmResponse.getDefaultInstance()).getAlarmsList()) {
+        for (AlarmMember alarm : callAsRoot("etcdserverpb.Maintenance/Alarm",
+                AlarmRequest.newBuilder(), AlarmResponse.getDefaultInstance()).getAlarmsList()) {
             sendAsRoot("Maintenance/Alarm", AlarmRequest.newBuilder().setAlarm(alarm.getAlarm())
                     .setMemberID(alarm.getMemberID())
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE));

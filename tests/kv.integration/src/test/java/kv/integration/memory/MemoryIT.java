@@ -175,9 +175,8 @@ class MemoryIT {
     /// keeps a lagging member's entries while they are smaller than the data.
     private void outgrowStoredData() throws IOException {
         double storedBytes = cluster.first().metric("etcd_mvcc_db_total_size_in_bytes");
-        var absent =
-                DeleteRangeRequest.newBuilder()
-                        .setKey(StoreFiller.text("-".repeat(StoreFiller.MEGABYTE)));
+        var absent = DeleteRangeRequest.newBuilder()
+                .setKey(StoreFiller.text("-".repeat(StoreFiller.MEGABYTE)));
         for (long logged = 0; logged < storedBytes; logged += StoreFiller.MEGABYTE) {
             cluster.sendAsRoot("KV/DeleteRange", absent);
         }

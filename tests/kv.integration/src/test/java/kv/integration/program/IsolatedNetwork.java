@@ -39,8 +39,7 @@ public final class IsolatedNetwork implements InvocationInterceptor {
 
     /// @param arguments the test's class name, its method name and its temporary directory
     static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        // Kill all child processes at exit, because a test whose setup fails halfway cannot close
-        // them.
+        // Kill all child processes at exit: a test whose setup fails halfway cannot close them.
         Runtime.getRuntime().addShutdownHook(new Thread(() ->
                 ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         ExternalCommand.of("ip", "link", "set", "lo", "up").succeed();

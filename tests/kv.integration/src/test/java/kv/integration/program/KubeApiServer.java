@@ -41,14 +41,14 @@ public final class KubeApiServer implements AutoCloseable {
         Path program = ExternalProgram.require(
                 "kube-apiserver", "kubernetes-server, which Debian lacks: conda-forge");
         kubectl = ExternalCommand.of(
-                ExternalProgram.require("kubectl", "kubernetes-client, 1.24 or later"))
+                        ExternalProgram.require("kubectl", "kubernetes-client, 1.24 or later"))
                 .withoutEnv(".*").withEnv("HOME", directory).withEnv("KUBECONFIG", config());
         PemCertificate own = PemCertificate.authority(authority(), PemCertificate.Algorithm.RSA)
                 .issue("server.crt", "/CN=server", "IP:127.0.0.1");
         Files.writeString(config(), CONFIG.formatted(url));
         Files.writeString(directory.resolve("users.csv"), "admin,admin,1,system:masters\n");
-        process = ExternalCommand.of(program, "--etcd-servers=" + store,
-                "--secure-port=" + url.getPort(),
+        process = ExternalCommand.of(program,
+                        "--etcd-servers=" + store, "--secure-port=" + url.getPort(),
                         "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1",
                         "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.0.0.0/24",
                         "--tls-cert-file=" + own.file(), "--tls-private-key-file=" + own.keyFile(),

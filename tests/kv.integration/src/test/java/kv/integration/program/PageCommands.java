@@ -132,9 +132,9 @@ public final class PageCommands implements AutoCloseable {
         try {
             Await.until(command.line() + " prints " + command.output(), () -> {
                 RunningProcess process = launch(command.line());
-                return process.awaitExit(COMMAND_TIMEOUT) == 0 && command.output().stream()
-                        .allMatch(line -> pattern(applyReplacements(line)).matcher(process.log())
-                                .find());
+                return process.awaitExit(COMMAND_TIMEOUT) == 0
+                        && command.output().stream().allMatch(line ->
+                                pattern(applyReplacements(line)).matcher(process.log()).find());
             });
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "; it printed\n" + started.getLast().log(), e);

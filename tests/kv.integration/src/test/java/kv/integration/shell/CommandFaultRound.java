@@ -85,8 +85,8 @@ final class CommandFaultRound implements AutoCloseable {
         return Stream.concat(
                 uses.stream().filter(use -> !(canDisturb && use.affectsOtherCommands()))
                         .gather(Gatherers.windowFixed(size)),
-                uses.stream().filter(use -> canDisturb && use.affectsOtherCommands()).map(List::of))
-                        .toList();
+                uses.stream().filter(use -> canDisturb && use.affectsOtherCommands())
+                        .map(List::of)).toList();
     }
 
     private boolean needsProcess() {
@@ -134,8 +134,7 @@ final class CommandFaultRound implements AutoCloseable {
 
     private void collectResults(Map<CommandUse, CommandRun> runs, List<CommandUse> ended)
             throws IOException {
-        // Give all long-running commands their work first, so that the slowest has time to notice
-        // it.
+        // Give all long-running commands their work first, so the slowest has time to notice it.
         for (CommandUse use : runs.keySet()) {
             if (use.isLongRunning() && !runs.get(use).hasEnded()) {
                 use.progressProbe().ask(runs.get(use));

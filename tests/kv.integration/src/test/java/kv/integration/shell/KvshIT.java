@@ -63,8 +63,8 @@ class KvshIT {
         assertEquals(3, kvsh("garbage\n", "txn").exitCode());
         assertEquals(new CommandResult(1, "", "Error: etcdserver: key not found\n"),
                 kvsh("", "put", "nowhere", "--ignore-value"));
-        assertEquals(
-                new CommandResult(128, "", "Error: lock takes a lock name argument and an optional"
+        assertEquals(new CommandResult(128, "",
+                "Error: lock takes a lock name argument and an optional"
                 + " command to execute\n"), kvsh("", "lock"));
         assertEquals(new CommandResult(1, "", "Error: unknown command \"xyzzy\" for \"kvsh\"\n"
                 + "Run 'kvsh --help' for usage.\n"), kvsh("", "xyzzy"));
@@ -120,8 +120,8 @@ class KvshIT {
         try (ReservedPorts unused = new ReservedPorts()) {
             String address = "127.0.0.1:" + unused.reserve();
 
-            assertEquals(
-                    new CommandResult(1, "", "Error: no server responds at " + address + ": start"
+            assertEquals(new CommandResult(1, "",
+                    "Error: no server responds at " + address + ": start"
                     + " one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS\n"),
                     at(address).run("get", "one"));
         }

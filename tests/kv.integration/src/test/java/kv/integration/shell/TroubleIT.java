@@ -82,16 +82,15 @@ class TroubleIT {
         assertEquals(Set.of(), unused);
         String manual = Files.readString(Path.of(System.getProperty("kvd.root"),
                 "docs/differences.md")).replaceAll("\\s+", " ");
-        record.kvshRules()
-                .forEach(rule -> assertTrue(manual.contains(rule.reason()), rule.reason()));
+        record.kvshRules().forEach(rule ->
+                assertTrue(manual.contains(rule.reason()), rule.reason()));
     }
 
     @Test
     void kvshDoesWhatEtcdctlDoes() throws IOException {
         ExpectedResults record = ExpectedResults.read();
-        List<CommandFault> troubles =
-                Stream.of(CommandFault.values()).filter(trouble -> !uses(trouble).isEmpty())
-                        .toList();
+        List<CommandFault> troubles = Stream.of(CommandFault.values())
+                .filter(trouble -> !uses(trouble).isEmpty()).toList();
         assertEquals("", String.join("\n",
                 runRounds(troubles, PARALLEL_ROUNDS, trouble -> wrongCells(trouble, record))));
     }

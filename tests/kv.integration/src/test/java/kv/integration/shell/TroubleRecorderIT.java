@@ -74,8 +74,8 @@ class TroubleRecorderIT {
     }
 
     private static void await(Map<CommandUse, CommandRun> runs, int seconds) {
-        for (int i = 0;
-                i < seconds && !runs.values().stream().allMatch(CommandRun::hasEnded); i++) {
+        for (int i = 0; i < seconds && !runs.values().stream().allMatch(CommandRun::hasEnded);
+                i++) {
             Await.pause(1_000);
         }
     }

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the commands of kvsh that read or restore earlier revisions. Each test has a folder of its
-/// own.
+/// Tests the commands of kvsh that read or restore earlier revisions. Each test has its own folder.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
 class UndoIT {

@@ -23,9 +23,9 @@ final class CpuStarvation implements GrayFailure {
         Path state = Path.of("/proc/" + member.pid(), "status");
         int samples = 0;
         int suspended = 0;
-        try (RunningProcess _ =
-                ExternalCommand.script("while kill -STOP $1; do sleep 0.9; kill -CONT $1; "
-                        + "sleep 0.1; done").start(member.pid())) {
+        try (RunningProcess _ = ExternalCommand.script(
+                        "while kill -STOP $1; do sleep 0.9; kill -CONT $1; sleep 0.1; done")
+                .start(member.pid())) {
             long end = System.nanoTime() + DURATION.toNanos();
             while (System.nanoTime() - end < 0) {
                 samples++;

@@ -30,9 +30,8 @@ final class EtcdComparison {
     static List<String> worseAspects(FaultScenario condition, FaultCost.Writes kvd,
             FaultCost.Writes etcd) {
         Duration allowance = LARGER_ALLOWANCES.getOrDefault(condition.name(), USUAL_ALLOWANCE);
-        long moreFailures = etcd.failedCount() == 0
-                ? 0 : condition.placement().measuredClientCount()
-                * TrialClient.writeCountIn(allowance);
+        long moreFailures = etcd.failedCount() == 0 ? 0
+                : condition.placement().measuredClientCount() * TrialClient.writeCountIn(allowance);
         List<String> worse = new ArrayList<>();
         if (kvd.failedCount() > etcd.failedCount() + moreFailures) {
             worse.add("failed writes");

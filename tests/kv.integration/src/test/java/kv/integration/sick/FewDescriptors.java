@@ -25,9 +25,8 @@ final class FewDescriptors implements GrayFailure {
     @Override
     public void prepare(ProcessCluster cluster, List<ProcessMember> sick) {
         Path prlimit = ExternalProgram.require("prlimit", "util-linux");
-        sick.forEach(member ->
-                member.launchedBy(command ->
-                        command.wrappedBy(prlimit, "--nofile=" + MAX_OPEN_FILES)));
+        sick.forEach(member -> member.launchedBy(
+                command -> command.wrappedBy(prlimit, "--nofile=" + MAX_OPEN_FILES)));
     }
 
     @Override

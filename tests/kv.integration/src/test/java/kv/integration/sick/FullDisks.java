@@ -48,8 +48,8 @@ final class FullDisks implements GrayFailure {
     }
 
     private long kilobytes(ProcessMember member, String column) throws IOException {
-        return Long.parseLong(
-                disks.get(member).enter(ExternalCommand.of("df", "-k", "--output=" + column))
+        return Long.parseLong(disks.get(member)
+                .enter(ExternalCommand.of("df", "-k", "--output=" + column))
                 .succeed(data(member).resolve("member/wal")).lines().toList().getLast().strip());
     }
 

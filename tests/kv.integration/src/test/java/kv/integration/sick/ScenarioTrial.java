@@ -155,8 +155,8 @@ final class ScenarioTrial implements AutoCloseable {
         long after = highestTerm();
         Set<Long> won = new HashSet<>(Set.of(after));
         counted.forEach(client -> won.addAll(client.termsWithLeader()));
-        return new FaultCost.Elections(after - before,
-                won.stream().filter(t -> t > before).count());
+        return new FaultCost.Elections(
+                after - before, won.stream().filter(t -> t > before).count());
     }
 
     private long highestTerm() {

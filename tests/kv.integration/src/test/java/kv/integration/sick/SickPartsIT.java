@@ -134,8 +134,8 @@ class SickPartsIT {
         System.out.println(table);
         Files.writeString(RESULTS.resolve("table.md"), table);
         assertEquals("", rows.stream().filter(row -> !row.failureReasons().isEmpty())
-                .map(ScenarioResult::markdown)
-                .collect(Collectors.joining()), "the logs are in " + RESULTS);
+                .map(ScenarioResult::markdown).collect(Collectors.joining()),
+                "the logs are in " + RESULTS);
     }
 
     private static List<ScenarioResult> measure(

@@ -57,11 +57,10 @@ final class TrialClient implements AutoCloseable {
         rpc = new RpcClient(url, DEADLINE_SECONDS);
         var headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-        leaderRequiringRpc =
-                new RpcClient(NettyChannelBuilder.forAddress(url.getHost(), url.getPort())
-                        .usePlaintext()
-                        .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
-                        .build(), DEADLINE_SECONDS);
+        leaderRequiringRpc = new RpcClient(NettyChannelBuilder
+                .forAddress(url.getHost(), url.getPort()).usePlaintext()
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers)).build(),
+                DEADLINE_SECONDS);
         watch = new PrefixWatch(leaderRequiringRpc, PREFIX);
         long lease = rpc.unary("etcdserverpb.Lease/LeaseGrant",
                 LeaseGrantRequest.newBuilder().setTTL(LEASE_TTL_SECONDS).build(),

@@ -123,16 +123,14 @@ final class MixedWrites {
                     .addCompare(Compare.newBuilder().setKey(put.getKey()).setVersion(1))
                     .addSuccess(RequestOp.newBuilder().setRequestPut(put))).getSucceeded());
         } else {
-            var txn = TxnRequest.newBuilder()
-                    .addSuccess(RequestOp.newBuilder()
-                            .setRequestPut(put.setLease(MISSING_LEASE_ID)));
+            var txn = TxnRequest.newBuilder().addSuccess(
+                    RequestOp.newBuilder().setRequestPut(put.setLease(MISSING_LEASE_ID)));
             assertEquals(Status.Code.NOT_FOUND, assertThrows(StatusRuntimeException.class,
                     () -> send(txn)).getStatus().getCode());
         }
     }
 
-    /// Deletes all keys of a kind with one request. Leased keys are deleted by revoking their
-    /// lease.
+    /// Deletes all keys of a kind with one request; leased keys by revoking their lease.
     void delete(DataKind kind) {
         String from = "/" + kind + "/";
         String to = "/" + kind + "0";

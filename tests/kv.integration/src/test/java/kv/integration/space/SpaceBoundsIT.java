@@ -114,8 +114,8 @@ class SpaceBoundsIT {
         }
 
         void run(int bursts) throws IOException {
-            try (ProcessMember started =
-                    newMember("data").with("--quota-backend-bytes=" + quotaBytes,
+            try (ProcessMember started = newMember("data")
+                    .with("--quota-backend-bytes=" + quotaBytes,
                             "--snapshot-catchup-entries=" + CATCH_UP_ENTRIES)
                     .start("--auto-compaction-mode=space", "--backup-url=" + backup.toUri(),
                             "--backup-max-lag=1s", "--backup-snapshot-interval=30s");
@@ -222,8 +222,8 @@ class SpaceBoundsIT {
             long revision = random.nextLong(model.revision() / 2, model.revision() + 1);
             try (ProcessMember restored = newMember("restored");
                     var files = new FolderSizePoller(restored.directory())) {
-                LinkedImage.BUILT.kvd()
-                        .succeed("backup", "restore", backup.toUri(), restored.identityFlags(),
+                LinkedImage.BUILT.kvd().succeed(
+                        "backup", "restore", backup.toUri(), restored.identityFlags(),
                         "--storage-engine", engine, "--to-revision", revision, "--bump-revision=0");
                 if (usesRocksDb) {
                     assertAtMost(diskBoundBytes(), files.takePeakBytes(), "the files of a restore");

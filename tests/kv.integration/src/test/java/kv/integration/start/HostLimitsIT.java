@@ -40,9 +40,8 @@ class HostLimitsIT {
     @Test
     void ignoresTheSignalsThatEtcdIgnoresAndEndsWithoutThreads(@TempDir Path folder)
             throws IOException {
-        try (ProcessMember member =
-                ProcessMember.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
-                        .start()) {
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("m"))
+                .launchedBy(ThreadLimit::limitable).start()) {
             for (String signal : List.of("USR1", "USR2", "ALRM", "PIPE", "XCPU", "PWR", "40")) {
                 member.process().signal(signal);
             }
@@ -70,9 +69,9 @@ class HostLimitsIT {
     /// sees the error.
     @Test
     void endsIfTheJdkCannotStartAThread(@TempDir Path folder) throws IOException {
-        try (ProcessMember member =
-                ProcessMember.kvd(folder.resolve("m")).launchedBy(ThreadLimit::limitable)
-                        .start("--listen-metrics-urls=http://127.0.0.1:0")) {
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("m"))
+                .launchedBy(ThreadLimit::limitable)
+                .start("--listen-metrics-urls=http://127.0.0.1:0")) {
             member.rpc().put("a", "b");
             String metrics = member.process().awaitUrl("serving metrics").toString();
             ThreadLimit.forbidNewThreads(member.process());
@@ -93,9 +92,9 @@ class HostLimitsIT {
                 + " mkdir /proc/self; cp own /proc/self/cgroup"})
     void heapAndPlanFollowTheLowestLimit(String host) throws IOException {
         String output = inMountNamespace("mount -t tmpfs none /sys/fs/cgroup; " + host,
-                ExternalCommand.of("sh", "-c",
-                "name=kvd home=$1; . \"$home/lib/launch.sh\"; asked=; size_server; echo $sizes",
-                "-", LinkedImage.BUILT.home())).succeed();
+                ExternalCommand.of("sh", "-c", "name=kvd home=$1; . \"$home/lib/launch.sh\";"
+                        + " asked=; size_server; echo $sizes", "-", LinkedImage.BUILT.home()))
+                .succeed();
         assertTrue(output.contains("-XX:MaxRAM=512m -Dkvd.memory.megabytes=512"), output);
     }
 
@@ -108,8 +107,8 @@ class HostLimitsIT {
             member.stop();
             member.switchProgram(ServerProgram.KVD);
             member.launchedBy(command ->
-                    inMountNamespace("mount -t proc -o subset=pid proc /proc", command))
-                            .start("--listen-metrics-urls=http://[::1]:2381");
+                            inMountNamespace("mount -t proc -o subset=pid proc /proc", command))
+                    .start("--listen-metrics-urls=http://[::1]:2381");
             assertEquals("b", member.rpc().get("a"));
             assertEquals("ok", ExternalCommand.of("curl", "-sf", "--noproxy", "*")
                     .succeed("http://[::1]:2381/livez").strip());

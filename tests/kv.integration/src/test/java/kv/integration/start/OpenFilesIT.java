@@ -45,9 +45,8 @@ class OpenFilesIT {
     private int keyCount;
 
     private ProcessMember limitedMember() throws IOException {
-        return ProcessMember.kvd(temp.resolve("data")).launchedBy(command ->
-                command.wrappedBy("sh", "-c",
-                        "ulimit -n " + MAX_OPEN_FILES + " && exec \"$@\"", "sh"));
+        return ProcessMember.kvd(temp.resolve("data")).launchedBy(command -> command.wrappedBy(
+                "sh", "-c", "ulimit -n " + MAX_OPEN_FILES + " && exec \"$@\"", "sh"));
     }
 
     /// Opens idle connections without waiting for them, because the kernel's accept queue may be

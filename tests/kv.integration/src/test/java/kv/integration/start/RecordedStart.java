@@ -109,8 +109,8 @@ record RecordedStart(JsonObject json, Path directory, Path certificates, ReadyNo
                     .forEach((name, value) -> variables.put(name, filled(value.getAsString())));
         }
         return LinkedImage.BUILT.kvd().wrappedBy("sh", "-c", limit + "exec \"$@\"", "sh")
-                .inDirectory(directory)
-                .withoutEnv("ETCD.*").withEnv("NOTIFY_SOCKET", notices.socket()).withEnv(variables)
+                .inDirectory(directory).withoutEnv("ETCD.*")
+                .withEnv("NOTIFY_SOCKET", notices.socket()).withEnv(variables)
                 .start(arguments);
     }
 

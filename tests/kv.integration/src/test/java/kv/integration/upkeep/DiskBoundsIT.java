@@ -102,9 +102,8 @@ class DiskBoundsIT {
 
     private static void awaitSmallLog(ProcessMember member) throws IOException {
         File log = member.directory().resolve("member/wal").toFile();
-        Await.until("the log is within its bound",
-                () -> Arrays.stream(log.listFiles()).mapToLong(File::length).sum()
-                        <= MAX_LOG_BYTES);
+        Await.until("the log is within its bound", () ->
+                Arrays.stream(log.listFiles()).mapToLong(File::length).sum() <= MAX_LOG_BYTES);
     }
 
     private byte[] noise(int sizeBytes) {

@@ -41,9 +41,9 @@ class LargeResponsesIT {
 
     @Test
     void areSentInParts(@TempDir Path directory) throws Exception {
-        try (ProcessMember member = ProcessMember.kvd(directory).launchedBy(
-                        kvd -> kvd.withEnv("KVD_JVM_OPTS", "-Xmx96m -XX:TieredStopAtLevel=1"))
-                                .start();
+        try (ProcessMember member = ProcessMember.kvd(directory)
+                .launchedBy(kvd -> kvd.withEnv("KVD_JVM_OPTS", "-Xmx96m -XX:TieredStopAtLevel=1"))
+                .start();
                 var rpc = new RpcClient(member.clientUrl(), 120)) {
             List<ByteString> keys = IntStream.range(0, KEYS).mapToObj(i -> put(rpc, i)).toList();
             assertEquals(keys, range(rpc, ALL));

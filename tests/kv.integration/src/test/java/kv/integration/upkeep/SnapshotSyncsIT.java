@@ -45,14 +45,13 @@ class SnapshotSyncsIT {
         Path strace = ExternalProgram.require("strace", "strace");
         Path trace = folder.resolve("trace");
         try (ProcessCluster cluster = new ProcessCluster(folder, "--storage-engine=" + engine,
-                "--snapshot-catchup-entries=1", "--memory-limit=4g").add(1, ServerProgram.KVD)
-                        .start()) {
+                "--snapshot-catchup-entries=1", "--memory-limit=4g")
+                .add(1, ServerProgram.KVD).start()) {
             ProcessMember leader = cluster.member(1);
             fill(leader, megabytes);
             ProcessMember learner = cluster.add(ServerProgram.KVD).with(ProcessCluster.JOINING_FLAG)
-                    .launchedBy(kvd ->
-                            kvd.wrappedBy(strace, "-D", "-f", "--seccomp-bpf", "-y", "-o", trace,
-                                    "-e", "trace=fdatasync,fsync"));
+                    .launchedBy(kvd -> kvd.wrappedBy(strace, "-D", "-f", "--seccomp-bpf", "-y",
+                            "-o", trace, "-e", "trace=fdatasync,fsync"));
             leader.rpc().unary("etcdserverpb.Cluster/MemberAdd", MemberAddRequest.newBuilder()
                     .setIsLearner(true).addPeerURLs(learner.peerUrl().toString()).build(),
                     MemberAddResponse.getDefaultInstance());

@@ -23,8 +23,8 @@ public record BackupKeyFiles(List<Path> rotationSteps) {
     /// Writes the key files into a directory.
     public static BackupKeyFiles createIn(Path directory) {
         try {
-            return new BackupKeyFiles(
-                    List.of(Files.writeString(directory.resolve("old.key"), OLD_KEY),
+            return new BackupKeyFiles(List.of(
+                    Files.writeString(directory.resolve("old.key"), OLD_KEY),
                     Files.writeString(directory.resolve("old-new.key"), OLD_KEY + NEW_KEY),
                     Files.writeString(directory.resolve("new-old.key"), NEW_KEY + OLD_KEY),
                     Files.writeString(directory.resolve("new.key"), NEW_KEY)));

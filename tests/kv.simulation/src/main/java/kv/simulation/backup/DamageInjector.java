@@ -79,9 +79,8 @@ public final class DamageInjector {
     }
 
     private DamagedObject recordDamage(StoredPiece piece, boolean absent) {
-        damagedObjects.add(
-                new DamagedObject(piece.name(), site.stored().objects().get(piece.name()), absent,
-                world.timeline().nowNs()));
+        damagedObjects.add(new DamagedObject(piece.name(),
+                site.stored().objects().get(piece.name()), absent, world.timeline().nowNs()));
         return damagedObjects.getLast();
     }
 

@@ -64,8 +64,8 @@ public final class FailingTarget {
 
     /// Draws the duration of the next backup job.
     public long delayNs() {
-        long delayNs = random.nextLong(condition == Condition.SLOW
-                ? MAX_SLOW_DELAY_NS : MAX_FAST_DELAY_NS);
+        long delayNs = random.nextLong(
+                condition == Condition.SLOW ? MAX_SLOW_DELAY_NS : MAX_FAST_DELAY_NS);
         if (delayNs >= MAX_FAST_DELAY_NS) {
             slowUntilNs = Math.max(slowUntilNs, world.timeline().nowNs() + delayNs);
         }
@@ -108,8 +108,8 @@ public final class FailingTarget {
                 throw new IOException("the target is full");
             }
             if (failsByChance()) {
-                world.timeline()
-                        .after(random.nextLong(MAX_SLOW_DELAY_NS), () -> store(name, bytes));
+                world.timeline().after(
+                        random.nextLong(MAX_SLOW_DELAY_NS), () -> store(name, bytes));
                 throw new IOException("the write has timed out");
             }
             store(name, bytes);

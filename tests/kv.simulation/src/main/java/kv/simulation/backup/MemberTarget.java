@@ -60,9 +60,8 @@ final class MemberTarget implements BackupTarget {
         // A member whose listing is empty cannot know that a key is needed, and others may continue
         // its history. So only the first unencrypted object is checked.
         if (!isEncrypted(bytes) && site.recordUnencryptedObject()) {
-            site.world().invariants()
-                    .require(!hasListedIntactObject, "encryption", () -> name + " is stored"
-                    + " in clear, although the member has listed an encrypted backup");
+            site.world().invariants().require(!hasListedIntactObject, "encryption", () -> name
+                    + " is stored in clear, although the member has listed an encrypted backup");
         }
         inheritRetention(StoredPiece.of(name));
         site.store(name, bytes, this);

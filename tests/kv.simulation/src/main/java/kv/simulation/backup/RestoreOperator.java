@@ -64,8 +64,8 @@ public final class RestoreOperator {
 
         @Override
         public String toString() {
-            return state.map(RestoredState::toString).orElse("nothing") + " ("
-                    + errorOutput.strip() + ")";
+            return state.map(RestoredState::toString).orElse("nothing")
+                    + " (" + errorOutput.strip() + ")";
         }
     }
 

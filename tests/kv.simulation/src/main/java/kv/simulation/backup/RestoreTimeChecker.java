@@ -64,10 +64,10 @@ public final class RestoreTimeChecker {
                 histories.get(random.nextInt(histories.size())),
                 "--to-time", Instant.ofEpochMilli(timeMs).toString());
         outcome.state().ifPresent(state -> {
-            long earliest =
-                    outcome.errorOutput().contains("warning: the backup has nothing between")
-                            ? 0 : revisionAt(leaderApplyTimesMs,
-                                    timeMs - maxClockErrorMs - PRECISION_MS);
+            boolean warns =
+                    outcome.errorOutput().contains("warning: the backup has nothing between");
+            long earliest = warns ? 0
+                    : revisionAt(leaderApplyTimesMs, timeMs - maxClockErrorMs - PRECISION_MS);
             require(state, timeMs, earliest, revisionAt(commitTimesMs, timeMs + maxClockErrorMs));
         });
     }

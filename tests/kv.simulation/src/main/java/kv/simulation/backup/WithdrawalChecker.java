@@ -30,10 +30,9 @@ public final class WithdrawalChecker {
     public void requireOnlyRightData(long revision) {
         require(!isEndWrong(), () -> "the end has the wrong value");
         // With clocks that differ by minutes, the restore may ask for the history.
-        List<RestoreOperator.RestoredState> ends =
-                site.intactSnapshots().stream().map(StoredPiece::history)
-                        .distinct().flatMap(id -> restore("--history", id).state().stream())
-                        .toList();
+        List<RestoreOperator.RestoredState> ends = site.intactSnapshots().stream()
+                .map(StoredPiece::history).distinct()
+                .flatMap(id -> restore("--history", id).state().stream()).toList();
         require(ends.stream().anyMatch(end -> end.revision() == revision)
                 && ends.stream().noneMatch(WithdrawalChecker::isWrong),
                 () -> "revision " + revision + " is the newest, and the ends are " + ends);

@@ -50,8 +50,8 @@ public final class CompactionChecker {
             world.invariants().require(scheduled != finished
                             || rowCountByCompaction.computeIfAbsent(finished, _ -> left) == left,
                     "same compaction, same rows", () -> "m" + machine + " has " + left
-                            + " rows up to " + finished + ", not "
-                            + rowCountByCompaction.get(finished));
+                            + " rows up to " + finished
+                            + ", not " + rowCountByCompaction.get(finished));
         }
     }
 

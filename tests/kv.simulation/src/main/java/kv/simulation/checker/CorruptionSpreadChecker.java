@@ -35,8 +35,7 @@ public record CorruptionSpreadChecker(World world, int corruptMachine) {
 
     /// Called when a client has received a part of a snapshot.
     public void onSnapshotPart(int machine) {
-        world.invariants().require(
-                machine != corruptMachine, RULE,
+        world.invariants().require(machine != corruptMachine, RULE,
                 () -> "m" + corruptMachine + " sends a snapshot to a client");
     }
 }

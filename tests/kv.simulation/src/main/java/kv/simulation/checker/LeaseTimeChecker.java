@@ -47,9 +47,8 @@ public final class LeaseTimeChecker {
             return;
         }
         try {
-            TrackedLease life =
-                    leasesById.get(InternalRaftRequest.parseFrom(proposal.payload().bytes())
-                            .getLeaseRevoke().getID());
+            TrackedLease life = leasesById.get(InternalRaftRequest
+                    .parseFrom(proposal.payload().bytes()).getLeaseRevoke().getID());
             if (life != null) {
                 life.onExpiryProposed(proposal.leaderTerm());
             }
@@ -126,9 +125,9 @@ public final class LeaseTimeChecker {
             long lateNs = nowNs() - (term.renewedNs != 0
                     ? Math.max(term.renewedNs + longestTtlNs(ttlSeconds), heldUntilNs)
                     : Math.max(term.firstSeenNs, heldUntilNs)
-                    + longestTtlNs(ttlSeconds + EXTENSION_SECONDS));
-            world.invariants()
-                    .require(term.expired || lateNs <= MAX_EXPIRY_DELAY_NS, "prompt expiry",
+                            + longestTtlNs(ttlSeconds + EXTENSION_SECONDS));
+            world.invariants().require(
+                    term.expired || lateNs <= MAX_EXPIRY_DELAY_NS, "prompt expiry",
                     () -> "lease " + id + " is " + TimeUnit.NANOSECONDS.toMillis(lateNs)
                             + " ms overdue in term " + termNumber);
         }

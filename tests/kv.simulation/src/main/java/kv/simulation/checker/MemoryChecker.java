@@ -68,7 +68,7 @@ public final class MemoryChecker {
         }
         long allowedBytes = index > replay.lastIndex() ? shareBytes + shareBytes / SLACK_DIVISOR
                 : Math.max(originalPeakBytes, replay.loadedBytes())
-                + shareBytes / REPLAY_SLACK_DIVISOR;
+                        + shareBytes / REPLAY_SLACK_DIVISOR;
         world.invariants().require(neededBytes <= allowedBytes,
                 "memory of a replay", () -> "m" + machine + " needs " + neededBytes
                         + " bytes after entry " + index + "; the original run needed "

@@ -32,9 +32,8 @@ public final class SameDataChecker {
         var state = new State(view.revision(), view.users().revision(),
                 view.tables().get(Table.CLUSTER, RULES_ROW)
                         .map(row -> new String(row, StandardCharsets.US_ASCII)).orElse("none"));
-        ObservedState first =
-                firstByIndex.computeIfAbsent(view.appliedIndex(),
-                        _ -> new ObservedState(machine, state));
+        ObservedState first = firstByIndex.computeIfAbsent(
+                view.appliedIndex(), _ -> new ObservedState(machine, state));
         world.invariants().require(first.state().equals(state), "same log, same data",
                 () -> "after entry " + view.appliedIndex() + ", m" + machine + " has " + state
                         + ", but m" + first.machine() + " had " + first.state());

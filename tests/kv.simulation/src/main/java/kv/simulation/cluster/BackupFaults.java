@@ -47,8 +47,8 @@ final class BackupFaults {
         this.damage = damage;
         this.health = health;
         this.keys = keys;
-        damageKinds = Arrays.stream(DamageInjector.Kind.values()).filter(_ -> random.nextBoolean())
-                .toList();
+        damageKinds = Arrays.stream(DamageInjector.Kind.values())
+                .filter(_ -> random.nextBoolean()).toList();
         maxClockErrorMs = MAX_CLOCK_ERRORS_MS[random.nextInt(MAX_CLOCK_ERRORS_MS.length)];
         retentionsDiffer = random.nextBoolean();
         keysDiffer = !keys.rotationSteps().isEmpty() && random.nextInt(4) > 0;

@@ -34,7 +34,7 @@ final class Cluster {
 
     /// In one of this many runs, the clocks of the members run at different speeds.
     private static final int UNEVEN = 3;
-    /// One in this many clusters that are not restored has a [OldEtcdLog].
+    /// One in this many clusters that are not restored has an [OldEtcdLog].
     private static final int WITH_PAST = 4;
     /// Keeps the whole log of a run, so that a late member could replay the past.
     private static final int ALL_ENTRIES = 1_000_000;
@@ -109,7 +109,7 @@ final class Cluster {
         }
     }
 
-    /// Gives some of the clusters a [OldEtcdLog]. Called before a machine starts.
+    /// Gives some of the clusters an [OldEtcdLog]. Called before a machine starts.
     void choosePast() {
         hasPast = !settings.restored() && snapshotCount % WITH_PAST == 0;
         if (hasPast) {

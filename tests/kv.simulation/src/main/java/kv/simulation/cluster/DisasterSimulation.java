@@ -83,9 +83,8 @@ final class DisasterSimulation {
             world.trace().add("all disks are lost");
             client.stop();
             cluster.machines().forEach(Machine::retire);
-            faults.advanceDate(cluster,
-                    random.nextBoolean() ? MIN_OUTAGE_MS : random.nextLong(MIN_OUTAGE_MS,
-                            MAX_OUTAGE_MS));
+            faults.advanceDate(cluster, random.nextBoolean()
+                    ? MIN_OUTAGE_MS : random.nextLong(MIN_OUTAGE_MS, MAX_OUTAGE_MS));
             Optional<RestoreOperator.RestoredState> restored = restore();
             startGeneration(random.nextBoolean() ? restored : Optional.empty());
             runWithFaults();
@@ -99,11 +98,10 @@ final class DisasterSimulation {
         var objects = site.stored().objects();
         return operator.restore(objects, keys.fileWithAllKeys()).state()
                 .or(() -> generations.reversed().stream().skip(random.nextInt(generations.size()))
-                .flatMap(generation -> operator.histories(objects, generation).stream())
-                .flatMap(history ->
-                        operator.restore(objects, keys.fileWithAllKeys(), "--history", history)
-                                .state().stream())
-                .findFirst());
+                        .flatMap(generation -> operator.histories(objects, generation).stream())
+                        .flatMap(history -> operator.restore(objects, keys.fileWithAllKeys(),
+                                "--history", history).state().stream())
+                        .findFirst());
     }
 
     private void startGeneration(Optional<RestoreOperator.RestoredState> restored) {

@@ -84,8 +84,8 @@ final class ImpatientClient {
 
     private static void updateMember(
             Services services, CallContext call, String mark, Reply<MemberUpdateResponse> reply) {
-        services.find(ClusterService.class).orElseThrow().memberUpdate(call, MemberUpdateRequest
-                .newBuilder().setID(UNKNOWN_MEMBER_ID).addPeerURLs("http://" + mark + ":2380")
-                .build(), reply);
+        services.find(ClusterService.class).orElseThrow().memberUpdate(call,
+                MemberUpdateRequest.newBuilder().setID(UNKNOWN_MEMBER_ID)
+                        .addPeerURLs("http://" + mark + ":2380").build(), reply);
     }
 }

@@ -140,7 +140,7 @@ final class LeaseKeeper {
         private void checkExpiry(Machine machine) {
             if (leaderTerm(machine) != 0
                     && machine.running().member().state().store().view().appliedIndex()
-                    >= maxGrantIndex) {
+                            >= maxGrantIndex) {
                 tracked.requirePromptExpiry(leaderTerm(machine),
                         machine.running().leases().stalledNs());
             }

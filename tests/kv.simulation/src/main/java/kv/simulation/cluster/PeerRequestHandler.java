@@ -47,8 +47,8 @@ final class PeerRequestHandler {
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));
             case ChecksumPages.DIGESTS_PATH -> asked.respond(200, Map.of(), text(member.digests()));
-            case ChecksumPages.HASHES_PATH -> asked.respond(200, Map.of(), text(
-                    ChecksumPages.hashesText(
+            case ChecksumPages.HASHES_PATH -> asked.respond(200, Map.of(),
+                    text(ChecksumPages.hashesText(
                             member.state().store().committer().hashes().newestFirst())));
             default -> handlers.stream()
                     .filter(handler -> handler.prefixes().stream()

@@ -66,9 +66,9 @@ class BackupSimulationTest {
         BackupHistory.Gap gap = damaged.gaps().getFirst();
         assertTrue(gap.firstIndex() <= lost && lost <= gap.lastIndex(), gap::toString);
         assertEquals("the entries " + gap.firstIndex() + " to " + gap.lastIndex() + " of history "
-                + intact.id() + " are missing", assertThrows(DamagedPiece.class, () ->
-                        BackupRestorer.view(archive, damaged, snapshot, Long.MAX_VALUE))
-                                .getMessage());
+                + intact.id() + " are missing", assertThrows(DamagedPiece.class,
+                        () -> BackupRestorer.view(archive, damaged, snapshot, Long.MAX_VALUE))
+                .getMessage());
         long reachable = gap.lastRestorable().orElseThrow().revision();
         assertEquals(reachable,
                 BackupRestorer.view(archive, damaged, snapshot, reachable).revision());

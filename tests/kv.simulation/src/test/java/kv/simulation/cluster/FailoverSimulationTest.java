@@ -27,9 +27,8 @@ class FailoverSimulationTest {
 
     private static SteadyCluster start(long seed) {
         var steady = new SteadyCluster(seed, PlantedBug.NONE, SteadyCluster.LARGE_SEGMENT_BYTES);
-        steady.cluster().machines().forEach(machine ->
-                steady.disks()
-                        .slowDown(machine.id(), steady.world().random().nextLong(10 * NS_PER_MS)));
+        steady.cluster().machines().forEach(machine -> steady.disks().slowDown(
+                machine.id(), steady.world().random().nextLong(10 * NS_PER_MS)));
         return steady;
     }
 
@@ -50,9 +49,8 @@ class FailoverSimulationTest {
                         () -> { });
             }
         });
-        steady.clients().forEach(client ->
-                assertTrue(client.maxLatencyNs() < 300 * NS_PER_MS,
-                        () -> client.maxLatencyNs() + " ns"));
+        steady.clients().forEach(client -> assertTrue(
+                client.maxLatencyNs() < 300 * NS_PER_MS, () -> client.maxLatencyNs() + " ns"));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -95,8 +95,7 @@ final class BackedUpMember implements BackupTarget, Network {
         await(() -> writer.metrics().revision() == revision());
     }
 
-    /// Advances the clock by `time` at once, and then runs the member for ten seconds, turn by
-    /// turn.
+    /// Advances the clock by `time` at once, and then runs the member turn by turn for ten seconds.
     void advanceTime(Duration time) {
         world.rest(time.toNanos());
         long endNs = world.nowNs() + Duration.ofSeconds(10).toNanos();

@@ -36,9 +36,8 @@ class BackupFormatTest {
         BackupArchive archive = new BackupArchive(stored);
         BackupHistory history = archive.histories().getFirst();
 
-        ReadView view =
-                BackupRestorer.view(archive, history, history.snapshots().getFirst(),
-                        Long.MAX_VALUE);
+        ReadView view = BackupRestorer.view(
+                archive, history, history.snapshots().getFirst(), Long.MAX_VALUE);
 
         assertEquals(List.of("kept=four", "leased=three"), view.range(
                 RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build()).kvs().stream()

@@ -73,9 +73,8 @@ class BackupHealthTest {
     private void assertGapRepaired() throws IOException {
         assertEquals(1, member.writer.metrics().gapCount());
         assertEquals(member.revision(), member.writer.metrics().revision());
-        assertEquals(member.revision(), BackupRestorer.view(
-                archive, newestHistory(), newestHistory().snapshots().getLast(), Long.MAX_VALUE)
-                        .revision());
+        assertEquals(member.revision(), BackupRestorer.view(archive, newestHistory(),
+                newestHistory().snapshots().getLast(), Long.MAX_VALUE).revision());
     }
 
     /// A new leader must not report a working backup before its snapshot is stored. Otherwise the
@@ -293,8 +292,8 @@ class BackupHealthTest {
         long timeMs = known.timeMs() + HOUR.toMillis() / 2;
         assertEquals(known.index(),
                 archive.momentAt(newestHistory(), timeMs).orElseThrow().index());
-        assertEquals(5, archive.uncertainMomentAfter(newestHistory(), known, timeMs).orElseThrow()
-                .revision());
+        assertEquals(5, archive.uncertainMomentAfter(newestHistory(), known, timeMs)
+                .orElseThrow().revision());
 
         member.advanceTime(HOUR);
         BackupMoment idle = newestHistory().logs().getLast().endMoment();

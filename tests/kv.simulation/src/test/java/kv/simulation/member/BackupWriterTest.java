@@ -174,9 +174,8 @@ class BackupWriterTest {
         final List<BackupPiece> good = onlyHistory().snapshots();
         assertEquals(2, good.size());
         CompactionDigest own = member.compact();
-        member.digestsOfOthers =
-                List.of(new CompactionDigest(own.value() + 1, own.compactRevision(),
-                        own.revision()));
+        member.digestsOfOthers = List.of(
+                new CompactionDigest(own.value() + 1, own.compactRevision(), own.revision()));
 
         member.put(1, 10);
         member.advanceTime(HOUR);
@@ -247,8 +246,7 @@ class BackupWriterTest {
         assertEquals(2, restore(onlyHistory()).keyCount());
     }
 
-    /// Pieces vanish as when a volume is unmounted for a while, and they go to its bare mount
-    /// point.
+    /// Pieces vanish, as when they go to the mount point of a volume that is unmounted for a while.
     @Test
     void noticesLostPiecesAndClosesTheGapWithASnapshot() throws Exception {
         BackedUpMember member = start(HOUR);
