@@ -159,8 +159,8 @@ public final class Member {
         all.add(services.gate().availability());
         all.add(context.pool().stalls().loop());
         all.add(services.versions());
-        all.add(new ClusterVersionMetric(world.metrics(),
-                () -> state.cluster().membership().version())
+        all.add(new ClusterVersionMetric(
+                world.metrics(), () -> state.cluster().membership().version())
                 .loop());
         all.addAll(corruption.loops(config.corruption(), () -> loops.raft().view().leads(),
                 services.guarded(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow(),
@@ -169,9 +169,9 @@ public final class Member {
                 () -> loops.engine().sizes().totalBytes(), context.pool().threads(ReadLane.INDEX),
                 thread), world.limits().unsavedBytes()));
         all.addAll(integrity.loops());
-        all.add(new ContradictedStepDown(() ->
-                quarantine.isContradicted() && loops.raft().view().leads(),
-                        loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
+        all.add(new ContradictedStepDown(
+                () -> quarantine.isContradicted() && loops.raft().view().leads(),
+                loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
         var space = new SpaceCompactionMode(state.store(), services.quota(), services.growth(),
                 services.versions().survey(), loops.engine());
         if (config.compaction().enabled()) {
@@ -243,10 +243,9 @@ public final class Member {
     public BackupWriter backUpTo(BackupTarget target, Executor blocking, Wakeup thread) {
         var settings = BackupWriter.Settings.of(config, world.memory(),
                 world.limits().segmentBytes(), world.files(), world.clock().unixMs());
-        var source =
-                new MemberBackupSource(state.store(), loops.wal(), loops.apply(), context.reads(),
-                        integrity, loops::leadingTerm, () -> origin(settings.config()),
-                        id -> state.cluster().membership().find(id).isPresent());
+        var source = new MemberBackupSource(state.store(), loops.wal(), loops.apply(),
+                context.reads(), integrity, loops::leadingTerm, () -> origin(settings.config()),
+                id -> state.cluster().membership().find(id).isPresent());
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
         var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
                 world.clock(), random, world.metrics(), blocking, thread));

@@ -94,8 +94,9 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     private String readBackSentence() {
         return snapshotTime.filter(_ -> revision > 0)
                 .map(time -> " Its newest snapshot is from " + time
-                + checkedTime.map(last -> ", and was read back with the log at " + last)
-                        .orElse(", and the log after it is being read back") + ".").orElse("");
+                        + checkedTime.map(last -> ", and was read back with the log at " + last)
+                                .orElse(", and the log after it is being read back") + ".")
+                .orElse("");
     }
 
     private static Verdict concern(String sentence, String advice) {

@@ -38,8 +38,8 @@ public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
         try {
             return of(calls.askSome(responding, "backup", BackupReport.class,
                             (_, report) -> BackupStatus.of(report)),
-                    calls.askSome(
-                            responding, "integrity", IntegrityReport.class, DataSafety::findings));
+                    calls.askSome(responding, "integrity", IntegrityReport.class,
+                            DataSafety::findings));
         } catch (KvException _) {
             return UNKNOWN;
         }

@@ -47,9 +47,8 @@ public record SlowRequestSummary(List<Group> groups, long droppedCount,
     ///
     /// @throws kv.api.KvException if the caller is not root
     public static SlowRequestSummary read(MemberCalls calls) {
-        MemberAnswers<SlowRequestSummary> answers = calls.askAll(
-                "slow", MemberCalls.NO_REQUEST, SlowRequestsReport.class,
-                SlowRequestSummary::ofMember);
+        MemberAnswers<SlowRequestSummary> answers = calls.askAll("slow", MemberCalls.NO_REQUEST,
+                SlowRequestsReport.class, SlowRequestSummary::ofMember);
         Map<List<String>, Group> groups = new LinkedHashMap<>();
         answers.values().stream().flatMap(one -> one.groups.stream()).forEach(group -> groups.merge(
                 List.of(group.call, group.prefix, group.user, group.address), group, Group::plus));

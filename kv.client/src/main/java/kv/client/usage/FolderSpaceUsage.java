@@ -72,9 +72,9 @@ public record FolderSpaceUsage(Folder total, List<Folder> folders, boolean hasMo
         var largest = new LargestKeys(TOP_KEY_COUNT);
         new PagedRange(KeySpace.of(caller), scope.prefix(), events.lastRevision())
                 .forEachRemaining(one -> {
-            sums.add(new Folder(one.getKey(), 1, bytes(one), 0));
-            largest.add(one);
-        });
+                    sums.add(new Folder(one.getKey(), 1, bytes(one), 0));
+                    largest.add(one);
+                });
         return new FolderSpaceUsage(sums.total, List.copyOf(sums.folders.values()),
                 sums.hasMoreFolders, histories.top(TOP_KEY_COUNT), largest.sizes());
     }

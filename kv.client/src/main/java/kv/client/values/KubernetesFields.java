@@ -23,10 +23,9 @@ final class KubernetesFields {
     /// The end of the year 9999, in seconds since 1970.
     private static final long MAX_EPOCH_SECONDS = 253_402_300_799L;
     /// Message fields that Kubernetes' JSON inlines into their parent.
-    private static final Set<String> INLINED_FIELDS =
-            Set.of("volumeSource", "persistentVolumeSource",
-                    "localObjectReference", "handler", "ephemeralContainerCommon",
-                    "ingressRuleValue", "rule", "ruleWithOperations", "deviceConfiguration");
+    private static final Set<String> INLINED_FIELDS = Set.of("volumeSource",
+            "persistentVolumeSource", "localObjectReference", "handler", "ephemeralContainerCommon",
+            "ingressRuleValue", "rule", "ruleWithOperations", "deviceConfiguration");
 
     private KubernetesFields() {
     }

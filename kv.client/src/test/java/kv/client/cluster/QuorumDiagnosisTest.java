@@ -56,8 +56,7 @@ class QuorumDiagnosisTest {
 
     @Test
     void doesNotWaitForAMemberThatHangs() {
-        assertEquals(Level.DOWN,
-                QuorumDiagnosis.read(session, List.of("hung"), Duration.ofMillis(1)).verdict()
-                        .level());
+        assertEquals(Level.DOWN, QuorumDiagnosis.read(
+                session, List.of("hung"), Duration.ofMillis(1)).verdict().level());
     }
 }

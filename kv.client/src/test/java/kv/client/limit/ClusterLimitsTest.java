@@ -27,7 +27,7 @@ class ClusterLimitsTest {
         return ClientFlood.find(new ClientTraffic(new ClientTraffic.Table(users, 0),
                 new ClientTraffic.Table(List.of(addresses), 0),
                 new ClientTraffic.Table(List.of(), 0), 1, List.of()))
-                        .map(flood -> flood.verdict().commands()).orElse(List.of());
+                .map(flood -> flood.verdict().commands()).orElse(List.of());
     }
 
     @Test
@@ -62,9 +62,8 @@ class ClusterLimitsTest {
 
     @Test
     void showsWhereMembersDiffer() {
-        ClusterLimits limits = ClusterLimits.of(
-                new MemberAnswers<>(List.of(answer("m1", 5, ""), answer("m2", 9, ""),
-                answer("m3", 5, ", unsaved: full"),
+        ClusterLimits limits = ClusterLimits.of(new MemberAnswers<>(List.of(
+                answer("m1", 5, ""), answer("m2", 9, ""), answer("m3", 5, ", unsaved: full"),
                 new MemberAnswer<>(4, "m4", Optional.empty(), Optional.of("hung")))));
 
         assertEquals(List.of("[m1, m3] 4", "[m2] 2"), limits.entries().stream()

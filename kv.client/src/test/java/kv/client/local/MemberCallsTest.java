@@ -126,9 +126,9 @@ class MemberCallsTest implements ClientSession {
         assertEquals(unknown, ClusterLimits.read(calls).missingAnswers());
         var leader = new MemberView(0xb, "m2", false, List.of("b"),
                 Optional.of(StatusResponse.getDefaultInstance()), Optional.empty());
-        assertEquals(DataSafety.UNKNOWN,
-                DataSafety.read(calls, new ClusterView(Optional.empty(), 1, 0xb,
-                0xb, 1, 1, List.of(leader), List.of(), new ClusterView.Read(Optional.empty(), 0))));
+        assertEquals(DataSafety.UNKNOWN, DataSafety.read(calls,
+                new ClusterView(Optional.empty(), 1, 0xb, 0xb, 1, 1, List.of(leader), List.of(),
+                        new ClusterView.Read(Optional.empty(), 0))));
     }
 
     @Override

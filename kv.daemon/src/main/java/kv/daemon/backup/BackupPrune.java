@@ -92,9 +92,8 @@ final class BackupPrune implements Callable<Integer> {
             err.println("warning: no later history can be restored; if a cluster writes to"
                     + " this one, it has no backup until it has stored a new snapshot");
         }
-        return history.pieces()
-                .sorted(Comparator.comparing(one ->
-                        one.kind() == BackupPiece.Kind.FIRST_LOG_OF_HOUR))
+        return history.pieces().sorted(
+                Comparator.comparing(one -> one.kind() == BackupPiece.Kind.FIRST_LOG_OF_HOUR))
                 .toList();
     }
 
@@ -105,7 +104,7 @@ final class BackupPrune implements Callable<Integer> {
                 SnapshotFailure.because("history " + history.id() + " has no snapshot before"
                         + " that time"
                         + (history.withdrawnSnapshots().isEmpty() ? "" : " that is not"
-                        + " withdrawn") + ". Next: see kvd backup list."));
+                                + " withdrawn") + ". Next: see kvd backup list."));
         archive.readSnapshot(base,
                 new ProgressLines(err, "checked").counting(OutputStream.nullOutputStream()));
         out.println("history " + history.id() + " keeps the moments from " + base.endMoment());

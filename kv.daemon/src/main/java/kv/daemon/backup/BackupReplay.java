@@ -42,7 +42,7 @@ final class BackupReplay {
     /// revisions that they recorded come from their contradicted data, and are not checked.
     private final Set<Long> contradictedMemberIds = new HashSet<>();
     /// The settings with which the previous log piece was applied; null before the first piece.
-    private ApplySettings inputs;
+    private ApplySettings settings;
     private long unreportedBytes;
     private boolean checksRevisions = true;
     private Reached reached;
@@ -170,10 +170,10 @@ final class BackupReplay {
         List<EncodedEntry> entries = piece.entries().stream()
                 .takeWhile(entry -> entry.index() <= point.index()).toList();
         try {
-            if (!piece.origin().applySettings().equals(inputs)) {
-                inputs = piece.origin().applySettings();
-                replay.useSettings(inputs.minLeaseTtlSeconds(), inputs.maxLearners(),
-                        ApplyRules.decode(inputs.assumedRules()));
+            if (!piece.origin().applySettings().equals(settings)) {
+                settings = piece.origin().applySettings();
+                replay.useSettings(settings.minLeaseTtlSeconds(), settings.maxLearners(),
+                        ApplyRules.decode(settings.assumedRules()));
             }
             replay.apply(entries, point.revision());
         } catch (InvariantError unknown) {

@@ -97,8 +97,8 @@ final class BackupRestore implements Callable<Integer> {
             if (once) {
                 requireFixedMoment(goal, point.history());
             }
-            long used = all.stream().mapToLong(one -> RestoreGoal.lastMoment(one).revision()).max()
-                    .orElse(0);
+            long used = all.stream().mapToLong(one -> RestoreGoal.lastMoment(one).revision())
+                    .max().orElse(0);
             if (givenBump.isEmpty()) {
                 requireDefaultBumpSuffices(point, used);
             }

@@ -45,9 +45,8 @@ public final class CommandErrors {
             case IOException io -> text(io);
             case BoltDamage damage -> damage.getMessage();
             case StoreRefusal refused -> refused.getMessage();
-            case StorageException engine -> engine.getMessage()
-                    + ResourceShortage.in(engine).map(lack -> ". Next: " + lack.nextStep())
-                            .orElse("");
+            case StorageException engine -> engine.getMessage() + ResourceShortage.in(engine)
+                    .map(lack -> ". Next: " + lack.nextStep()).orElse("");
             case KvException refusal -> refusal.getMessage();
             default -> throw failure;
         });

@@ -46,10 +46,9 @@ record RestoreGoal(Coordinate coordinate, long value) {
     RestorePoint find(BackupArchive archive, List<BackupHistory> histories, PrintStream err)
             throws IOException {
         var succession = HistorySuccession.read(archive, histories);
-        BackupHistory history = coordinate == Coordinate.TIME
-                ? historyAtTime(succession) : requireSingle(histories.stream()
-                .filter(one -> !one.snapshots()
-                        .isEmpty() && coordinate.valueIn(firstMoment(one)) <= value
+        BackupHistory history = coordinate == Coordinate.TIME ? historyAtTime(succession)
+                : requireSingle(histories.stream().filter(one -> !one.snapshots().isEmpty()
+                        && coordinate.valueIn(firstMoment(one)) <= value
                         && value <= coordinate.valueIn(lastMoment(one))).toList());
         if (history.snapshots().isEmpty()) {
             throw missingSnapshotFailure(history, succession.oldestFirst());
@@ -182,9 +181,9 @@ record RestoreGoal(Coordinate coordinate, long value) {
                 .toList();
         List<BackupHistory> begun = all.stream().filter(one -> value <= lastMoment(one).timeMs()
                 || all.stream().noneMatch(later -> succession.supersedes(later, one))).toList();
-        BackupHistory newest =
-                begun.stream().max(Comparator.comparingLong(one -> firstMoment(one).timeMs()))
-                        .orElseThrow(this::notFoundFailure);
+        BackupHistory newest = begun.stream()
+                .max(Comparator.comparingLong(one -> firstMoment(one).timeMs()))
+                .orElseThrow(this::notFoundFailure);
         long beginMs = firstMoment(newest).timeMs();
         return requireSingle(begun.stream().filter(one -> one == newest
                 || !one.snapshots().isEmpty() && lastMoment(one).timeMs() > beginMs).toList());
@@ -222,9 +221,8 @@ record RestoreGoal(Coordinate coordinate, long value) {
         BackupMoment reached = history.spans().reversed().stream()
                 .filter(span -> coordinate.valueIn(span.from()) <= value).findFirst()
                 .orElseThrow().to();
-        Optional<BackupHistory.Gap> gap =
-                history.gaps().stream().filter(one -> one.lastIndex() > reached.index())
-                        .findFirst();
+        Optional<BackupHistory.Gap> gap = history.gaps().stream()
+                .filter(one -> one.lastIndex() > reached.index()).findFirst();
         if (coordinate.valueIn(reached) < value && gap.isPresent()) {
             // A full piece can have entries after its last moment, which may be beyond the goal.
             BackupMoment before = coordinate == Coordinate.INDEX || equals(END) ? reached
@@ -254,7 +252,8 @@ record RestoreGoal(Coordinate coordinate, long value) {
     static BackupMoment lastMoment(BackupHistory history) {
         return history.pieces().map(BackupPiece::endMoment)
                 .max(Comparator.comparingLong(BackupMoment::index)
-                .thenComparingLong(BackupMoment::timeMs)).orElseThrow();
+                        .thenComparingLong(BackupMoment::timeMs))
+                .orElseThrow();
     }
 
     @Override

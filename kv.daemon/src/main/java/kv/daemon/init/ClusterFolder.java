@@ -120,7 +120,7 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
                         authority(PEER_CA), certificateExpiry),
                 new LeafCertificate(folder.resolve("join.pem"), new X500Principal("CN=root"),
                         List.of(), clients, Instant.now().plus(JOIN_CERT_VALIDITY)))
-                                .subList(0, joins ? 3 : 2);
+                .subList(0, joins ? 3 : 2);
     }
 
     private LeafCertificate userCertificate(String user) throws IOException {
@@ -129,8 +129,8 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
                     + " digits and . _ - @ :");
         }
         return new LeafCertificate(userFolder(user).resolve("user.pem"),
-                new X500Principal("CN=" + user), List.of(),
-                authority(CLIENT_CA), certificateExpiry);
+                new X500Principal("CN=" + user), List.of(), authority(CLIENT_CA),
+                certificateExpiry);
     }
 
     void addUser(String name) throws IOException, GeneralSecurityException {

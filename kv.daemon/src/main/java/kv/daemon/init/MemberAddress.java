@@ -35,7 +35,7 @@ record MemberAddress(String name, List<String> hosts) {
         boolean valid = address.isPresent()
                 ? !address.get().isAnyLocalAddress() && !host.contains("%")
                 : host.length() <= MAX_HOST_CHARS
-                && host.matches("(" + DNS_LABEL + "\\.)*" + DNS_LABEL)
+                        && host.matches("(" + DNS_LABEL + "\\.)*" + DNS_LABEL)
                         && !host.matches("[0-9.]+");
         if (!valid) {
             throw new InitRefusal("\"" + host + "\" is no IP address or host name at which others"

@@ -108,8 +108,7 @@ final class OfflineVerifier {
             verifyRows(opened.engine());
             reportOk("storage engine", ", entries up to " + stored.get().index());
         } catch (StorageException | IOException unreadable) {
-            // Once the engine has opened, any failure counts as damage, even without
-            // DamagedStorage.
+            // After the engine has opened, a failed check is damage even without DamagedStorage.
             if (stored.isPresent() || RecoveryAdvice.isDamagedEngine(unreadable)) {
                 reportUnreadable("storage engine", unreadable.getMessage(), unreadable);
             } else {
@@ -147,10 +146,9 @@ final class OfflineVerifier {
     private void reportLog(SalvagedLog log) {
         log.damage().forEach(finding -> reportDamage("log", finding));
         if (log.damage().isEmpty()) {
-            reportOk("log",
-                    ", entries up to " + log.lastPosition().index() + log.tornTail().map(torn ->
-                            "; a start removes the incomplete write at offset " + torn.offset()
-                                    + " of " + torn.file()).orElse(""));
+            reportOk("log", ", entries up to " + log.lastPosition().index() + log.tornTail()
+                    .map(torn -> "; a start removes the incomplete write at offset "
+                            + torn.offset() + " of " + torn.file()).orElse(""));
         }
     }
 

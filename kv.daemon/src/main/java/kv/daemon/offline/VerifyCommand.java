@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `kvd verify`, which runs a [OfflineVerifier].
+/// The command `kvd verify`, which runs an [OfflineVerifier].
 @Command(name = "verify", description = "Checks every checksum of a stopped member of kvd or etcd,"
         + " or of a snapshot file. The exit code is 1 if it finds damage.")
 final class VerifyCommand implements Callable<Integer> {

@@ -49,9 +49,8 @@ public final class HeapShrinker {
     public static void start() {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments()
                 .contains(CONCURRENT_GC_OPTION)) {
-            var shrinker = new HeapShrinker(
-                    HeapShrinker::totalCollectionCount, HeapShrinker::isHeapOversized,
-                    HeapShrinker::shrink);
+            var shrinker = new HeapShrinker(HeapShrinker::totalCollectionCount,
+                    HeapShrinker::isHeapOversized, HeapShrinker::shrink);
             Executors.newSingleThreadScheduledExecutor(
                             Thread.ofPlatform().name("kvd-heap").daemon().factory())
                     .scheduleWithFixedDelay(shrinker::poll, 0, POLL_INTERVAL_SECONDS,

@@ -19,9 +19,8 @@ public final class JdkHttpLimits {
 
     /// Sets the limits that the operator has not set. Call it before the first server is created.
     public static void install() {
-        int connections = Math.clamp(
-                OpenFileLimit.ofProcess().minConnectionsPerPort(), MIN_CONNECTIONS,
-                MAX_CONNECTIONS);
+        int connections = Math.clamp(OpenFileLimit.ofProcess().minConnectionsPerPort(),
+                MIN_CONNECTIONS, MAX_CONNECTIONS);
         Map.of("jdk.httpserver.maxConnections", connections,
                 // A scraper that leaks connections must not lock out health probes.
                 "sun.net.httpserver.maxIdleConnections", connections / 2,

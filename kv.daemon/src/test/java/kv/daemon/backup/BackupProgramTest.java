@@ -143,9 +143,8 @@ class BackupProgramTest {
             KvHash hash = StateSnapshot.hashKv(engine, 0);
             assertEquals(1_000_000_100, hash.revision());
             assertEquals(1_000_000_100, hash.compactRevision());
-            assertEquals(HistoryFixture.MIN_TTL_SECONDS, LeaseRow.decode(
-                    engine.get(Table.LEASE, LeaseRow.key(HistoryFixture.LEASE_GRANT_INDEX)))
-                            .ttlSeconds());
+            assertEquals(HistoryFixture.MIN_TTL_SECONDS, LeaseRow.decode(engine.get(
+                    Table.LEASE, LeaseRow.key(HistoryFixture.LEASE_GRANT_INDEX))).ttlSeconds());
         }
         assertHas(run(1, "restore", "--data-dir", data.toString()), "not empty");
         assertEquals(List.of("member"), names(data));
@@ -417,9 +416,8 @@ class BackupProgramTest {
     @Test
     void prunesAnHourWhoseFirstPieceIsGone() throws IOException {
         run(0, "prune", "--history=a", "--yes");
-        Path piece = history.directory().resolve(
-                new BackupPiece("a", BackupPiece.Kind.LOG, 41, 42, 43, BEGIN_MS + 42_000, 7)
-                        .name());
+        Path piece = history.directory().resolve(new BackupPiece(
+                "a", BackupPiece.Kind.LOG, 41, 42, 43, BEGIN_MS + 42_000, 7).name());
         Files.createDirectories(piece.getParent());
         Files.createFile(piece);
         assertHas(run(0, "prune", "--history=a", "--yes"), "pieces of the log: 1");
@@ -594,8 +592,7 @@ class BackupProgramTest {
         long cluster = StoppedMemberState.ids(SalvagedLog.read(WalDirectory.of(DiskFiles.INSTANCE,
                 temp.resolve("first/member/wal")))).orElseThrow().getClusterID();
         new HistoryFixture(history.directory(), "b", BEGIN_MS + 60_000, WriterNotes.NONE,
-                cluster, 1)
-                .writeLog(2, 3);
+                cluster, 1).writeLog(2, 3);
         assertHas(restoreOnce(0, "late", moment), "has already written history b");
         run(0, "prune", "--history=a", "--yes");
         assertHas(restoreOnce(0, "late", moment), "has already written history b");

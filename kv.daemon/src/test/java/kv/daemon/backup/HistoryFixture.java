@@ -89,9 +89,8 @@ record HistoryFixture(
     private StorageEngine state(long index) {
         StorageEngine engine = PLUGINS.engine("heap").provider()
                 .open(directory, StorageOptions.small());
-        HistoryFixture source =
-                memberId == CORRUPT_MEMBER_ID
-                        ? new HistoryFixture(directory, "wrong", beginMs) : this;
+        HistoryFixture source = memberId == CORRUPT_MEMBER_ID
+                ? new HistoryFixture(directory, "wrong", beginMs) : this;
         new EngineReplay(engine, MvccOptions.defaults().withValueCacheBytes(0))
                 .apply(source.entries(1, index), Long.MAX_VALUE);
         return engine;
@@ -128,9 +127,8 @@ record HistoryFixture(
     /// Writes a piece of the log, which may go on after the last of these moments.
     Path writeLog(long first, long last, List<BackupMoment> moments) throws IOException {
         BackupMoment end = moments.getLast();
-        BackupPiece piece =
-                new BackupPiece(id, BackupPiece.Kind.FIRST_LOG_OF_HOUR, first, last, end.revision(),
-                        end.timeMs(), fingerprint(last));
+        BackupPiece piece = new BackupPiece(id, BackupPiece.Kind.FIRST_LOG_OF_HOUR, first, last,
+                end.revision(), end.timeMs(), fingerprint(last));
         try (BackupTarget target = target()) {
             new BackupArchive(target).writeLog(new LogPiece(piece, origin(), moments,
                     fingerprint(first - 1), entries(first, last)));

@@ -124,8 +124,8 @@ class RestoreGoalTest {
         }
         RestorePoint point = find(archive, goal);
         String remarks = err.toString(UTF_8);
-        assertEquals(result,
-                point.history().id() + " from " + point.snapshots().getFirst().lastIndex()
+        assertEquals(result, point.history().id()
+                + " from " + point.snapshots().getFirst().lastIndex()
                 + " to " + point.lastPiece().lastIndex()
                 + (remarks.contains("warning") ? " warning" : ""));
         assertEquals(goal.startsWith("time"), remarks.contains("the newest moment up to"), remarks);

@@ -11,9 +11,9 @@ class HeapShrinkerTest {
     private boolean oversized;
     private final HeapShrinker heap =
             new HeapShrinker(() -> collectionCount, () -> oversized, () -> {
-        shrinkCount++;
-        collectionCount += 3;
-    });
+                shrinkCount++;
+                collectionCount += 3;
+            });
 
     private void pollRepeatedly(int count, int collectionsBetween) {
         for (int i = 0; i < count; i++) {

@@ -57,9 +57,8 @@ public final class BackupThreads implements AutoCloseable {
     }
 
     private boolean flush() {
-        boolean stored =
-                writer.flush().completeOnTimeout(false, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                        .join();
+        boolean stored = writer.flush()
+                .completeOnTimeout(false, FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
         if (!stored) {
             LOG.warn("stopping before the backup has all entries; the next leader stores them");
         }

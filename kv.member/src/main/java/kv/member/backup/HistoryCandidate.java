@@ -30,8 +30,8 @@ record HistoryCandidate(BackupPiece newestPiece, boolean hasSnapshot, long begin
         List<BackupHistory> all = archive.catalog();
         List<BackupHistory> nearest = all.stream()
                 .filter(history -> logsOrSnapshots(history).getLast().lastIndex() <= ownIndex)
-                .sorted(Comparator.comparingLong(history -> -logsOrSnapshots(history).getLast()
-                        .lastIndex()))
+                .sorted(Comparator.comparingLong(
+                        history -> -logsOrSnapshots(history).getLast().lastIndex()))
                 .limit(MAX_COUNT).toList();
         List<HistoryCandidate> candidates = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -66,9 +66,8 @@ record HistoryCandidate(BackupPiece newestPiece, boolean hasSnapshot, long begin
                 problems.stream().max(Comparator.comparing(DamagedPiece::failedToDecrypt)));
     }
 
-    private static Optional<PieceHeader> header(
-            BackupArchive archive, BackupPiece piece, List<DamagedPiece> problems)
-                    throws IOException {
+    private static Optional<PieceHeader> header(BackupArchive archive, BackupPiece piece,
+            List<DamagedPiece> problems) throws IOException {
         try {
             return Optional.of(archive.header(piece));
         } catch (DamagedPiece problem) {

@@ -20,8 +20,7 @@ record HistoryEnd(String historyId, long index, long fingerprint, BackupMoment m
     private static final long MAX_CLOCK_LAG_MS = TimeUnit.MINUTES.toMillis(1);
 
     static HistoryEnd after(BackupPiece piece, BackupMoment moment) {
-        return new HistoryEnd(
-                piece.historyId(), piece.lastIndex(), piece.fingerprint(), moment,
+        return new HistoryEnd(piece.historyId(), piece.lastIndex(), piece.fingerprint(), moment,
                 piece.epochHour());
     }
 

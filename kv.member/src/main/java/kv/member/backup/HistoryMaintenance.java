@@ -135,25 +135,24 @@ final class HistoryMaintenance {
     private CompletableFuture<Void> check(BackupHistory own, HistoryEnd end) {
         long after = restorability.listedUpToIndex(own);
         return dependencies.jobs().run(() -> dependencies.archive().listSince(own, after))
-                .thenCompose(recent ->
-                        new ForeignPieceDetector(dependencies).hasForeignPieces(recent)
-                                .thenCompose(found -> {
-                    foundForeignPieces = found;
-                    if (found) {
-                        shipping.stop();
-                        throw new IllegalStateException(
-                                "a copy of this cluster writes to history " + own.id());
-                    }
-                    return restorability.check(own, recent, end.index());
-                }));
+                .thenCompose(recent -> new ForeignPieceDetector(dependencies)
+                        .hasForeignPieces(recent).thenCompose(found -> {
+                            foundForeignPieces = found;
+                            if (found) {
+                                shipping.stop();
+                                throw new IllegalStateException(
+                                        "a copy of this cluster writes to history " + own.id());
+                            }
+                            return restorability.check(own, recent, end.index());
+                        }));
     }
 
     /// Checks whether the local data differs from that of the other members. If so, this member
     /// must not store a snapshot, nor delete older ones: it may have stored the newest one after
     /// the damage. Its log still equals that of the others.
     private CompletableFuture<Boolean> checkDataDiffers() {
-        return dependencies.jobs().completeOnLoop(dependencies.source().checkDataDiffers())
-                .thenApply(differs -> {
+        CompletableFuture<Boolean> comparison = dependencies.source().checkDataDiffers();
+        return dependencies.jobs().completeOnLoop(comparison).thenApply(differs -> {
             dependencies.metrics().setDataDiffers(differs);
             if (differs) {
                 LOG.warn("the backup gets no snapshots and loses none, because the data of this"
@@ -166,12 +165,10 @@ final class HistoryMaintenance {
 
     private CompletableFuture<Void> snapshotAndDelete(
             List<BackupHistory> catalog, BackupHistory own, boolean doubted) {
-        var retention =
-                new BackupRetention(dependencies.archive(), notes.origin(), dependencies.nowMs(),
-                        intactBySnapshot);
-        boolean wanted =
-                snapshotRequested || doubted || !restorability.isRestorable()
-                        || isSnapshotDue(own.snapshots().getLast());
+        var retention = new BackupRetention(
+                dependencies.archive(), notes.origin(), dependencies.nowMs(), intactBySnapshot);
+        boolean wanted = snapshotRequested || doubted || !restorability.isRestorable()
+                || isSnapshotDue(own.snapshots().getLast());
         CompletableFuture<Void> stored =
                 wanted && !stopped ? storeSnapshot() : completedFuture(null);
         // Delete expired pieces even if storing has failed, because the target may be full.
@@ -200,18 +197,18 @@ final class HistoryMaintenance {
         String history = shipping.end().historyId();
         return dependencies.jobs().completeOnLoop(dependencies.source().snapshot())
                 .thenCompose(snapshot -> {
-            SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot, notes.origin(),
-                    shipping.end().moment().timeMs(), () -> stopped);
-            return shipping.whenStored(upload.index())
-                    .thenCompose(_ -> dependencies.log().fingerprintAt(upload.index()))
-                    .thenCompose(print -> dependencies.jobs()
-                            .run(() -> upload.store(history, print)))
-                    .whenComplete((_, _) -> upload.close());
-        }).thenCompose(piece -> restorability.verifyNewSnapshot(piece).thenRun(() -> {
-            snapshotRequested = false;
-            intactBySnapshot.remove(piece);
-            LOG.info("stored a snapshot in the backup", "history", history,
-                    "snapshot-index", piece.lastIndex(), "revision", piece.revision());
-        }));
+                    SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot,
+                            notes.origin(), shipping.end().moment().timeMs(), () -> stopped);
+                    return shipping.whenStored(upload.index())
+                            .thenCompose(_ -> dependencies.log().fingerprintAt(upload.index()))
+                            .thenCompose(print ->
+                                    dependencies.jobs().run(() -> upload.store(history, print)))
+                            .whenComplete((_, _) -> upload.close());
+                }).thenCompose(piece -> restorability.verifyNewSnapshot(piece).thenRun(() -> {
+                    snapshotRequested = false;
+                    intactBySnapshot.remove(piece);
+                    LOG.info("stored a snapshot in the backup", "history", history,
+                            "snapshot-index", piece.lastIndex(), "revision", piece.revision());
+                }));
     }
 }

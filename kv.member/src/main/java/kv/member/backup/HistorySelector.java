@@ -61,23 +61,22 @@ final class HistorySelector {
     CompletableFuture<SelectedHistory> choose(long term) {
         long index = dependencies.source().view().appliedIndex();
         return dependencies.jobs().run(() -> HistoryCandidate.find(dependencies.archive(), index))
-                .thenCompose(found ->
-                        dependencies.jobs().completeOnLoop(dependencies.source().catchUp())
-                                .thenCompose(_ -> {
-                    ReadView view = dependencies.source().view();
-                    if (view.term() != term) {
-                        throw new IllegalStateException("another member leads");
-                    }
-                    if (found.isEmpty() && term > FIRST_TERM && view.revision() > 1) {
-                        rejectionReasons.add(
-                                "there is none, although the cluster is not new; unless the"
-                                + " backup was just turned on, check --backup-url");
-                    }
-                    candidates = found;
-                    currentMoment = new BackupMoment(view.appliedIndex(), view.revision(),
-                            dependencies.nowMs());
-                    return tryCandidatesFrom(0);
-                }));
+                .thenCompose(found -> dependencies.jobs()
+                        .completeOnLoop(dependencies.source().catchUp()).thenCompose(_ -> {
+                            ReadView view = dependencies.source().view();
+                            if (view.term() != term) {
+                                throw new IllegalStateException("another member leads");
+                            }
+                            if (found.isEmpty() && term > FIRST_TERM && view.revision() > 1) {
+                                rejectionReasons.add(
+                                        "there is none, although the cluster is not new; unless the"
+                                        + " backup was just turned on, check --backup-url");
+                            }
+                            candidates = found;
+                            currentMoment = new BackupMoment(
+                                    view.appliedIndex(), view.revision(), dependencies.nowMs());
+                            return tryCandidatesFrom(0);
+                        }));
     }
 
     private CompletableFuture<SelectedHistory> tryCandidatesFrom(int position) {
@@ -159,9 +158,8 @@ final class HistorySelector {
     }
 
     private CompletableFuture<SelectedHistory> beginNewHistory() {
-        return dependencies.log().read(1, 1, 1)
-                .thenCompose(first -> dependencies.log().fingerprintAt(currentMoment.index())
-                .thenApply(print -> {
+        return dependencies.log().read(1, 1, 1).thenCompose(first ->
+                dependencies.log().fingerprintAt(currentMoment.index()).thenApply(print -> {
                     PieceOrigin own = dependencies.source().origin();
                     var notes = new WriterNotes(lineage(!first.isEmpty()), Optional.empty(), 0, 0);
                     return new SelectedHistory(
@@ -183,12 +181,11 @@ final class HistorySelector {
                     parent.map(BackupPiece::lastIndex).orElse(0L), currentMoment.timeMs());
         }
         return dependencies.settings().restoredFrom()
-                .map(mark -> new HistoryLineage(
-                        HistoryLineage.Kind.RESTORED, mark.historyId(), mark.index(),
-                        currentMoment.timeMs()))
-                .orElse(new HistoryLineage(founded
-                        ? HistoryLineage.Kind.FOUNDED : HistoryLineage.Kind.EXISTING, "", 0,
-                        currentMoment.timeMs()));
+                .map(mark -> new HistoryLineage(HistoryLineage.Kind.RESTORED, mark.historyId(),
+                        mark.index(), currentMoment.timeMs()))
+                .orElse(new HistoryLineage(
+                        founded ? HistoryLineage.Kind.FOUNDED : HistoryLineage.Kind.EXISTING,
+                        "", 0, currentMoment.timeMs()));
     }
 
     /// The time from which the backup's age counts while the history has no snapshot: the end of

@@ -110,8 +110,8 @@ final class LeaderTermBackup {
     private void updateAgeMetric(HistoryEnd end) {
         if (maintenance.restorability().isRestorable()) {
             dependencies.metrics().setRestorable(
-                    shipping.isCaughtUp()
-                            ? dependencies.nowMs() : moments.currentUntilMs(end.moment()),
+                    shipping.isCaughtUp() ? dependencies.nowMs()
+                            : moments.currentUntilMs(end.moment()),
                     end.moment().revision());
         } else if (maintenance.restorability().hasResult()) {
             dependencies.metrics().markUnrestorable(unprotectedSinceMs);
@@ -144,7 +144,7 @@ final class LeaderTermBackup {
         HistoryEnd end = unreportedSelection.end();
         boolean planned = unreportedSelection.rejectionReasons().isEmpty()
                 || unreportedSelection.previousWriter().notes().lineage().kind()
-                == HistoryLineage.Kind.FORCED;
+                        == HistoryLineage.Kind.FORCED;
         if (!end.isNew() || planned && !historyReported) {
             LOG.info(end.isNew() ? "began a history of the backup" : "continuing the backup",
                     "history", end.historyId(), "index", end.index());

@@ -109,9 +109,8 @@ final class LogShipping {
 
     private LogPiece idlePiece() {
         BackupMoment stored = end.moment();
-        return buildPiece(List.of(),
-                end.isNew() ? List.of(stored) : List.of(stored, new BackupMoment(
-                        stored.index(), stored.revision(),
+        return buildPiece(List.of(), end.isNew() ? List.of(stored)
+                : List.of(stored, new BackupMoment(stored.index(), stored.revision(),
                         Math.max(dependencies.nowMs(), stored.timeMs()))));
     }
 

@@ -79,8 +79,8 @@ final class RestorabilityCheck {
         }
         boolean read = notes.checkedSnapshot().filter(newest::equals).isPresent();
         boolean whole = recent.hasEntries(listedUpToIndex(history), endIndex)
-                && notes.checkedSnapshot().filter(lost -> lost.lastIndex() > newest.lastIndex())
-                        .isEmpty();
+                && notes.checkedSnapshot()
+                        .filter(lost -> lost.lastIndex() > newest.lastIndex()).isEmpty();
         return dependencies.jobs().run(() -> !whole ? Optional.of("the target has lost pieces")
                 : read ? Optional.<String>empty() : findDamage(newest)).thenAccept(problem -> {
                     hasResult = true;

@@ -34,9 +34,8 @@ final class SnapshotUpload implements AutoCloseable {
         this.snapshot = snapshot;
         this.canceled = canceled;
         this.origin = origin;
-        moment =
-                new BackupMoment(snapshot.position().appliedIndex(), snapshot.position().revision(),
-                        Math.max(dependencies.nowMs(), earliestMs));
+        moment = new BackupMoment(snapshot.position().appliedIndex(),
+                snapshot.position().revision(), Math.max(dependencies.nowMs(), earliestMs));
         dependencies.clock().after(STALL_MS, this::checkForStall);
     }
 

@@ -41,8 +41,8 @@ public interface CallerIdentifier {
     /// Has a plugin check the token of a call whose login is not known.
     ///
     /// @param requestBytes the size of the request that waits for the check
-    /// @return completes when [#identify] can judge the token, or fails with a [KvException]; empty
-    ///     if no plugin is responsible
+    /// @return completes when [#identify] can validate the token, or fails with a [KvException];
+    ///     empty if no plugin is responsible
     default Optional<CompletableFuture<?>> askPlugin(CallContext call, int requestBytes) {
         return Optional.empty();
     }

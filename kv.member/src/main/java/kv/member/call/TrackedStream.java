@@ -58,10 +58,10 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     private volatile boolean paused;
     private volatile Runnable whenReady = () -> { };
 
-    TrackedStream(GateAdapter entrance, CallContext context, String method, ReplyStream<R> reply) {
-        super(context, entrance.origin(), method, null, entrance.gate().clock(),
-                entrance.startTrace(context, method, true));
-        this.gate = entrance.gate();
+    TrackedStream(GateAdapter adapter, CallContext context, String method, ReplyStream<R> reply) {
+        super(context, adapter.origin(), method, null, adapter.gate().clock(),
+                adapter.startTrace(context, method, true));
+        this.gate = adapter.gate();
         this.reply = reply;
         shard = isExternal() ? gate.traffic().shard() : null;
         timed = origin() == CallOrigin.CLIENT && method.equals(WatchMethods.WATCH.fullName());

@@ -37,11 +37,11 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     private long responseKeyCount;
     private long tookNs;
 
-    TrackedUnary(GateAdapter entrance, CallContext context, String method, MessageLite request,
+    TrackedUnary(GateAdapter adapter, CallContext context, String method, MessageLite request,
             Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
-        super(context, entrance.origin(), method, request, entrance.gate().clock(),
-                entrance.startTrace(context, method, false));
-        this.gate = entrance.gate();
+        super(context, adapter.origin(), method, request, adapter.gate().clock(),
+                adapter.startTrace(context, method, false));
+        this.gate = adapter.gate();
         this.reply = reply;
         this.service = service;
         shard = isExternal() ? gate.traffic().shard() : null;

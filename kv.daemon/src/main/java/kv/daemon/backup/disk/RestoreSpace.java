@@ -90,9 +90,9 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     /// The message for the operator, if a restore has failed because the estimate was too low.
     public Optional<String> explain(Exception failure) {
         return ResourceShortage.in(failure).filter(ResourceShortage.SPACE::equals)
-                .map(_ -> "a disk is full ("
-                + failure.getMessage() + "). Before the restore, " + SizeText.of(freeBytes)
-                + " were free in " + directory + "." + nextStep(freeBytes));
+                .map(_ -> "a disk is full (" + failure.getMessage() + "). Before the restore, "
+                        + SizeText.of(freeBytes) + " were free in " + directory + "."
+                        + nextStep(freeBytes));
     }
 
     private static String nextStep(long bytes) {

@@ -30,9 +30,8 @@ public record RestoredCluster(long id) {
             if (!log.holdsLog()) {
                 return false;
             }
-            long found =
-                    StoppedMemberState.ids(SalvagedLog.read(log)).map(Metadata::getClusterID)
-                            .orElse(id);
+            long found = StoppedMemberState.ids(SalvagedLog.read(log))
+                    .map(Metadata::getClusterID).orElse(id);
             if (found != id) {
                 throw new StoreRefusal(directory.root(), "has the data of cluster "
                         + Long.toHexString(found) + ", but the restore founds cluster " + this,

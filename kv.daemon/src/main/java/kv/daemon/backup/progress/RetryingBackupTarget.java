@@ -51,7 +51,7 @@ public final class RetryingBackupTarget implements BackupTarget {
                 if (!anyCallSucceeded || closed
                         || failed.getCause() instanceof AccessDeniedException
                         || TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - beginNs)
-                        >= RETRY_TIMEOUT_MS) {
+                                >= RETRY_TIMEOUT_MS) {
                     throw failed;
                 }
                 err.println("warning: " + failed.getMessage() + "; trying again");

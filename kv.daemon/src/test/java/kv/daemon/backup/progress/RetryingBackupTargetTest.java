@@ -23,14 +23,14 @@ class RetryingBackupTargetTest implements Clock, BackupTarget {
 
     private static final byte[] CONTENT = {1, 2, 3, 4, 5};
 
-    private final RetryingBackupTarget patient =
+    private final RetryingBackupTarget retrying =
             new RetryingBackupTarget(this, this, new PrintStream(OutputStream.nullOutputStream()));
     private long nowMs;
     private long outageEndMs;
 
     @Test
     void resumesAnObjectAfterAnOutage() throws IOException {
-        try (InputStream in = patient.read("a")) {
+        try (InputStream in = retrying.read("a")) {
             assertArrayEquals(new byte[] {1, 2}, in.readNBytes(2));
             outageEndMs = 60_000;
             assertArrayEquals(new byte[] {3, 4, 5}, in.readAllBytes());
@@ -40,20 +40,20 @@ class RetryingBackupTargetTest implements Clock, BackupTarget {
     @Test
     void repeatsNeitherTheFirstCallNorAMissingObjectNorForEver() throws IOException {
         outageEndMs = 1;
-        assertThrows(IOException.class, () -> patient.list(""));
+        assertThrows(IOException.class, () -> retrying.list(""));
         outageEndMs = 0;
-        patient.list("");
-        assertThrows(NoSuchFileException.class, () -> patient.read("b"));
+        retrying.list("");
+        assertThrows(NoSuchFileException.class, () -> retrying.read("b"));
         assertEquals(0, nowMs);
         outageEndMs = Long.MAX_VALUE;
-        assertThrows(IOException.class, () -> patient.list(""));
+        assertThrows(IOException.class, () -> retrying.list(""));
         assertEquals(10, TimeUnit.MILLISECONDS.toMinutes(nowMs));
     }
 
     @Test
     void doesNotWaitForTheRightToReadAFile() throws IOException {
-        patient.list("");
-        assertThrows(IOException.class, () -> patient.read("private"));
+        retrying.list("");
+        assertThrows(IOException.class, () -> retrying.read("private"));
         assertEquals(0, nowMs);
     }
 

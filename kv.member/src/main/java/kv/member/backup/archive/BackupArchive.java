@@ -254,9 +254,9 @@ public final class BackupArchive {
     /// overlap it. An [EntryChainReader] would miss a copy of the cluster whose pieces end before
     /// the chain's snapshot.
     public void requireSameLog(BackupHistory history, long index) throws IOException {
-        Optional<BackupPiece> latest =
-                history.logs().stream().filter(log -> log.lastIndex() < index)
-                        .max(Comparator.comparingLong(BackupPiece::timeMs));
+        Optional<BackupPiece> latest = history.logs().stream()
+                .filter(log -> log.lastIndex() < index)
+                .max(Comparator.comparingLong(BackupPiece::timeMs));
         for (BackupPiece other : history.logs()) {
             if (latest.filter(log -> !log.equals(other) && log.timeMs() > other.timeMs()
                     && other.firstIndex() <= log.lastIndex()
@@ -342,8 +342,7 @@ public final class BackupArchive {
 
     /// Stores a piece of the log.
     public void writeLog(LogPiece log) throws IOException {
-        PieceHeader header = new PieceHeader(
-                log.origin(), log.moments(), log.previousFingerprint(),
+        PieceHeader header = new PieceHeader(log.origin(), log.moments(), log.previousFingerprint(),
                 PieceCodec.sizeBytes(log.entries()));
         target.write(log.piece().name(), out -> {
             OutputStream content = PieceCodec.writeHeader(log.piece(), header, out);
@@ -357,9 +356,8 @@ public final class BackupArchive {
     /// @param progress runs before each part; an exception cancels the write
     public void writeSnapshot(BackupPiece piece, PieceOrigin origin, BoltStream file,
             Runnable progress) throws IOException {
-        PieceHeader header =
-                new PieceHeader(origin, List.of(piece.endMoment()), LogFingerprint.UNKNOWN,
-                        file.sizeBytes() + SnapshotTrailer.SIZE);
+        PieceHeader header = new PieceHeader(origin, List.of(piece.endMoment()),
+                LogFingerprint.UNKNOWN, file.sizeBytes() + SnapshotTrailer.SIZE);
         target.write(piece.name(), out -> {
             OutputStream content = PieceCodec.writeHeader(piece, header, out);
             SnapshotContent.write(file, content, progress);

@@ -123,9 +123,8 @@ public record BackupHistory(String id, List<BackupPiece> snapshots, List<BackupP
     }
 
     private static Gap gap(List<RestorableSpan> spans, long after, long last) {
-        return new Gap(after + 1, last,
-                spans.stream().map(RestorableSpan::to).filter(end -> end.index() == after)
-                        .findFirst());
+        return new Gap(after + 1, last, spans.stream().map(RestorableSpan::to)
+                .filter(end -> end.index() == after).findFirst());
     }
 
     /// The newest snapshot that is not after a time.

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 /// each hour are in the *catalog*, which a member lists; the others are in a folder for their hour.
 ///
 /// @param historyId the id of its history
-/// @param firstIndex its first entry; 1 for a snapshot, and `last + 1` for a log piece without
-///     entries
+/// @param firstIndex its first entry; 1 for a snapshot, and `lastIndex + 1` for a log piece
+///     without entries
 /// @param lastIndex its last entry
 /// @param revision the revision of its newest moment
 /// @param timeMs the time of its newest moment

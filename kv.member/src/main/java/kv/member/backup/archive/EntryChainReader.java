@@ -42,10 +42,9 @@ public final class EntryChainReader {
                 && laterPieces.peek().firstIndex() - 1 <= reachedMoment.index()) {
             uncomparedPieces.add(laterPieces.poll());
         }
-        List<BackupPiece> candidates =
-                uncomparedPieces.stream().filter(log -> log.lastIndex() > reachedMoment.index())
-                        .sorted(Comparator.comparingLong(BackupPiece::lastIndex).reversed())
-                        .toList();
+        List<BackupPiece> candidates = uncomparedPieces.stream()
+                .filter(log -> log.lastIndex() > reachedMoment.index())
+                .sorted(Comparator.comparingLong(BackupPiece::lastIndex).reversed()).toList();
         if (candidates.isEmpty()) {
             requireReached(laterPieces.isEmpty() ? history.snapshots().getLast().lastIndex()
                     : laterPieces.peek().firstIndex() - 1);

@@ -8,8 +8,7 @@ public record PieceOrigin(long clusterId, long memberId, String release, long re
         ApplySettings applySettings, WriterNotes notes, EngineSize engineSize) {
 
     /// A writer that knows nothing about the history, and has not measured its data.
-    public PieceOrigin(
-            long clusterId, long memberId, String release, long retentionMs,
+    public PieceOrigin(long clusterId, long memberId, String release, long retentionMs,
             ApplySettings applySettings) {
         this(clusterId, memberId, release, retentionMs, applySettings, WriterNotes.NONE,
                 EngineSize.UNKNOWN);

@@ -38,7 +38,7 @@ public record PieceRemover(BackupArchive archive, Action action) {
         remove(history.snapshots(), snapshot -> BackupPiece.ORDER.compare(snapshot, base) < 0);
         removeLogs(history, base.lastIndex(), log -> log.epochHour() < newestHour
                 ? log.lastIndex() < base.lastIndex()
-                || log.lastIndex() == base.lastIndex() && log.timeMs() < cutoffMs
+                        || log.lastIndex() == base.lastIndex() && log.timeMs() < cutoffMs
                 : log.lastIndex() < base.lastIndex() && log.kind() == BackupPiece.Kind.LOG);
     }
 
@@ -48,9 +48,8 @@ public record PieceRemover(BackupArchive archive, Action action) {
     /// @param lastIndex hours that begin after this entry are not listed
     private void removeLogs(BackupHistory history, long lastIndex, Predicate<BackupPiece> unneeded)
             throws IOException {
-        for (List<BackupPiece> firsts : history.logs().stream().collect(
-                Collectors.groupingBy(BackupPiece::epochHour, TreeMap::new, Collectors.toList()))
-                        .values()) {
+        for (List<BackupPiece> firsts : history.logs().stream().collect(Collectors.groupingBy(
+                BackupPiece::epochHour, TreeMap::new, Collectors.toList())).values()) {
             if (firsts.stream().anyMatch(first -> first.lastIndex() <= lastIndex)
                     && remove(archive.restOfHour(firsts.getFirst()), unneeded)) {
                 remove(firsts, unneeded);

@@ -46,8 +46,7 @@ public final class AuditRecorder {
     /// @param recordsAllWrites whether to record all writes
     /// @param maxBytes the total size of the audit files, of which failed calls may fill a fraction
     ///     each hour
-    public AuditRecorder(
-            String memberName, boolean recordsAllWrites, long maxBytes, Clock clock,
+    public AuditRecorder(String memberName, boolean recordsAllWrites, long maxBytes, Clock clock,
             MetricRegistry metrics) {
         this.memberName = memberName;
         this.recordsAllWrites = recordsAllWrites;

@@ -19,9 +19,9 @@ record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> lossRec
 
     /// About how much memory a record takes in a queue.
     static long sizeBytes(AuditRecord record) {
-        long sizeBytes =
-                RECORD_OVERHEAD_BYTES + record.user().length() + record.forwardedFor().length()
-                        + record.detail().length() + record.result().length();
+        long sizeBytes = RECORD_OVERHEAD_BYTES + record.user().length()
+                + record.forwardedFor().length() + record.detail().length()
+                + record.result().length();
         for (AuditRecord.Keys keys : record.keys()) {
             sizeBytes += RECORD_OVERHEAD_BYTES / 2 + keys.key().length() + keys.end().length();
         }

@@ -79,9 +79,8 @@ final class LimitAllowance {
     }
 
     TokenBucket reserve(ReserveKind kind, long nowNs) {
-        return reserves.computeIfAbsent(kind, _ -> new TokenBucket(
-                RESERVE_CALL_COUNT, kind == ReserveKind.Call.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS,
-                nowNs));
+        return reserves.computeIfAbsent(kind, _ -> new TokenBucket(RESERVE_CALL_COUNT,
+                kind == ReserveKind.Call.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS, nowNs));
     }
 
     /// The number of refused calls since the limit was set, or since the start.

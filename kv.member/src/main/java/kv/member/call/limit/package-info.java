@@ -2,7 +2,7 @@
 /// in the log, so they can be changed without a quorum.
 ///
 /// [LimitCalls] lists and changes the [RateLimit]s and keeps them in the [LimitFile].
-/// [ClientLimits] applies them to calls, with an [LimitAllowance] for each.
+/// [ClientLimits] applies them to calls, with a [LimitAllowance] for each.
 ///
 /// A few costly calls pass beside each limit: 10 `Alarm` calls a second, 10 logins of each user in
 /// five seconds, and as many wrong passwords for kvd's own calls. Further ones count like any call.

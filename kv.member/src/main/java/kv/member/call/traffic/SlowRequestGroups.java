@@ -59,8 +59,7 @@ final class SlowRequestGroups {
     }
 
     synchronized void add(TrafficSource source, String method, StageTimes stages) {
-        var name = new GroupKey(
-                method, KeyText.of(source.prefix()), source.user(),
+        var name = new GroupKey(method, KeyText.of(source.prefix()), source.user(),
                 TrafficSource.host(source.peer()));
         expire();
         Group group = groups.containsKey(name) ? groups.get(name) : new Group();

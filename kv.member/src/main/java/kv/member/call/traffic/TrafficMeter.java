@@ -124,9 +124,8 @@ public final class TrafficMeter {
         }
 
         /// Counts messages of a stream.
-        public synchronized void countMessages(
-                TrafficSource source, int requests, long receivedBytes, long sentBytes,
-                boolean failed) {
+        public synchronized void countMessages(TrafficSource source, int requests,
+                long receivedBytes, long sentBytes, boolean failed) {
             countsAt(clock.nowNs()).add(source, requests, receivedBytes, sentBytes, 0, failed);
         }
 
