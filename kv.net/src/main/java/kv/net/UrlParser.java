@@ -140,9 +140,8 @@ final class UrlParser {
         while (at < bytes.length()) {
             char next = bytes.charAt(at);
             if (next == '%') {
-                decoded.write(
-                        decodeEscape(bytes.substring(at, Math.min(at + 3, bytes.length())),
-                                escaped));
+                String escape = bytes.substring(at, Math.min(at + 3, bytes.length()));
+                decoded.write(decodeEscape(escape, escaped));
                 at += 3;
             } else if (plain.test(next)) {
                 decoded.write(next);

@@ -29,10 +29,10 @@ import kv.server.assembly.ServerLifecycle;
 /// from the class path or the module path. Several servers can run in one JVM. Any thread.
 public final class Kvd implements AutoCloseable {
 
-    private final ServerLifecycle startup;
+    private final ServerLifecycle lifecycle;
 
-    private Kvd(ServerLifecycle startup) {
-        this.startup = startup;
+    private Kvd(ServerLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
     }
 
     /// Creates a builder with etcd's defaults.
@@ -46,7 +46,7 @@ public final class Kvd implements AutoCloseable {
     /// start are refused, with the error that has stopped the member, or with a
     /// [java.util.concurrent.CancellationException] if the server is closed first.
     public CompletableFuture<Void> ready() {
-        return withStartException(startup.ready());
+        return withStartException(lifecycle.ready());
     }
 
     /// Completes when the server has released its ports and its data directory.
@@ -54,18 +54,18 @@ public final class Kvd implements AutoCloseable {
     /// The future fails with the reason if the server has stopped by itself, for example after a
     /// failed sync or because the member was removed from its cluster.
     public CompletableFuture<Void> stopped() {
-        return withStartException(startup.stopped());
+        return withStartException(lifecycle.stopped());
     }
 
     /// The addresses on which the server listens for clients, with the assigned port in place of 0.
     public List<URI> clientUrls() {
-        return startup.clientUrls();
+        return lifecycle.clientUrls();
     }
 
     /// Whether this member considers itself the leader. A leader that is cut off from the others
     /// still does so for up to two election timeouts.
     public boolean isLeader() {
-        return startup.member().map(RunningMember::leads).orElse(false);
+        return lifecycle.member().map(RunningMember::leads).orElse(false);
     }
 
     /// etcd's services, for calls without a connection. They are checked like those of a client:
@@ -75,7 +75,7 @@ public final class Kvd implements AutoCloseable {
     ///
     /// @throws IllegalStateException if the server has stopped, or is a proxy
     public Services services() {
-        return startup.services().orElseThrow(
+        return lifecycle.services().orElseThrow(
                 () -> new IllegalStateException("the server has stopped, or is a proxy"));
     }
 
@@ -83,7 +83,7 @@ public final class Kvd implements AutoCloseable {
     /// leadership.
     @Override
     public void close() {
-        startup.close();
+        lifecycle.close();
     }
 
     /// Returns a copy of a future that fails with [StartException] if the start is refused. Callers

@@ -205,8 +205,8 @@ class JoinTest {
     void aMemberThatWouldStopTheWritesIsNotAdded() throws IOException {
         TestServer first = start("a", "--memory-limit=512m", "--quota-backend-bytes=4000000000");
         String put = "{'key':'YQ==','value':'" + "A".repeat(1 << 20) + "'}";
-        while (TestServer.metricSum(first.ask("/metrics", ""), "kvd_data_needed_bytes")
-                < 32 << 20) {
+        String needed = "kvd_data_needed_bytes";
+        while (TestServer.metricSum(first.ask("/metrics", ""), needed) < 32 << 20) {
             await(first, "/v3/kv/put", put, "'revision'");
         }
 

@@ -271,8 +271,8 @@ class TrackedCallsTest {
                 "--heartbeat-interval=10", "--election-timeout=100")) {
             Files.delete(folder);
             assertTrue(member.ask("/v3/kv/put", "{'key':'YQ=='}").contains("'revision':'2'"));
-            while (TestServer.metricSum(member.ask("/metrics", ""), "kvd_audit_lost_records_total")
-                    < 1) {
+            String lost = "kvd_audit_lost_records_total";
+            while (TestServer.metricSum(member.ask("/metrics", ""), lost) < 1) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
             }
             Files.createDirectory(folder);

@@ -61,8 +61,8 @@ final class ListenerReporter {
                     ": " + silent + ", to make room");
         }
         if (newest > 0) {
-            warn(listenerLabel + " has closed its newest connections",
-                    ": " + newest + ", because the"
+            warn(listenerLabel + " has closed its newest connections", ": " + newest
+                    + ", because the"
                     + " process needs more files. Next: raise the limit of " + fileLimit
                     + " open files");
         }

@@ -97,12 +97,12 @@ final class DnsExchange {
 
     /// Runs an exchange and closes its socket afterwards. The socket is also closed at the timeout,
     /// which ends a blocked call.
-    private Optional<Message> runWithTimeout(Closeable socket, QueryAttempt conversation)
+    private Optional<Message> runWithTimeout(Closeable socket, QueryAttempt attempt)
             throws IOException {
         var timer = new CompletableFuture<Void>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         timer.whenComplete((_, _) -> close(socket));
         try {
-            return conversation.run();
+            return attempt.run();
         } catch (IOException e) {
             throw timer.isDone() ? new SocketTimeoutException("i/o timeout") : e;
         } finally {

@@ -23,8 +23,8 @@ final class HostsFile {
 
     private void add(InetAddress address, String name) {
         addresses.computeIfAbsent(key(name), _ -> new ArrayList<>()).add(address);
-        names.computeIfAbsent(address,
-                _ -> new ArrayList<>()).add(DomainNames.withoutFinalDot(name));
+        names.computeIfAbsent(address, _ -> new ArrayList<>())
+                .add(DomainNames.withoutFinalDot(name));
     }
 
     private static String key(String name) {

@@ -48,8 +48,7 @@ class ResolverTest {
 
     /// File times are coarse, so each version gets a time of its own.
     private void write(String file, String text) throws IOException {
-        Files.setLastModifiedTime(
-                Files.writeString(etc.resolve(file), text),
+        Files.setLastModifiedTime(Files.writeString(etc.resolve(file), text),
                 FileTime.fromMillis(1_000 * ++writeCount));
     }
 
@@ -161,9 +160,8 @@ class ResolverTest {
         write("nsswitch.conf", "passwd: files\nhosts:dns files");
         assertEquals(ips("10.0.0.2"), resolver.addresses("m.test"));
         assertEquals(List.of(LookupSource.FILES, LookupSource.DNS, LookupSource.SYSTEM),
-                LookupSource.parseOrder(
-                        ReloadedConfigFile.splitIntoWords(
-                                "hosts: files mdns4_minimal [NOTFOUND=return] dns myhostname")));
+                LookupSource.parseOrder(ReloadedConfigFile.splitIntoWords(
+                        "hosts: files mdns4_minimal [NOTFOUND=return] dns myhostname")));
     }
 
     @Test

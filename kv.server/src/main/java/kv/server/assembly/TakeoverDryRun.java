@@ -210,9 +210,8 @@ public final class TakeoverDryRun {
 
     private void checkMemory(TakeoverPreview preview) {
         MemoryPlan plan = MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
-        String sizes =
-                "the keys need up to " + megabytes(preview.keyIndexBytes()) + " of a heap of "
-                        + megabytes(plan.heapBytes());
+        String sizes = "the keys need up to " + megabytes(preview.keyIndexBytes())
+                + " of a heap of " + megabytes(plan.heapBytes());
         if (preview.keyIndexBytes() <= plan.bytes(MemoryShare.DATA)) {
             findings.reportOk("memory", sizes);
         } else {
@@ -260,7 +259,7 @@ public final class TakeoverDryRun {
         }
         findings.reportOk("ports",
                 etcdRunning ? "those for peers, clients and metrics are not tried while"
-                + " etcd runs" : "all can be opened");
+                        + " etcd runs" : "all can be opened");
     }
 
     private void checkPeers(TakeoverPreview preview, TlsPorts tls) throws IOException {

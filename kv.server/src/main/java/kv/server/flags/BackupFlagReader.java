@@ -38,9 +38,8 @@ record BackupFlagReader(FlagValues values) {
     private long durationMs(String flag) {
         long durationMs = TimeUnit.NANOSECONDS.toMillis(values.durationNs(flag));
         if (durationMs < MIN_DURATION_MS) {
-            throw RefusedStart.because(BadValue.REFUSAL,
-                    "--" + flag + " must be at least " + MIN_DURATION_MS
-                    + "ms (set to " + values.text(flag) + ")");
+            throw RefusedStart.because(BadValue.REFUSAL, "--" + flag + " must be at least "
+                    + MIN_DURATION_MS + "ms (set to " + values.text(flag) + ")");
         }
         return durationMs;
     }

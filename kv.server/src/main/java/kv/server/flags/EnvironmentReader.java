@@ -61,8 +61,8 @@ final class EnvironmentReader {
         new ArrayList<>(left.entrySet()).forEach(entry -> notices.add(
                 Notice.warn("unrecognized environment variable",
                         "environment-variable", entry.getKey() + "="
-                                + SecretRedactor.redactUnknownVariable(entry.getKey(),
-                                        entry.getValue()))));
+                                + SecretRedactor.redactUnknownVariable(
+                                        entry.getKey(), entry.getValue()))));
         return all;
     }
 

@@ -83,9 +83,9 @@ record JoinAdmission(MemberRow self, MemberApi cluster, PeerPortClient peers,
         for (MemberRow member : similar) {
             boolean named = member.name().isEmpty() || member.name().equals(self.name());
             if (!named || !Set.copyOf(member.peerUrls()).equals(Set.copyOf(self.peerUrls()))) {
-                throw JoinCoordinator.refusal(
-                        "member " + Long.toHexString(member.id()) + " has the name \""
-                        + member.name() + "\" and the peer URLs " + member.peerUrls(),
+                throw JoinCoordinator.refusal("member " + Long.toHexString(member.id())
+                        + " has the name \"" + member.name() + "\" and the peer URLs "
+                        + member.peerUrls(),
                         "give this member another --name and other peer URLs, or remove that one");
             }
         }

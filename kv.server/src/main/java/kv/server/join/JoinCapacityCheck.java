@@ -63,8 +63,8 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         limitToBeLowered(capacities(voterPrograms(members))).ifPresent(limitBytes -> LOG.warn(
                 "this member has less memory than the voters, and lowers the limit for the data of"
                         + " the whole cluster", "from-mib", limitBytes / MB,
-                "to-mib", dataBytes / MB, "next-step", "unless that is intended, " + memoryAdvice(
-                        limitBytes)));
+                "to-mib", dataBytes / MB,
+                "next-step", "unless that is intended, " + memoryAdvice(limitBytes)));
     }
 
     /// Refuses a quota below the cluster's, or too small for the data if the cluster's is unknown.
@@ -76,8 +76,8 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         boolean known = space.quotaBytes() != 0;
         long neededBytes = known ? space.quotaBytes() : withHeadroom(space.usedBytes());
         if (neededBytes < 0 || quotaBytes < neededBytes) {
-            throw JoinCoordinator.refusal(
-                    "its quota of " + quotaBytes + " bytes would limit all members; "
+            throw JoinCoordinator.refusal("its quota of " + quotaBytes
+                    + " bytes would limit all members; "
                     + (known ? "the cluster has " + (neededBytes < 0 ? "none" : neededBytes)
                             : "the data already has " + space.usedBytes()),
                     "give it --quota-backend-bytes=" + neededBytes
@@ -94,8 +94,8 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         long wantedBytes = withHeadroom(neededBytes);
         Optional<Long> limitBytes = limitToBeLowered(voters);
         if (dataBytes < wantedBytes && (voters.isEmpty() || limitBytes.isPresent())) {
-            throw JoinCoordinator.refusal(
-                    "it has " + dataBytes / MB + " MiB of memory for data, and the"
+            throw JoinCoordinator.refusal("it has " + dataBytes / MB
+                    + " MiB of memory for data, and the"
                     + " stored data already needs " + Math.ceilDiv(neededBytes, MB) + " MiB; the"
                     + " writes of all members stop when that memory is full",
                     memoryAdvice(Math.min(wantedBytes, limitBytes.orElse(wantedBytes))));
@@ -107,7 +107,7 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
             throw RefusedStart.because("a replica needs as much memory as the voters",
                     "it has " + dataBytes / MB + " MiB for data, and would lower the cluster's"
                             + " limit of " + limitBytes / MB + " MiB")
-                                    .advise(memoryAdvice(limitBytes));
+                    .advise(memoryAdvice(limitBytes));
         });
     }
 

@@ -43,7 +43,7 @@ public final class JoinCoordinator implements AutoCloseable {
     private final JoinClusterCheck clusterCheck;
     private final IncomingStreams streams = new IncomingStreams();
     private final JoinRetryLoop retryLoop = new JoinRetryLoop(Clock.SYSTEM);
-    /// Whether this start has added the member to the cluster, so that it had no data before.
+    /// Whether the member had no data at this start, and so had to be admitted to the cluster.
     private volatile boolean startedWithoutData;
     private volatile boolean wantsVote;
     /// Whether the member has passed [#checkCaughtUp].
@@ -208,8 +208,9 @@ public final class JoinCoordinator implements AutoCloseable {
 
     private void obtainPromotion(LearnerPromotion request, JoinReport report) {
         try {
-            retryLoop.runUntilResult(() ->
-                    Optional.of(request).filter(JoinCoordinator::tryPromotion), report::onObstacle);
+            retryLoop.runUntilResult(
+                    () -> Optional.of(request).filter(JoinCoordinator::tryPromotion),
+                    report::onObstacle);
             wantsVote = false;
             if (!retryLoop.isClosed()) { // the directory may no longer be locked
                 intentFile.delete();

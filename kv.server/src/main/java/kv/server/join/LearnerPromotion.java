@@ -61,8 +61,8 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         MemberRow leader = roster.find(roster.leaderId()).orElseThrow(() -> new JoinObstacle(
                 "the cluster has no leader", "check that more than half of the voters run"));
         if (!reachedBy.test(leader.id())) {
-            throw new JoinObstacle(
-                    "the leader " + ClusterRoster.names(List.of(leader)) + " has not reached"
+            throw new JoinObstacle("the leader " + ClusterRoster.names(List.of(leader))
+                    + " has not reached"
                     + " this member at " + roster.find(self.id()).orElseThrow().peerUrls(),
                     "check --listen-peer-urls, the network and the peer certificates; if the URL is"
                             + " wrong, remove this member, delete its data and correct"

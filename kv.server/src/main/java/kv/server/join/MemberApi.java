@@ -5,7 +5,7 @@ import java.util.List;
 /// The client calls that a joining member makes to the cluster. One thread calls them and waits;
 /// any thread may close.
 ///
-/// A call that fails throws an [JoinObstacle], and may still take effect. If repeating it cannot
+/// A call that fails throws a [JoinObstacle], and may still take effect. If repeating it cannot
 /// help, it throws a [kv.member.config.RefusedStart].
 interface MemberApi extends AutoCloseable {
 

@@ -39,9 +39,8 @@ record PluginKind<P>(Class<P> type, String description, Function<P, String> name
     static final PluginKind<BackupProvider> BACKUP = of(BackupProvider.class, "backup target");
     static final PluginKind<AuditProvider> AUDIT = of(AuditProvider.class, "audit");
 
-    static final List<PluginKind<?>> ALL =
-            List.of(STORAGE, PROTOCOL, HANDLER, METRICS, TRANSPORT, CLIENT,
-                    CONSOLE, PROGRAM, AUTHENTICATOR, BACKUP, AUDIT);
+    static final List<PluginKind<?>> ALL = List.of(STORAGE, PROTOCOL, HANDLER, METRICS, TRANSPORT,
+            CLIENT, CONSOLE, PROGRAM, AUTHENTICATOR, BACKUP, AUDIT);
 
     private static <P extends PluginProvider> PluginKind<P> of(Class<P> type, String description) {
         return new PluginKind<>(type, description, PluginProvider::name);

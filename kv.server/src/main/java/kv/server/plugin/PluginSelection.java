@@ -32,9 +32,10 @@ public record PluginSelection(PluginCatalog catalog, ServerConfig config) {
 
     private Optional<String> unusedReason(Plugin<?> plugin) {
         return catalog.unusable(plugin).or(() -> notChosenReason(plugin))
-                .or(() -> EXCLUSIVE_KINDS.stream()
-                .filter(kind -> kind == plugin.kind()).map(kind -> catalog.usable(kind).getFirst())
-                .filter(first -> first != plugin).map(first -> first + " is used").findAny());
+                .or(() -> EXCLUSIVE_KINDS.stream().filter(kind -> kind == plugin.kind())
+                        .map(kind -> catalog.usable(kind).getFirst())
+                        .filter(first -> first != plugin).map(first -> first + " is used")
+                        .findAny());
     }
 
     private Optional<String> notChosenReason(Plugin<?> plugin) {

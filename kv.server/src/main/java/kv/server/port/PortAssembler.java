@@ -85,9 +85,9 @@ public record PortAssembler(
     /// The number of connections that fit into the heap. The listener itself enforces the limit of
     /// file descriptors.
     private static int maxConnections(Port port) {
-        return Math.clamp(Runtime.getRuntime().maxMemory()
-                / (port == Port.CLIENT ? CLIENT_CONNECTION_HEAP_BYTES
-                        : OTHER_CONNECTION_HEAP_BYTES), 1, Integer.MAX_VALUE);
+        long connectionBytes =
+                port == Port.CLIENT ? CLIENT_CONNECTION_HEAP_BYTES : OTHER_CONNECTION_HEAP_BYTES;
+        return Math.clamp(Runtime.getRuntime().maxMemory() / connectionBytes, 1, Integer.MAX_VALUE);
     }
 
     /// The event loops for a port. A metrics port has its own loop, so that probes get a response

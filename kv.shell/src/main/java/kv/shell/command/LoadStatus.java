@@ -62,8 +62,8 @@ final class LoadStatus {
         String more = names.size() > MAX_NAMED_LIMITS
                 ? " and " + (names.size() - MAX_NAMED_LIMITS) + " more" : "";
         return names.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Verdict.Level.HEALTHY,
-                "Limited: "
-                        + names.stream().limit(MAX_NAMED_LIMITS).collect(Collectors.joining(", "))
-                        + more + ".", "", List.of("limit list")));
+                "Limited: " + names.stream().limit(MAX_NAMED_LIMITS)
+                        .collect(Collectors.joining(", ")) + more + ".",
+                "", List.of("limit list")));
     }
 }

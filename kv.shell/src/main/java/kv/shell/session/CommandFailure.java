@@ -29,7 +29,7 @@ public final class CommandFailure extends RuntimeException {
         this.outage = outage;
     }
 
-    /// Returns the same failure as one of an [OutageRetry]: no server has served the call.
+    /// Returns the same failure, marked as an outage for [OutageRetry]: no server served the call.
     CommandFailure asOutage() {
         return new CommandFailure(code, getMessage(), (KvException) getCause(), true);
     }

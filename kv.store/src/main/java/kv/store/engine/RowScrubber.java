@@ -97,8 +97,8 @@ public final class RowScrubber {
     }
 
     private void scan(Table table, KeyReads state, long end, RowIndexComparison comparison) {
-        state.rows().engine()
-                .scanBriefly(table, nextKey, null, (key, keySize, value, valueSize) -> {
+        var engine = state.rows().engine();
+        engine.scanBriefly(table, nextKey, null, (key, keySize, value, valueSize) -> {
             // The guard of an unfinished revision has a key that is not valid.
             if (table == Table.KEY && RevisionKey.valid(key, keySize)) {
                 if (RevisionKey.main(key) > end) {

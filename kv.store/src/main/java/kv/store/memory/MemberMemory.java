@@ -51,8 +51,7 @@ public final class MemberMemory {
 
     /// The budgets that protocols use for the requests and responses of clients.
     public ClientMemory clientMemory() {
-        return new ClientMemory(
-                budget(MemoryShare.REQUESTS), budget(MemoryShare.UNREAD),
+        return new ClientMemory(budget(MemoryShare.REQUESTS), budget(MemoryShare.UNREAD),
                 budget(MemoryShare.RESPONSES));
     }
 

@@ -66,8 +66,8 @@ public final class MvccStore {
         watch = new WatchFeed(state.keys().revision, () -> view().reads(), headers::at,
                 options.watchRingBytes());
         publish();
-        options.memory()
-                .addUsageMeter(MemoryShare.BATCHES, () -> view.reads().rows().batches().stream()
+        options.memory().addUsageMeter(MemoryShare.BATCHES, () -> view.reads().rows()
+                .batches().stream()
                 .mapToLong(PendingBatch::heldBytes).sum());
         options.memory().addUsageMeter(MemoryShare.EVENTS, watch::heldBytes);
         options.memory().addUsageMeter(MemoryShare.VALUE_CACHE, () -> state.cachedBytes());

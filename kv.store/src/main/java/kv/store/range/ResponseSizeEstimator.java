@@ -23,9 +23,9 @@ public record ResponseSizeEstimator(KeyReads reads) {
 
     /// The estimated size of the previous key-value pair that a put returns.
     public long of(PutRequest put) {
-        return put.getPrevKv()
-                ? estimateRangeBytes(Interval.of(put.getKey(), ByteString.EMPTY), Long.MAX_VALUE,
-                        false) : NO_ROWS;
+        return put.getPrevKv() ? estimateRangeBytes(
+                Interval.of(put.getKey(), ByteString.EMPTY), Long.MAX_VALUE, false)
+                : NO_ROWS;
     }
 
     /// The estimated size of the previous key-value pairs that a deletion returns.
@@ -56,9 +56,9 @@ public record ResponseSizeEstimator(KeyReads reads) {
     }
 
     private long of(RangeRequest range) {
-        return range.getCountOnly()
-                ? NO_ROWS : estimateRangeBytes(Interval.of(range.getKey(), range.getRangeEnd()),
-                SelectedRows.limit(range), range.getKeysOnly());
+        return range.getCountOnly() ? NO_ROWS
+                : estimateRangeBytes(Interval.of(range.getKey(), range.getRangeEnd()),
+                        SelectedRows.limit(range), range.getKeysOnly());
     }
 
     private long estimateRangeBytes(Interval range, long limit, boolean keysOnly) {
@@ -79,8 +79,7 @@ public record ResponseSizeEstimator(KeyReads reads) {
     }
 
     private static long responseBytesOf(Hit hit, boolean keysOnly) {
-        return hit == null ? 0
-                : ReadBudget.ROW_OVERHEAD_BYTES
+        return hit == null ? 0 : ReadBudget.ROW_OVERHEAD_BYTES
                 + (keysOnly ? hit.sizeWithoutValue() : hit.rowBytes());
     }
 }

@@ -16,9 +16,8 @@ import kv.store.rows.UnfinishedRevision;
 /// The key index from a file and the engine's later rows, so that a start need not read all keys
 /// and values. The file is only a cache: without it, the index is built from the engine.
 ///
-/// It has the version of the [IndexFormat], an [SavedIndexOrigin], the index in that format, and
-/// the newest finished compaction. The file may lack its versions, so an engine must lack their
-/// rows.
+/// It has the version of the [IndexFormat], a [SavedIndexOrigin], the index in that format, and the
+/// newest finished compaction. The file may lack its versions, so an engine must lack their rows.
 ///
 /// @param index all keys
 /// @param revision the newest revision of the store

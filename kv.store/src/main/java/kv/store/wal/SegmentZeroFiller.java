@@ -35,8 +35,8 @@ final class SegmentZeroFiller {
         if (syncCount >= MIN_SYNCS_PER_WINDOW) {
             ByteBuffer zeros = ByteBuffer.allocate(PAGE_BYTES);
             for (long at = offset; at < windowEndOffset; at += PAGE_BYTES) {
-                segment.write(zeros.clear().limit((int) Math.min(PAGE_BYTES, windowEndOffset - at)),
-                        at);
+                int length = (int) Math.min(PAGE_BYTES, windowEndOffset - at);
+                segment.write(zeros.clear().limit(length), at);
             }
         }
         syncCount = 0;

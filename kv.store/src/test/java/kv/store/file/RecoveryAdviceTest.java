@@ -37,9 +37,8 @@ class RecoveryAdviceTest {
     void damageIsReportedByTypeOrInWords() {
         assertEquals(RecoveryAdvice.FOR_DAMAGED_ENGINE, RecoveryAdvice.forFailure(
                 new StorageException("failed", new DamagedStorage("a.sst is missing", null))));
-        assertEquals(RecoveryAdvice.FOR_DAMAGED_ENGINE,
-                RecoveryAdvice.forFailure(
-                        new StorageException("pages is damaged at offset 8", null)));
+        assertEquals(RecoveryAdvice.FOR_DAMAGED_ENGINE, RecoveryAdvice.forFailure(
+                new StorageException("pages is damaged at offset 8", null)));
     }
 
     @Test

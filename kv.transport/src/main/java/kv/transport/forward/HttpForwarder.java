@@ -87,8 +87,8 @@ public final class HttpForwarder {
     }
 
     private void dial(URI url, ResponseRelay.Call call) {
-        dialer.dial(url, new HttpClientCodec(), new IdleConnectionCloser())
-                .whenComplete((channel, failure) -> {
+        var dialed = dialer.dial(url, new HttpClientCodec(), new IdleConnectionCloser());
+        dialed.whenComplete((channel, failure) -> {
             if (failure != null) {
                 call.status().completeExceptionally(failure);
                 return;

@@ -135,8 +135,8 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
             channel.close();
         }
         if (stream == null) {
-            call.exchange()
-                    .respond(responseHead.status().code(), headers(), bufferedBody.toByteArray());
+            call.exchange().respond(
+                    responseHead.status().code(), headers(), bufferedBody.toByteArray());
         } else {
             stream.end();
         }

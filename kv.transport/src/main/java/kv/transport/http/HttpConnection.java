@@ -101,8 +101,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             taking = false;
         }
         if (!ending) {
-            ReadGate.of(ctx.channel()).hold(
-                    ctx.channel(),
+            ReadGate.of(ctx.channel()).hold(ctx.channel(),
                     !waiting.isEmpty() || StreamedRequestBody.hasUnreadBytes(ctx.channel()));
         }
     }

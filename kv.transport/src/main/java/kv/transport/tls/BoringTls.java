@@ -116,9 +116,8 @@ final class BoringTls {
     /// limit. BoringSSL cuts off a longer chain, so the trust manager then sees each chain either
     /// whole or as too long.
     private static SslHandler withPeerVerification(SslHandler handler, CertificatePurpose purpose) {
-        ((ReferenceCountedOpenSslEngine) handler.engine())
-                .setVerify(VERIFY_REQUIRED,
-                        Math.clamp(JavaTls.maxChainLength(purpose) + 1L, 1, 1 << 16));
+        ((ReferenceCountedOpenSslEngine) handler.engine()).setVerify(
+                VERIFY_REQUIRED, Math.clamp(JavaTls.maxChainLength(purpose) + 1L, 1, 1 << 16));
         return handler;
     }
 
@@ -134,8 +133,8 @@ final class BoringTls {
             return Optional.empty();
         }
         // Go's server refuses a client with which it shares no protocol, unless that has HTTP/1.1.
-        return context(new ContextKey(false, false, List.of("http/1.1", ALPN_MARKER)))
-                .map(context -> {
+        var key = new ContextKey(false, false, List.of("http/1.1", ALPN_MARKER));
+        return context(key).map(context -> {
             SslHandler handler = context.newHandler(ByteBufAllocator.DEFAULT, host, port);
             var parameters = new SSLParameters();
             parameters.setEndpointIdentificationAlgorithm(checksHost ? "HTTPS" : null);

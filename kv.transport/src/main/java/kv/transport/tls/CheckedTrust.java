@@ -100,8 +100,8 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         String host = session.getPeerHost();
         if (parameters.getEndpointIdentificationAlgorithm() != null
                 && (host == null || !ChainRules.alternativeNames(own).matchesHost(host))) {
-            throw new CertificateRefusal(own,
-                    "is valid for " + Stream.concat(TlsNames.hosts(own).stream(),
+            throw new CertificateRefusal(own, "is valid for " + Stream.concat(
+                    TlsNames.hosts(own).stream(),
                     TlsNames.addresses(own).stream()).toList() + ", not for " + host
                     + " (Subject Alternative Name)");
         }

@@ -28,8 +28,7 @@ final class ChildFirstLoader extends URLClassLoader {
     /// @param name appears in stack traces
     /// @param sharedPrefixes prefixes of the paths of classes that come from kvd if it has them
     /// @param services the providers of each service in the plugin's jars
-    ChildFirstLoader(
-            String name, URL[] jars, List<String> sharedPrefixes,
+    ChildFirstLoader(String name, URL[] jars, List<String> sharedPrefixes,
             Map<String, List<String>> services) {
         super(name, jars, ClassLoader.getPlatformClassLoader());
         this.sharedPrefixes = sharedPrefixes;

@@ -26,8 +26,8 @@ public record PluginProxy(Object target, ClassLoader loader, Optional<PluginFail
     ///
     /// @param plugin names the plugin in messages
     public static <P> P wrap(Class<P> type, P provider, ClassLoader loader, String plugin) {
-        var blame = new PluginFailure("plugin " + plugin, loader instanceof ChildFirstLoader);
-        return type.cast(new PluginProxy(provider, loader, Optional.of(blame)).proxy());
+        var marker = new PluginFailure("plugin " + plugin, loader instanceof ChildFirstLoader);
+        return type.cast(new PluginProxy(provider, loader, Optional.of(marker)).proxy());
     }
 
     /// Sets the context class loader, and returns the previous one.

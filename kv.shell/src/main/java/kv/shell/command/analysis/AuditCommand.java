@@ -48,8 +48,8 @@ public final class AuditCommand implements Callable<Integer> {
             }
         }
         if (trail.lostCount() > 0) {
-            kvsh.err()
-                    .println(trail.lostCount() + " records were lost since the members' start, to a"
+            kvsh.err().println(trail.lostCount()
+                    + " records were lost since the members' start, to a"
                     + " full or slow disk.");
         }
         return 0;

@@ -16,8 +16,8 @@ record SpacePrinter(Invocation kvsh) {
         try (ListingStream listing = new ListingStream(
                 kvsh.format(), kvsh.out(), "prefix", "keys", "bytes", "history_bytes")) {
             if (listing.simple()) {
-                kvsh.out()
-                        .println(String.format(LINE_FORMAT, "values", "history", "keys", "folder"));
+                kvsh.out().println(
+                        String.format(LINE_FORMAT, "values", "history", "keys", "folder"));
             }
             space.folders().forEach(folder -> print(folder, listing));
             print(space.total(), listing);
@@ -42,9 +42,8 @@ record SpacePrinter(Invocation kvsh) {
         if (!space.longestHistories().isEmpty()) {
             kvsh.out().println("\nKeys with the most history:");
         }
-        space.longestHistories().forEach(key -> kvsh.out().println(
-                String.format(LINE_FORMAT, "", SizeText.of(key.changes()), "",
-                        KeyText.of(key.name()))));
+        space.longestHistories().forEach(key -> kvsh.out().println(String.format(
+                LINE_FORMAT, "", SizeText.of(key.changes()), "", KeyText.of(key.name()))));
         kvsh.out().println(space.isMostlyHistory()
                 ? "\nMost of it is history. reclaim removes it, and with it every undo;"
                         + " compact @1h keeps the last hour."

@@ -121,9 +121,9 @@ final class LogPrinter {
         }
         times.unknown().filter(_ -> !rows.isEmpty()).ifPresentOrElse(
                 reason -> kvsh.err().println("The times are unknown: " + reason + "."),
-                () -> authors.missingAnswers()
-                        .forEach(member -> kvsh.err().println("The authors at "
-                        + member.member() + " are unknown: " + member.reason() + ".")));
+                () -> authors.missingAnswers().forEach(member -> kvsh.err().println(
+                        "The authors at " + member.member() + " are unknown: " + member.reason()
+                                + ".")));
     }
 
     /// Reads the audit records of the revisions. Only root may; other users get their history

@@ -30,10 +30,9 @@ public record MomentArguments(List<String> names, List<String> moments) {
         while (first > names && isMoment(arguments.get(first - 1), first == 1)) {
             first--;
         }
-        return new MomentArguments(Stream.concat(arguments.stream().limit(names),
-                arguments.stream().limit(first).skip(names).map(MomentArguments::unmarked))
-                        .toList(),
-                arguments.subList(first, arguments.size()));
+        Stream<String> leading = Stream.concat(arguments.stream().limit(names),
+                arguments.stream().limit(first).skip(names).map(MomentArguments::unmarked));
+        return new MomentArguments(leading.toList(), arguments.subList(first, arguments.size()));
     }
 
     /// Divides the arguments of `get` and `watch`, whose second one may be the end of a range. A

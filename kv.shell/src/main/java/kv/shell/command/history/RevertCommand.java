@@ -158,8 +158,8 @@ public final class RevertCommand implements Callable<Integer> {
             throw interruption;
         }
         if (kvsh.format().name().equals("simple")) {
-            kvsh.out()
-                    .println(report.summary() + (dryRun ? " (dry run, nothing was changed)" : ""));
+            kvsh.out().println(
+                    report.summary() + (dryRun ? " (dry run, nothing was changed)" : ""));
         }
         if (report.count(Effect.EXPIRED) > 0) {
             kvsh.err().println("Keys whose lease has ended stay deleted: --permanent restores them"

@@ -48,9 +48,8 @@ final class ConnectRace {
         if (winner.isDone() || index != attempts.size() || index == addresses.size()) {
             return;
         }
-        ChannelFuture connecting =
-                bootstrap.clone(loop).disableResolver().handler(new WinnerHandler())
-                        .connect(addresses.get(index));
+        ChannelFuture connecting = bootstrap.clone(loop).disableResolver()
+                .handler(new WinnerHandler()).connect(addresses.get(index));
         if (connecting.cause() != null && !connecting.channel().isRegistered()) {
             // The transport could not create a channel, so no other address would help.
             winner.completeExceptionally(connecting.cause());

@@ -106,7 +106,7 @@ final class ConnectionPool {
                 reusable.remove(connection);
             }
         }
-        // Dial only one at first, to spare a peer that is down or starting several handshakes.
+        // Dial only one at first, so a peer that is down or starting gets no burst of handshakes.
         while (dialingCount < Math.min(waitingCalls.size(), busyCount == 0 ? 1 : MAX_DIALING)
                 && dialingCount + busyCount < setup.maxConnections()) {
             dialingCount++;

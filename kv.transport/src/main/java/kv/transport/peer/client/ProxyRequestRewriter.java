@@ -26,7 +26,7 @@ final class ProxyRequestRewriter extends ChannelOutboundHandlerAdapter {
         this.origin = "http://" + authority;
     }
 
-    /// Adds the header `Proxy-Authorization` if the proxy's URL has a user and password.
+    /// Adds `Proxy-Authorization` if the proxy's URL has a user, with or without a password.
     static void addProxyAuthorization(Url proxy, HttpHeaders headers) {
         proxy.user().map(user -> user.contains(":") ? user : user + ":").ifPresent(login ->
                 headers.set(HttpHeaderNames.PROXY_AUTHORIZATION, "Basic " + Base64.getEncoder()

@@ -43,9 +43,8 @@ record ConnectionFaultHandler(NettyPeerLinks links, RequestCheck check) implemen
     public void handle(HttpExchange exchange) {
         if (check.acceptsPost(exchange, PATH,
                 text -> PlainText.error(exchange, PRECONDITION_FAILED, text))) {
-            RequestCheck.sender(exchange).map(links::member).ifPresent(peer ->
-                    peer.trial()
-                            .onReport(printable(exchange.header(REASON_HEADER).orElse("unknown"))));
+            RequestCheck.sender(exchange).map(links::member).ifPresent(peer -> peer.trial()
+                    .onReport(printable(exchange.header(REASON_HEADER).orElse("unknown"))));
             exchange.respond(NO_CONTENT, Map.of(), new byte[0]);
         }
     }
