@@ -232,8 +232,8 @@ public final class MemberServices {
 
     private LocalCallHandler newLocalCalls(Logins logins, MemberWatch watch) {
         var calls = new LocalCallHandler(state.id(),
-                new LocalLogin(gate.access(), logins, gate.limits()), gate.audit()::recordChange,
-                FileThreads.parallel("kvd-local-call"));
+                new LocalLogin(gate.authorizer(), logins, gate.limits()),
+                gate.audit()::recordChange, FileThreads.parallel("kvd-local-call"));
         gate.traffic().registerMetrics(world.metrics());
         gate.limits().registerMetrics(world.metrics());
         calls.add(LocalCall.members(state.cluster()::possibleMembers));

@@ -74,31 +74,32 @@ public final class GrowthCommand implements Callable<Integer> {
     }
 
     private void run(Contest.Turn turn) throws IOException, InterruptedException {
-        try (var stage =
+        try (var switcher =
                 new TestbedSwitcher(turn.directory(), rate, WARM_UP_PERIODS * period.seconds())) {
-            CostMeter.CostPerWrite small = measure(turn, stage, smallGb, Quantity::small);
-            compare(turn, small, measure(turn, stage, largeGb, Quantity::large));
+            CostMeter.CostPerWrite small = measure(turn, switcher, smallGb, Quantity::small);
+            compare(turn, small, measure(turn, switcher, largeGb, Quantity::large));
             if (!once) {
-                CostMeter.CostPerWrite large = measure(turn, stage, largeGb, Quantity::large);
-                compare(turn, measure(turn, stage, smallGb, Quantity::small), large);
+                CostMeter.CostPerWrite large = measure(turn, switcher, largeGb, Quantity::large);
+                compare(turn, measure(turn, switcher, smallGb, Quantity::small), large);
             }
         }
         Contest.wipe(turn.directory());
     }
 
-    private CostMeter.CostPerWrite measure(Contest.Turn turn, TestbedSwitcher stage,
+    private CostMeter.CostPerWrite measure(Contest.Turn turn, TestbedSwitcher switcher,
             double gigabytes, Function<Quantity, Measure> row)
             throws IOException, InterruptedException {
         int pods = Math.toIntExact(Math.round(gigabytes * 1e9 / ObjectInventory.POD_BYTES));
         turn.progress().accept("  " + gigabytes + " GB in " + pods + " pods");
-        PodTestbed rig = stage.switchTo(turn,
+        PodTestbed testbed = switcher.switchTo(turn,
                 new PodTestbed.Size(1, pods, PodSizes.EQUAL, period.seconds()));
-        CostMeter.CostPerWrite spent = rig.measure(rate, MEASURED_COMPACTIONS * period.seconds());
+        CostMeter.CostPerWrite spent =
+                testbed.measure(rate, MEASURED_COMPACTIONS * period.seconds());
         for (Quantity quantity : QUANTITIES) {
             turn.readings().add(row.apply(quantity), quantity.value().applyAsDouble(spent));
         }
         turn.progress().accept(String.format(Locale.ROOT, "  RSS %,.0f MB, disk %,.0f MB",
-                rig.cluster().largestMegabytes(), rig.cluster().largestDiskMegabytes()));
+                testbed.cluster().largestMegabytes(), testbed.cluster().largestDiskMegabytes()));
         return spent;
     }
 

@@ -74,7 +74,7 @@ public final class PodsCommand implements Callable<Integer> {
 
     private interface Measurement {
 
-        void run(Contest.Turn turn, PodTestbed rig) throws IOException, InterruptedException;
+        void run(Contest.Turn turn, PodTestbed testbed) throws IOException, InterruptedException;
     }
 
     @Override
@@ -88,9 +88,9 @@ public final class PodsCommand implements Callable<Integer> {
         CommandLine command = spec.commandLine();
         Path directory = contest.directory();
         int code;
-        try (TestbedSwitcher stage =
+        try (TestbedSwitcher switcher =
                 new TestbedSwitcher(directory, PodLoad.UNLIMITED_RATE, warmUpS)) {
-            code = contest.compare(command.getOut(), command.getErr(), trials(stage, size));
+            code = contest.compare(command.getOut(), command.getErr(), trials(switcher, size));
         }
         if (code == 0) {
             Contest.wipe(directory);
@@ -98,51 +98,51 @@ public final class PodsCommand implements Callable<Integer> {
         return code;
     }
 
-    private List<Contest.Trial> trials(TestbedSwitcher stage, PodTestbed.Size size) {
+    private List<Contest.Trial> trials(TestbedSwitcher switcher, PodTestbed.Size size) {
         List<Contest.Trial> trials = new ArrayList<>();
         if (groups.contains(Group.HIGHEST) || groups.contains(Group.LIST)) {
-            trials.add(trial(stage, size, Measure.PODS_HIGHEST_ELECTIONS,
+            trials.add(trial(switcher, size, Measure.PODS_HIGHEST_ELECTIONS,
                     this::measureHighestRateAndList));
         }
         if (groups.contains(Group.FIXED)) {
-            trials.add(trial(stage, size, Measure.PODS_FIXED_ELECTIONS, this::measureFixedRate));
+            trials.add(trial(switcher, size, Measure.PODS_FIXED_ELECTIONS, this::measureFixedRate));
         }
         if (groups.contains(Group.RESTART)) {
-            trials.add(trial(stage, size, Measure.PODS_RESTART_ELECTIONS, (turn, rig) ->
-                    turn.read(Measure.PODS_RESTART, recovery(rig).measureSeconds(false))));
+            trials.add(trial(switcher, size, Measure.PODS_RESTART_ELECTIONS, (turn, testbed) ->
+                    turn.read(Measure.PODS_RESTART, recovery(testbed).measureSeconds(false))));
         }
         if (groups.contains(Group.REPLACE)) {
-            trials.add(trial(stage, size, Measure.PODS_REPLACE_ELECTIONS, (turn, rig) ->
-                    turn.read(Measure.PODS_REPLACE, recovery(rig).measureSeconds(true))));
+            trials.add(trial(switcher, size, Measure.PODS_REPLACE_ELECTIONS, (turn, testbed) ->
+                    turn.read(Measure.PODS_REPLACE, recovery(testbed).measureSeconds(true))));
         }
         return trials;
     }
 
     /// Wraps a measurement in a trial that also counts the elections during it. Elections caused by
     /// suspending the cluster between two runs are not counted.
-    private static Contest.Trial trial(TestbedSwitcher stage, PodTestbed.Size size,
+    private static Contest.Trial trial(TestbedSwitcher switcher, PodTestbed.Size size,
             Measure elections, Measurement measurement) {
         return turn -> {
-            PodTestbed rig = stage.switchTo(turn, size);
-            long term = rig.highestTerm();
-            measurement.run(turn, rig);
-            turn.read(elections, rig.highestTerm() - term);
+            PodTestbed testbed = switcher.switchTo(turn, size);
+            long term = testbed.highestTerm();
+            measurement.run(turn, testbed);
+            turn.read(elections, testbed.highestTerm() - term);
         };
     }
 
-    private void measureHighestRateAndList(Contest.Turn turn, PodTestbed rig)
+    private void measureHighestRateAndList(Contest.Turn turn, PodTestbed testbed)
             throws IOException, InterruptedException {
         if (groups.contains(Group.HIGHEST)) {
-            CostMeter.CostPerWrite spent = rig.measure(PodLoad.UNLIMITED_RATE, highestS);
+            CostMeter.CostPerWrite spent = testbed.measure(PodLoad.UNLIMITED_RATE, highestS);
             turn.read(Measure.PODS_HIGHEST_RATE, spent.writes().throughput());
             turn.read(Measure.PODS_HIGHEST_CPU, spent.cpuMillis());
             turn.read(Measure.PODS_HIGHEST_WRITTEN, spent.writtenKb());
-            turn.read(Measure.PODS_HIGHEST_RSS, rig.cluster().largestMegabytes());
-            turn.read(Measure.PODS_HIGHEST_DISK, rig.cluster().largestDiskMegabytes());
+            turn.read(Measure.PODS_HIGHEST_RSS, testbed.cluster().largestMegabytes());
+            turn.read(Measure.PODS_HIGHEST_DISK, testbed.cluster().largestDiskMegabytes());
         }
         if (groups.contains(Group.LIST)) {
-            CostMeter meter = rig.startMeter();
-            rig.load().listPods();
+            CostMeter meter = testbed.startMeter();
+            testbed.load().listPods();
             turn.read(Measure.PODS_LIST_TIME, meter.elapsedSeconds());
             turn.read(Measure.PODS_LIST_CPU, meter.cpuSeconds());
             turn.progress().accept(
@@ -150,25 +150,25 @@ public final class PodsCommand implements Callable<Integer> {
         }
     }
 
-    private void measureFixedRate(Contest.Turn turn, PodTestbed rig)
+    private void measureFixedRate(Contest.Turn turn, PodTestbed testbed)
             throws IOException, InterruptedException {
-        if (!trimmedClusters.contains(rig)) {
-            trimmedClusters.add(rig);
-            rig.load().trimHistory(fixedRate());
+        if (!trimmedClusters.contains(testbed)) {
+            trimmedClusters.add(testbed);
+            testbed.load().trimHistory(fixedRate());
         }
-        CostMeter.CostPerWrite spent = rig.measure(fixedRate(), fixedS);
+        CostMeter.CostPerWrite spent = testbed.measure(fixedRate(), fixedS);
         turn.read(Measure.PODS_FIXED_RATE, spent.writes().throughput());
         turn.read(Measure.PODS_FIXED_CPU, spent.cpuMillis());
         turn.read(Measure.PODS_FIXED_P99, spent.p99Ms());
         turn.read(Measure.PODS_FIXED_WRITTEN, spent.writtenKb());
-        turn.read(Measure.PODS_RSS, rig.cluster().largestMegabytes());
-        turn.read(Measure.PODS_DISK, rig.cluster().largestDiskMegabytes());
+        turn.read(Measure.PODS_RSS, testbed.cluster().largestMegabytes());
+        turn.read(Measure.PODS_DISK, testbed.cluster().largestDiskMegabytes());
     }
 
     /// Recovery is measured at half the fixed rate. At the full rate, the compared server would
     /// have no CPU time left to catch up.
-    private FollowerRecovery recovery(PodTestbed rig) throws IOException {
-        return new FollowerRecovery(rig, Math.ceilDiv(fixedRate(), 2));
+    private FollowerRecovery recovery(PodTestbed testbed) throws IOException {
+        return new FollowerRecovery(testbed, Math.ceilDiv(fixedRate(), 2));
     }
 
     private int fixedRate() throws IOException {

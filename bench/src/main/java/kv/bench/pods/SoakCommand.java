@@ -97,12 +97,12 @@ public final class SoakCommand implements Callable<Integer> {
     private void run(Contest.Turn turn) throws IOException, InterruptedException {
         PodTestbed.Size size =
                 new PodTestbed.Size(ServerCluster.MEMBERS, pods, sizes, period.seconds());
-        try (PodTestbed rig = PodTestbed.start(turn, turn.directory(), size)) {
-            rig.fill();
-            List<Usage> members = rig.cluster().members().stream().map(Usage::new).toList();
-            rig.startLoad(rate);
+        try (PodTestbed testbed = PodTestbed.start(turn, turn.directory(), size)) {
+            testbed.fill();
+            List<Usage> members = testbed.cluster().members().stream().map(Usage::new).toList();
+            testbed.startLoad(rate);
             for (int number = 0; number < QuarterPeaks.COUNT; number++) {
-                runQuarter(rig, members, number);
+                runQuarter(testbed, members, number);
             }
             turn.progress().accept("  the highest value of each quarter:");
             show(turn, members, "RSS, MB", Usage::memory, Measure.SOAK_RSS);
@@ -110,34 +110,34 @@ public final class SoakCommand implements Callable<Integer> {
             show(turn, members, "engine, MB", Usage::engine);
             show(turn, members, "in use, MB", Usage::inUse);
             show(turn, members, "open files", Usage::openFiles, Measure.SOAK_FILES);
-            rig.load().stopAndVerify();
-            rig.verify();
+            testbed.load().stopAndVerify();
+            testbed.verify();
         }
         Contest.wipe(turn.directory());
     }
 
-    private void runQuarter(PodTestbed rig, List<Usage> members, int number)
+    private void runQuarter(PodTestbed testbed, List<Usage> members, int number)
             throws IOException, InterruptedException {
         double allMinutes = hours + minutes > 0 ? 60 * hours + minutes : 60;
         int samples =
                 (int) Math.ceil(allMinutes * 60 / QuarterPeaks.COUNT / SAMPLE_INTERVAL_SECONDS);
-        CostMeter whole = rig.startMeter();
-        LoadResult all = rig.load().takeWindow();
+        CostMeter whole = testbed.startMeter();
+        LoadResult all = testbed.load().takeWindow();
         for (int left = samples; left > 0; left -= SAMPLES_PER_LINE) {
-            CostMeter meter = rig.startMeter();
+            CostMeter meter = testbed.startMeter();
             for (int i = 0; i < Math.min(left, SAMPLES_PER_LINE); i++) {
-                rig.load().run(SAMPLE_INTERVAL_SECONDS);
+                testbed.load().run(SAMPLE_INTERVAL_SECONDS);
                 for (Usage usage : members) {
                     usage.sample(number);
                 }
             }
-            LoadResult writes = rig.load().takeWindow();
+            LoadResult writes = testbed.load().takeWindow();
             all = all.plus(writes);
-            rig.progress().accept(String.format(Locale.ROOT, "    RSS %,.0f MB; m0: %s; %s",
-                    rig.cluster().largestMegabytes(), members.getFirst().diskSummary(),
+            testbed.progress().accept(String.format(Locale.ROOT, "    RSS %,.0f MB; m0: %s; %s",
+                    testbed.cluster().largestMegabytes(), members.getFirst().diskSummary(),
                     meter.costPerWrite(writes)));
         }
-        rig.progress().accept("  quarter " + (number + 1) + ": " + whole.costPerWrite(all));
+        testbed.progress().accept("  quarter " + (number + 1) + ": " + whole.costPerWrite(all));
     }
 
     private static void show(Contest.Turn turn, List<Usage> members, String title,

@@ -36,37 +36,37 @@ final class TestbedSwitcher implements AutoCloseable {
     PodTestbed switchTo(Contest.Turn turn, PodTestbed.Size size)
             throws IOException, InterruptedException {
         Key key = new Key(turn.readings(), size);
-        PodTestbed rig = testbeds.get(key);
+        PodTestbed testbed = testbeds.get(key);
         if (running != null) {
             running.load().stop();
-            if (running != rig) {
+            if (running != testbed) {
                 running.cluster().suspend();
             }
         }
-        running = rig;
-        if (rig == null) {
+        running = testbed;
+        if (testbed == null) {
             running = prepare(turn, size);
             testbeds.put(key, running);
         } else {
-            rig.cluster().resume();
+            testbed.cluster().resume();
         }
         return running;
     }
 
     private PodTestbed prepare(Contest.Turn turn, PodTestbed.Size size)
             throws IOException, InterruptedException {
-        PodTestbed rig =
+        PodTestbed testbed =
                 PodTestbed.start(turn, Files.createTempDirectory(directory, "servers"), size);
         try {
-            long term = rig.highestTerm();
-            rig.fill();
-            rig.warmUp(warmUpRate, warmUpSeconds);
+            long term = testbed.highestTerm();
+            testbed.fill();
+            testbed.warmUp(warmUpRate, warmUpSeconds);
             if (size.memberCount() > 1) {
-                turn.read(Measure.PODS_FILL_ELECTIONS, rig.highestTerm() - term);
+                turn.read(Measure.PODS_FILL_ELECTIONS, testbed.highestTerm() - term);
             }
-            return rig;
+            return testbed;
         } catch (RuntimeException failure) {
-            rig.close();
+            testbed.close();
             throw failure;
         }
     }

@@ -46,68 +46,68 @@ final class ApiServerTrial {
         return binary != null;
     }
 
-    void run(TrialEnvironment site) throws IOException, InterruptedException {
-        try (ServerCluster cluster = site.launchCluster().healthy();
+    void run(TrialEnvironment env) throws IOException, InterruptedException {
+        try (ServerCluster cluster = env.launchCluster().healthy();
                 ApiServerProcess server = new ApiServerProcess(
-                        binary, site.newDirectory(), site.certificates(), cluster.endpoints())) {
+                        binary, env.newDirectory(), env.certificates(), cluster.endpoints())) {
             server.awaitReady();
             try (KubeLoad load = new KubeLoad(new ApiServerStore(server))) {
-                site.runAll(List.of(() -> measureSecondMinute(site, cluster, load),
-                        () -> measureFromSixthMinute(site, cluster, load),
-                        () -> measureRollingRestarts(site, cluster, load),
-                        () -> measureLeaderKills(site, cluster, load), load::verify));
+                env.runAll(List.of(() -> measureSecondMinute(env, cluster, load),
+                        () -> measureFromSixthMinute(env, cluster, load),
+                        () -> measureRollingRestarts(env, cluster, load),
+                        () -> measureLeaderKills(env, cluster, load), load::verify));
             }
         }
     }
 
-    private void measureSecondMinute(TrialEnvironment site, ServerCluster cluster, KubeLoad load)
+    private void measureSecondMinute(TrialEnvironment env, ServerCluster cluster, KubeLoad load)
             throws InterruptedException {
         cluster.pause(Duration.ofSeconds(minuteS));
         TrialEnvironment.LoadCost second =
-                site.measureLoad(cluster, load, Duration.ofSeconds(minuteS));
-        site.recordMeasure(Measure.API_CPU, second.cpuMsPerRequest());
-        site.recordMeasure(Measure.API_P99, second.load().millisAt(99));
-        site.recordMeasure(Measure.API_RSS, cluster.largestMegabytes());
+                env.measureLoad(cluster, load, Duration.ofSeconds(minuteS));
+        env.recordMeasure(Measure.API_CPU, second.cpuMsPerRequest());
+        env.recordMeasure(Measure.API_P99, second.load().millisAt(99));
+        env.recordMeasure(Measure.API_RSS, cluster.largestMegabytes());
     }
 
-    private void measureFromSixthMinute(TrialEnvironment site, ServerCluster cluster, KubeLoad load)
+    private void measureFromSixthMinute(TrialEnvironment env, ServerCluster cluster, KubeLoad load)
             throws InterruptedException {
         if (lateS > 0) {
             cluster.pause(Duration.ofSeconds(3L * minuteS));
             TrialEnvironment.LoadCost late =
-                    site.measureLoad(cluster, load, Duration.ofSeconds(lateS));
-            site.recordMeasure(Measure.API_LATE_CPU, late.cpuMsPerRequest());
-            site.recordMeasure(Measure.API_LATE_P99, late.load().millisAt(99));
-            site.recordMeasure(Measure.API_LATE_RSS, cluster.largestMegabytes());
+                    env.measureLoad(cluster, load, Duration.ofSeconds(lateS));
+            env.recordMeasure(Measure.API_LATE_CPU, late.cpuMsPerRequest());
+            env.recordMeasure(Measure.API_LATE_P99, late.load().millisAt(99));
+            env.recordMeasure(Measure.API_LATE_RSS, cluster.largestMegabytes());
         }
     }
 
     /// Restarts all members one after another. The leader goes first, so that the leader changes at
     /// the same point of each rolling restart.
-    private void measureRollingRestarts(TrialEnvironment site, ServerCluster cluster, KubeLoad load)
+    private void measureRollingRestarts(TrialEnvironment env, ServerCluster cluster, KubeLoad load)
             throws IOException, InterruptedException {
         for (int roll = 0; roll < rolls; roll++) {
             List<ServerProcess> members = new ArrayList<>(cluster.members());
             ServerProcess leader = cluster.leader();
             members.remove(leader);
             members.addFirst(leader);
-            site.reportFailures(load.takeWindow().writes());
+            env.reportFailures(load.takeWindow().writes());
             for (ServerProcess member : members) {
                 member.stop();
                 cluster.revive(member);
                 cluster.pause(Duration.ofSeconds(settleS));
             }
             KubeLoad.Window window = load.takeWindow();
-            site.reportFailures(window.writes());
-            site.recordMeasure(Measure.ROLLING_GAP, window.longestGapSeconds() * 1e3);
-            site.recordMeasure(Measure.ROLLING_SLOWEST, window.writes().millisAt(100));
-            site.recordMeasure(Measure.ROLLING_FAILED, window.writes().failures());
+            env.reportFailures(window.writes());
+            env.recordMeasure(Measure.ROLLING_GAP, window.longestGapSeconds() * 1e3);
+            env.recordMeasure(Measure.ROLLING_SLOWEST, window.writes().millisAt(100));
+            env.recordMeasure(Measure.ROLLING_FAILED, window.writes().failures());
         }
     }
 
     /// Kills the leader repeatedly. The measurement after each kill lasts until a write that was
     /// lost with the leader would have timed out.
-    private void measureLeaderKills(TrialEnvironment site, ServerCluster cluster, KubeLoad load)
+    private void measureLeaderKills(TrialEnvironment env, ServerCluster cluster, KubeLoad load)
             throws IOException, InterruptedException {
         List<KubeLoad.Window> windows = new ArrayList<>();
         for (int i = 0; i < kills; i++) {
@@ -121,7 +121,7 @@ final class ApiServerTrial {
             cluster.pause(Duration.ofSeconds(settleS));
         }
         if (kills > 0) {
-            FailoverTrial.recordMeasures(site, windows, List.of(Measure.API_FAILOVER_GAP,
+            FailoverTrial.recordMeasures(env, windows, List.of(Measure.API_FAILOVER_GAP,
                     Measure.API_FAILOVER_LONGEST, Measure.API_FAILOVER_SLOWEST,
                     Measure.API_FAILOVER_FAILED));
         }

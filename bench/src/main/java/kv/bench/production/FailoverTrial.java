@@ -24,12 +24,12 @@ final class FailoverTrial {
             + " silent.", defaultValue = "20")
     private int kills;
 
-    void measureKilledLeader(TrialEnvironment site) throws IOException, InterruptedException {
+    void measureKilledLeader(TrialEnvironment env) throws IOException, InterruptedException {
         List<KubeLoad.Window> writes = new ArrayList<>();
-        try (ServerCluster cluster = site.launchCluster().healthy()) {
+        try (ServerCluster cluster = env.launchCluster().healthy()) {
             for (int i = 0; i < kills; i++) {
                 ServerProcess leader = cluster.leader();
-                try (Clients clients = site.connect(cluster.endpointsWithout(leader), 2)) {
+                try (Clients clients = env.connect(cluster.endpointsWithout(leader), 2)) {
                     var load = new FailoverLoad(clients);
                     runAcrossFailure(load, leader::kill);
                     writes.add(load.writes().takeWindow());
@@ -37,19 +37,19 @@ final class FailoverTrial {
                 cluster.revive(leader);
             }
         }
-        recordMeasures(site, writes, List.of(Measure.FAILOVER_GAP, Measure.FAILOVER_LONGEST,
+        recordMeasures(env, writes, List.of(Measure.FAILOVER_GAP, Measure.FAILOVER_LONGEST,
                 Measure.FAILOVER_SLOWEST, Measure.FAILOVER_FAILED));
     }
 
     /// Measures the failover after the leader is suspended with SIGSTOP. Its connections stay open,
     /// as do those of a machine that has lost power.
-    void measureSilentLeader(TrialEnvironment site) throws IOException, InterruptedException {
+    void measureSilentLeader(TrialEnvironment env) throws IOException, InterruptedException {
         List<KubeLoad.Window> writes = new ArrayList<>();
         List<KubeLoad.Window> renewals = new ArrayList<>();
-        try (ServerCluster cluster = site.launchCluster().healthy()) {
+        try (ServerCluster cluster = env.launchCluster().healthy()) {
             for (int i = 0; i < kills; i++) {
                 ServerProcess leader = cluster.leader();
-                try (Clients clients = site.connect(cluster.endpointsWithout(leader), 2)) {
+                try (Clients clients = env.connect(cluster.endpointsWithout(leader), 2)) {
                     var load = new FailoverLoad(clients);
                     load.addRenewals();
                     runAcrossFailure(load, () -> leader.signal("STOP"));
@@ -59,23 +59,23 @@ final class FailoverTrial {
                 cluster.resume();
             }
         }
-        recordMeasures(site, writes, List.of(Measure.SILENT_GAP, Measure.SILENT_LONGEST,
+        recordMeasures(env, writes, List.of(Measure.SILENT_GAP, Measure.SILENT_LONGEST,
                 Measure.SILENT_SLOWEST, Measure.SILENT_FAILED));
-        site.recordMeasure(Measure.SILENT_SLOWEST_RENEWAL, medianOfSlowestMs(renewals));
-        site.recordMeasure(Measure.SILENT_FAILED_RENEWALS, meanFailures(renewals));
+        env.recordMeasure(Measure.SILENT_SLOWEST_RENEWAL, medianOfSlowestMs(renewals));
+        env.recordMeasure(Measure.SILENT_FAILED_RENEWALS, meanFailures(renewals));
     }
 
     /// Records four measures from one window per leader failure: the median and the maximum of the
     /// longest time without a write, the median latency of the slowest write, and the mean number
     /// of failed writes.
-    static void recordMeasures(TrialEnvironment site, List<KubeLoad.Window> windows,
+    static void recordMeasures(TrialEnvironment env, List<KubeLoad.Window> windows,
             List<Measure> rows) {
         List<Double> gapsMs =
                 windows.stream().map(window -> window.longestGapSeconds() * 1e3).toList();
-        site.recordMeasure(rows.get(0), TrialEnvironment.median(gapsMs));
-        site.recordMeasure(rows.get(1), gapsMs.stream().reduce(0.0, Math::max));
-        site.recordMeasure(rows.get(2), medianOfSlowestMs(windows));
-        site.recordMeasure(rows.get(3), meanFailures(windows));
+        env.recordMeasure(rows.get(0), TrialEnvironment.median(gapsMs));
+        env.recordMeasure(rows.get(1), gapsMs.stream().reduce(0.0, Math::max));
+        env.recordMeasure(rows.get(2), medianOfSlowestMs(windows));
+        env.recordMeasure(rows.get(3), meanFailures(windows));
     }
 
     private static double medianOfSlowestMs(List<KubeLoad.Window> windows) {

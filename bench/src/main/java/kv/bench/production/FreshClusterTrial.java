@@ -25,42 +25,42 @@ final class FreshClusterTrial {
 
     private boolean generatorIsWarm;
 
-    void run(TrialEnvironment site) throws IOException, InterruptedException {
+    void run(TrialEnvironment env) throws IOException, InterruptedException {
         if (!generatorIsWarm) {
-            warmUpGenerator(site);
+            warmUpGenerator(env);
             generatorIsWarm = true;
         }
-        try (ServerCluster cluster = site.launchCluster().healthy();
-                Clients clients = site.connect(cluster.endpoints(), ServerCluster.MEMBERS)) {
+        try (ServerCluster cluster = env.launchCluster().healthy();
+                Clients clients = env.connect(cluster.endpoints(), ServerCluster.MEMBERS)) {
             // Opens the connections, so that no measured put waits for a handshake.
             LoadRun.scatter(clients, Operation.PUT, KEYS, ServerCluster.MEMBERS, 30);
-            TrialEnvironment.LoadCost first = measureHalfMinute(site, cluster, clients);
-            site.recordMeasure(Measure.FRESH_P99, first.load().millisAt(99));
-            site.recordMeasure(Measure.FRESH_CPU, first.cpuMsPerRequest() * 1e3);
-            measureHalfMinute(site, cluster, clients);
-            site.recordMeasure(Measure.FRESH_LATE_CPU,
-                    measureHalfMinute(site, cluster, clients).cpuMsPerRequest() * 1e3);
-            site.recordMeasure(Measure.FRESH_RSS, cluster.largestMegabytes());
+            TrialEnvironment.LoadCost first = measureHalfMinute(env, cluster, clients);
+            env.recordMeasure(Measure.FRESH_P99, first.load().millisAt(99));
+            env.recordMeasure(Measure.FRESH_CPU, first.cpuMsPerRequest() * 1e3);
+            measureHalfMinute(env, cluster, clients);
+            env.recordMeasure(Measure.FRESH_LATE_CPU,
+                    measureHalfMinute(env, cluster, clients).cpuMsPerRequest() * 1e3);
+            env.recordMeasure(Measure.FRESH_RSS, cluster.largestMegabytes());
         }
     }
 
     /// Warms up the load generator, which is a Java program too, so that its JIT compilation does
     /// not slow the first measured server.
-    private static void warmUpGenerator(TrialEnvironment site)
+    private static void warmUpGenerator(TrialEnvironment env)
             throws IOException, InterruptedException {
-        try (ServerProcess member = site.newMember()) {
+        try (ServerProcess member = env.newMember()) {
             member.start();
-            try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+            try (Clients clients = env.connect(List.of(member.endpoint()), 1)) {
                 LoadRun.scatter(clients, Operation.PUT, KEYS, CLIENT_COUNT, GENERATOR_WARM_UP_PUTS);
             }
         }
     }
 
-    private static TrialEnvironment.LoadCost measureHalfMinute(TrialEnvironment site,
+    private static TrialEnvironment.LoadCost measureHalfMinute(TrialEnvironment env,
             ServerCluster cluster, Clients clients) {
         double cpuSecondsBefore = cluster.cpuSeconds();
         LoadResult result =
-                site.requireFewFailures(LoadRun.of(clients, HALF_MINUTE_PLAN, () -> { }));
+                env.requireFewFailures(LoadRun.of(clients, HALF_MINUTE_PLAN, () -> { }));
         return new TrialEnvironment.LoadCost(result, cluster.cpuSeconds() - cpuSecondsBefore);
     }
 }

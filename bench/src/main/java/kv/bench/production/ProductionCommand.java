@@ -66,12 +66,12 @@ public final class ProductionCommand implements Callable<Integer> {
             }
         }
         // The trials whose times depend on a warm client come after those that measure CPU time.
-        add(RequestsTrial.GROUPS, site -> requests.run(site, groups));
+        add(RequestsTrial.GROUPS, env -> requests.run(env, groups));
         add(List.of(MeasureGroup.START), start::measureFirstWrite);
         add(List.of(MeasureGroup.FRESH), new FreshClusterTrial()::run);
         add(List.of(MeasureGroup.FAILOVER), failover::measureKilledLeader);
         add(List.of(MeasureGroup.SILENT), failover::measureSilentLeader);
-        add(SingleMemberTrial.GROUPS, site -> member.run(site, groups));
+        add(SingleMemberTrial.GROUPS, env -> member.run(env, groups));
         add(List.of(MeasureGroup.LIST), member::measureLargeList);
         add(List.of(MeasureGroup.WATCHERS), member::measureIdleWatchers);
         add(List.of(MeasureGroup.SHELL), shell::run);

@@ -50,23 +50,23 @@ final class RequestsTrial {
             + " others.", defaultValue = "20")
     private int warmupS;
 
-    void run(TrialEnvironment site, Set<MeasureGroup> groups)
+    void run(TrialEnvironment env, Set<MeasureGroup> groups)
             throws IOException, InterruptedException {
-        try (ServerCluster cluster = site.launchCluster().healthy()) {
+        try (ServerCluster cluster = env.launchCluster().healthy()) {
             Map<MeasureGroup, TrialEnvironment.Step> steps = Map.of(
-                    MeasureGroup.IDLE, () -> measureIdle(site, cluster),
-                    MeasureGroup.PUTS, () -> measureEarlyPuts(site, cluster),
-                    MeasureGroup.LIGHT, () -> measureLightLoad(site, cluster),
-                    MeasureGroup.RENEWALS, () -> measureRenewals(site, cluster),
+                    MeasureGroup.IDLE, () -> measureIdle(env, cluster),
+                    MeasureGroup.PUTS, () -> measureEarlyPuts(env, cluster),
+                    MeasureGroup.LIGHT, () -> measureLightLoad(env, cluster),
+                    MeasureGroup.RENEWALS, () -> measureRenewals(env, cluster),
                     MeasureGroup.WARM, () -> measureAfterWarmUp(
-                            site, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
-                    MeasureGroup.GETS, () -> measureGets(site, cluster),
-                    MeasureGroup.OTHERS, () -> measureOtherRequests(site, cluster));
-            site.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
+                            env, cluster, Operation.PUT, Measure.WARM_PUT_CPU),
+                    MeasureGroup.GETS, () -> measureGets(env, cluster),
+                    MeasureGroup.OTHERS, () -> measureOtherRequests(env, cluster));
+            env.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
         }
     }
 
-    private void measureIdle(TrialEnvironment site, ServerCluster cluster)
+    private void measureIdle(TrialEnvironment env, ServerCluster cluster)
             throws InterruptedException {
         cluster.pause(Duration.ofSeconds(idleS));
         Map<String, Long> before = cpuNsByThread(cluster);
@@ -75,8 +75,8 @@ final class RequestsTrial {
         long spentNs = cpuNsByThread(cluster).entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
                 .sum();
-        site.recordMeasure(Measure.IDLE_CPU, spentNs * 1e3 / (System.nanoTime() - from));
-        site.recordMeasure(Measure.EMPTY_RSS, cluster.largestMegabytes());
+        env.recordMeasure(Measure.IDLE_CPU, spentNs * 1e3 / (System.nanoTime() - from));
+        env.recordMeasure(Measure.EMPTY_RSS, cluster.largestMegabytes());
     }
 
     private static Map<String, Long> cpuNsByThread(ServerCluster cluster) {
@@ -85,77 +85,77 @@ final class RequestsTrial {
         return all;
     }
 
-    private void measureEarlyPuts(TrialEnvironment site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+    private void measureEarlyPuts(TrialEnvironment env, ServerCluster cluster) {
+        try (Clients clients = env.connect(cluster.endpoints(), CONNECTION_COUNT)) {
             LoadRun.scatter(clients, Operation.PUT, PUT_KEYS, CLIENT_COUNT, puts);
             double cpu = cluster.cpuSeconds();
             LoadRun.scatter(clients, Operation.PUT, PUT_KEYS, CLIENT_COUNT, puts);
-            site.recordMeasure(Measure.EARLY_PUT_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / puts);
+            env.recordMeasure(Measure.EARLY_PUT_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / puts);
         }
     }
 
-    private void measureLightLoad(TrialEnvironment site, ServerCluster cluster) {
+    private void measureLightLoad(TrialEnvironment env, ServerCluster cluster) {
         Duration warmup = Duration.ofSeconds(durationS).dividedBy(4);
-        TrialEnvironment.LoadCost fixed = runLoad(site, cluster, Operation.PUT, rate, warmup);
-        site.recordMeasure(Measure.LIGHT_PUT_CPU, fixed.cpuMsPerRequest() * 1e3);
-        site.recordMeasure(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
+        TrialEnvironment.LoadCost fixed = runLoad(env, cluster, Operation.PUT, rate, warmup);
+        env.recordMeasure(Measure.LIGHT_PUT_CPU, fixed.cpuMsPerRequest() * 1e3);
+        env.recordMeasure(Measure.LIGHT_PUT_P99, fixed.load().millisAt(99));
         // A put takes longer at a follower than at the leader, so average over all members.
         LoadPlan lone = new LoadPlan(Operation.PUT, PUT_KEYS, 1, 0, warmup.dividedBy(4), warmup);
         double sumNs = 0;
         for (String endpoint : cluster.endpoints()) {
-            try (Clients client = site.connect(List.of(endpoint), 1)) {
-                sumNs += site.requireFewFailures(LoadRun.of(client, lone, () -> { }))
+            try (Clients client = env.connect(List.of(endpoint), 1)) {
+                sumNs += env.requireFewFailures(LoadRun.of(client, lone, () -> { }))
                         .latencies().getMean();
             }
         }
-        site.recordMeasure(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
+        env.recordMeasure(Measure.LONE_PUT_TIME, sumNs / 1e6 / cluster.endpoints().size());
     }
 
-    private void measureGets(TrialEnvironment site, ServerCluster cluster) {
-        fill(site, cluster);
-        measureAfterWarmUp(site, cluster, Operation.GET, Measure.WARM_GET_CPU);
+    private void measureGets(TrialEnvironment env, ServerCluster cluster) {
+        fill(env, cluster);
+        measureAfterWarmUp(env, cluster, Operation.GET, Measure.WARM_GET_CPU);
     }
 
-    private void measureOtherRequests(TrialEnvironment site, ServerCluster cluster) {
-        fill(site, cluster);
-        measureAfterWarmUp(site, cluster, Operation.SERIALIZABLE, Measure.SERIALIZABLE_CPU);
-        measureAfterWarmUp(site, cluster, Operation.RANGE, Measure.RANGE_CPU);
-        measureAfterWarmUp(site, cluster, Operation.TXN, Measure.TXN_CPU);
+    private void measureOtherRequests(TrialEnvironment env, ServerCluster cluster) {
+        fill(env, cluster);
+        measureAfterWarmUp(env, cluster, Operation.SERIALIZABLE, Measure.SERIALIZABLE_CPU);
+        measureAfterWarmUp(env, cluster, Operation.RANGE, Measure.RANGE_CPU);
+        measureAfterWarmUp(env, cluster, Operation.TXN, Measure.TXN_CPU);
     }
 
-    private static void fill(TrialEnvironment site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
-            new BulkLoad(clients, site.turn().progress()).keys(READ_KEYS);
+    private static void fill(TrialEnvironment env, ServerCluster cluster) {
+        try (Clients clients = env.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+            new BulkLoad(clients, env.turn().progress()).keys(READ_KEYS);
         }
     }
 
-    private void measureAfterWarmUp(TrialEnvironment site, ServerCluster cluster,
+    private void measureAfterWarmUp(TrialEnvironment env, ServerCluster cluster,
             Operation operation, Measure measure) {
         TrialEnvironment.LoadCost spent =
-                runLoad(site, cluster, operation, 0, Duration.ofSeconds(warmupS));
-        site.recordMeasure(measure, spent.cpuMsPerRequest() * 1e3);
+                runLoad(env, cluster, operation, 0, Duration.ofSeconds(warmupS));
+        env.recordMeasure(measure, spent.cpuMsPerRequest() * 1e3);
     }
 
-    private TrialEnvironment.LoadCost runLoad(TrialEnvironment site, ServerCluster cluster,
+    private TrialEnvironment.LoadCost runLoad(TrialEnvironment env, ServerCluster cluster,
             Operation operation, int perSecond, Duration warmup) {
         KeySpace space = operation == Operation.PUT ? PUT_KEYS : READ_KEYS;
         LoadPlan plan = new LoadPlan(
                 operation, space, CLIENT_COUNT, perSecond, warmup, Duration.ofSeconds(durationS));
         double[] before = new double[1];
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+        try (Clients clients = env.connect(cluster.endpoints(), CONNECTION_COUNT)) {
             LoadResult result = LoadRun.of(clients, plan, () -> before[0] = cluster.cpuSeconds());
-            return new TrialEnvironment.LoadCost(site.requireFewFailures(result),
+            return new TrialEnvironment.LoadCost(env.requireFewFailures(result),
                     cluster.cpuSeconds() - before[0]);
         }
     }
 
-    private void measureRenewals(TrialEnvironment site, ServerCluster cluster) {
-        try (Clients clients = site.connect(cluster.endpoints(), CONNECTION_COUNT)) {
+    private void measureRenewals(TrialEnvironment env, ServerCluster cluster) {
+        try (Clients clients = env.connect(cluster.endpoints(), CONNECTION_COUNT)) {
             LeaseRenewalLoad renewals = new LeaseRenewalLoad(clients, CLIENT_COUNT);
             renewals.run(Duration.ofSeconds(durationS).dividedBy(2));
             double cpu = cluster.cpuSeconds();
             long count = renewals.run(Duration.ofSeconds(durationS));
-            site.recordMeasure(Measure.RENEWAL_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
+            env.recordMeasure(Measure.RENEWAL_CPU, (cluster.cpuSeconds() - cpu) * 1e6 / count);
         }
     }
 }

@@ -20,19 +20,19 @@ final class ShellTrial {
             defaultValue = "5")
     private int commands;
 
-    void run(TrialEnvironment site) throws IOException, InterruptedException {
-        Path server = Path.of(site.turn().binary());
+    void run(TrialEnvironment env) throws IOException, InterruptedException {
+        Path server = Path.of(env.turn().binary());
         String shell =
                 server.resolveSibling(server.endsWith("kvd") ? "kvsh" : "etcdctl").toString();
-        try (ServerProcess plain = new ServerProcess(server.toString(), site.newDirectory())) {
+        try (ServerProcess plain = new ServerProcess(server.toString(), env.newDirectory())) {
             plain.start();
-            site.recordMeasure(Measure.SHELL_GET,
+            env.recordMeasure(Measure.SHELL_GET,
                     medianGetMs(List.of(shell, "--endpoints", plain.endpoint())));
         }
-        try (ServerProcess secured = site.newMember()) {
+        try (ServerProcess secured = env.newMember()) {
             secured.start();
-            BenchCertificates files = site.certificates();
-            site.recordMeasure(Measure.SHELL_TLS_GET, medianGetMs(List.of(shell,
+            BenchCertificates files = env.certificates();
+            env.recordMeasure(Measure.SHELL_TLS_GET, medianGetMs(List.of(shell,
                     "--endpoints", secured.endpoint(), "--cacert", files.file("ca.crt"),
                     "--cert", files.file("client.crt"), "--key", files.file("client.key"))));
         }

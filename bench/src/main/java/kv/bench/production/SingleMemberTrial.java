@@ -49,65 +49,65 @@ final class SingleMemberTrial {
             defaultValue = "2000")
     private int idleConnections;
 
-    void run(TrialEnvironment site, Set<MeasureGroup> groups)
+    void run(TrialEnvironment env, Set<MeasureGroup> groups)
             throws IOException, InterruptedException {
-        try (ServerProcess member = site.newMember()) {
+        try (ServerProcess member = env.newMember()) {
             member.start();
             Map<MeasureGroup, TrialEnvironment.Step> steps = Map.of(
-                    MeasureGroup.GAP, () -> measureWatchGap(site, member),
-                    MeasureGroup.VALUES, () -> measureLargePuts(site, member),
-                    MeasureGroup.CONNECTIONS, () -> measureHandshakes(site, member));
-            site.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
+                    MeasureGroup.GAP, () -> measureWatchGap(env, member),
+                    MeasureGroup.VALUES, () -> measureLargePuts(env, member),
+                    MeasureGroup.CONNECTIONS, () -> measureHandshakes(env, member));
+            env.runAll(GROUPS.stream().filter(groups::contains).map(steps::get).toList());
         }
     }
 
-    private static KeySpace fillKeys(TrialEnvironment site, ServerProcess member, int count) {
+    private static KeySpace fillKeys(TrialEnvironment env, ServerProcess member, int count) {
         KeySpace space = new KeySpace(count, KEY_BYTES, VALUE_BYTES);
-        try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
-            new BulkLoad(clients, site.turn().progress()).keys(space);
+        try (Clients clients = env.connect(List.of(member.endpoint()), 1)) {
+            new BulkLoad(clients, env.turn().progress()).keys(space);
         }
         return space;
     }
 
-    private void measureWatchGap(TrialEnvironment site, ServerProcess member) {
-        KeySpace space = fillKeys(site, member, GAP_KEY_COUNT);
-        try (Clients reader = site.connect(List.of(member.endpoint()), 1);
-                Clients writer = site.connect(List.of(member.endpoint()), 1)) {
-            site.recordMeasure(Measure.EVENT_GAP, new WatchGapMeter(reader, space)
-                    .measureLongestGapMs(site, writer, Duration.ofSeconds(gapS)));
+    private void measureWatchGap(TrialEnvironment env, ServerProcess member) {
+        KeySpace space = fillKeys(env, member, GAP_KEY_COUNT);
+        try (Clients reader = env.connect(List.of(member.endpoint()), 1);
+                Clients writer = env.connect(List.of(member.endpoint()), 1)) {
+            env.recordMeasure(Measure.EVENT_GAP, new WatchGapMeter(reader, space)
+                    .measureLongestGapMs(env, writer, Duration.ofSeconds(gapS)));
         }
     }
 
     /// Measures the CPU time of 1 MB puts. Pauses before and after the puts, so that the storage
     /// engine's background work is charged to the writes that have caused it.
-    private void measureLargePuts(TrialEnvironment site, ServerProcess member)
+    private void measureLargePuts(TrialEnvironment env, ServerProcess member)
             throws InterruptedException {
-        try (Clients clients = site.connect(List.of(member.endpoint()), WRITER_COUNT)) {
+        try (Clients clients = env.connect(List.of(member.endpoint()), WRITER_COUNT)) {
             member.pause(1000);
             double cpu = member.costs().cpuSeconds();
             LoadRun.fill(clients, new KeySpace(megabytes, KEY_BYTES, LARGE_BYTES), WRITER_COUNT);
             member.pause(2000);
-            site.recordMeasure(Measure.LARGE_PUT_CPU,
+            env.recordMeasure(Measure.LARGE_PUT_CPU,
                     (member.costs().cpuSeconds() - cpu) * 1e3 / megabytes);
         }
     }
 
-    private void measureHandshakes(TrialEnvironment site, ServerProcess member)
+    private void measureHandshakes(TrialEnvironment env, ServerProcess member)
             throws InterruptedException {
         int count = Math.ceilDiv(handshakes, Handshakes.THREADS) * Handshakes.THREADS;
-        Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
+        Handshakes.run(member.endpoint(), count, env.certificates()::newContext);
         double cpu = member.costs().cpuSeconds();
-        Handshakes.run(member.endpoint(), count, site.certificates()::newContext);
-        site.recordMeasure(Measure.CONNECTION_CPU,
+        Handshakes.run(member.endpoint(), count, env.certificates()::newContext);
+        env.recordMeasure(Measure.CONNECTION_CPU,
                 (member.costs().cpuSeconds() - cpu) * 1e3 / count);
     }
 
     /// Measures the CPU time of listing all values in one response, on a fresh member without TLS.
-    void measureLargeList(TrialEnvironment site) throws IOException, InterruptedException {
-        try (ServerProcess member = new ServerProcess(site.turn().binary(), site.newDirectory())) {
+    void measureLargeList(TrialEnvironment env) throws IOException, InterruptedException {
+        try (ServerProcess member = new ServerProcess(env.turn().binary(), env.newDirectory())) {
             member.start();
             try (Clients clients = Clients.connect(List.of(member.endpoint()), 1)) {
-                new BulkLoad(clients, site.turn().progress())
+                new BulkLoad(clients, env.turn().progress())
                         .keys(new KeySpace(LIST_KEY_COUNT, KEY_BYTES, VALUE_BYTES));
             }
             member.pause(2000);
@@ -118,30 +118,30 @@ final class SingleMemberTrial {
                     throw new IllegalStateException("the list has only " + bytes + " bytes");
                 }
             }
-            site.recordMeasure(Measure.LARGE_LIST_CPU,
+            env.recordMeasure(Measure.LARGE_LIST_CPU,
                     (member.costs().cpuSeconds() - cpu) * 1e3 / LIST_COUNT);
         }
     }
 
     /// Measures the memory of idle connections with one watcher each. Uses a fresh member, because
     /// memory left over from other loads would hide the growth.
-    void measureIdleWatchers(TrialEnvironment site) throws IOException, InterruptedException {
-        try (ServerProcess member = site.newMember()) {
+    void measureIdleWatchers(TrialEnvironment env) throws IOException, InterruptedException {
+        try (ServerProcess member = env.newMember()) {
             member.start();
-            double before = stableRssMegabytes(site, member);
+            double before = stableRssMegabytes(env, member);
             try (IdleWatches idle = IdleWatches.open(
-                    member.endpoint(), site.certificates().newContext(), idleConnections)) {
-                double grown = stableRssMegabytes(site, member) - before;
-                site.recordMeasure(Measure.CONNECTION_RSS, grown * 1024 / idle.count());
+                    member.endpoint(), env.certificates().newContext(), idleConnections)) {
+                double grown = stableRssMegabytes(env, member) - before;
+                env.recordMeasure(Measure.CONNECTION_RSS, grown * 1024 / idle.count());
             }
         }
     }
 
     /// Returns the member's resident memory after many gets, because kvd and etcd release memory
     /// only when their garbage collectors run.
-    private static double stableRssMegabytes(TrialEnvironment site, ServerProcess member)
+    private static double stableRssMegabytes(TrialEnvironment env, ServerProcess member)
             throws InterruptedException {
-        try (Clients clients = site.connect(List.of(member.endpoint()), WRITER_COUNT)) {
+        try (Clients clients = env.connect(List.of(member.endpoint()), WRITER_COUNT)) {
             LoadRun.repeat(clients, Operation.SERIALIZABLE, new KeySpace(1, KEY_BYTES, 1),
                     GC_TRIGGER_CLIENTS, GC_TRIGGER_GETS);
         }

@@ -37,55 +37,55 @@ final class StartTrial {
             defaultValue = "256")
     private int valueBytes;
 
-    void measureFirstWrite(TrialEnvironment site) throws IOException, InterruptedException {
+    void measureFirstWrite(TrialEnvironment env) throws IOException, InterruptedException {
         List<Double> seconds = new ArrayList<>();
         List<Double> cpuSeconds = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             long from = System.nanoTime();
-            try (ServerCluster cluster = site.launchCluster()) {
+            try (ServerCluster cluster = env.launchCluster()) {
                 ServerProcess member = cluster.members().getFirst();
                 member.awaitHealth();
-                try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+                try (Clients clients = env.connect(List.of(member.endpoint()), 1)) {
                     LoadRun.fill(clients, new KeySpace(1, KEY_BYTES, 1), 1);
                     seconds.add((System.nanoTime() - from) / 1e9);
                     cpuSeconds.add(cluster.cpuSeconds() / cluster.members().size());
                 }
                 if (i == starts - 1) {
-                    measureFirstRenewals(site, cluster.healthy());
+                    measureFirstRenewals(env, cluster.healthy());
                 }
             }
         }
-        site.recordMeasure(Measure.FIRST_WRITE, TrialEnvironment.median(seconds));
-        site.recordMeasure(Measure.FIRST_WRITE_CPU, TrialEnvironment.median(cpuSeconds));
+        env.recordMeasure(Measure.FIRST_WRITE, TrialEnvironment.median(seconds));
+        env.recordMeasure(Measure.FIRST_WRITE_CPU, TrialEnvironment.median(cpuSeconds));
     }
 
-    private static void measureFirstRenewals(TrialEnvironment site, ServerCluster cluster) {
+    private static void measureFirstRenewals(TrialEnvironment env, ServerCluster cluster) {
         double cpu = cluster.cpuSeconds();
-        try (Clients clients = site.connect(cluster.endpoints(), cluster.members().size())) {
+        try (Clients clients = env.connect(cluster.endpoints(), cluster.members().size())) {
             LeaseRenewalLoad renewals = new LeaseRenewalLoad(clients, RENEWING_CLIENTS);
             long count = 0;
             while (count < RENEWAL_COUNT) {
                 count += renewals.run(Duration.ofMillis(500));
             }
-            site.recordMeasure(Measure.FIRST_RENEWALS_CPU,
+            env.recordMeasure(Measure.FIRST_RENEWALS_CPU,
                     (cluster.cpuSeconds() - cpu) * 1e6 / count);
         }
     }
 
     /// Measures the restart of a killed member. The member has never shut down cleanly, so it can
     /// use only what it has saved while running.
-    void measureCrashRestart(TrialEnvironment site) throws IOException, InterruptedException {
+    void measureCrashRestart(TrialEnvironment env) throws IOException, InterruptedException {
         KeySpace space = new KeySpace(keys, KEY_BYTES, valueBytes);
-        try (ServerProcess member = site.newMember()) {
+        try (ServerProcess member = env.newMember()) {
             member.start();
-            try (Clients clients = site.connect(List.of(member.endpoint()), CONNECTION_COUNT)) {
-                new BulkLoad(clients, site.turn().progress()).keys(space);
+            try (Clients clients = env.connect(List.of(member.endpoint()), CONNECTION_COUNT)) {
+                new BulkLoad(clients, env.turn().progress()).keys(space);
                 LoadRun.scatter(clients, Operation.PUT, space, CLIENT_COUNT,
                         Math.min(keys, PUTS_BEFORE_KILL));
                 member.kill();
             }
             double seconds = member.start();
-            try (Clients clients = site.connect(List.of(member.endpoint()), 1)) {
+            try (Clients clients = env.connect(List.of(member.endpoint()), 1)) {
                 long found = clients.caller(0).ask(KvService.class, KvService::range,
                         RangeRequest.newBuilder().setKey(space.key(0))
                                 .setRangeEnd(space.key(keys)).setCountOnly(true).build())
@@ -94,7 +94,7 @@ final class StartTrial {
                     throw new IllegalStateException(found + " of " + keys + " keys are left");
                 }
             }
-            site.recordMeasure(Measure.CRASH_RESTART, seconds);
+            env.recordMeasure(Measure.CRASH_RESTART, seconds);
         }
     }
 }

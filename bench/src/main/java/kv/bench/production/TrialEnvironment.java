@@ -43,7 +43,7 @@ record TrialEnvironment(Contest.Turn turn, BenchCertificates certificates) {
     /// there.
     interface Trial {
 
-        void run(TrialEnvironment site) throws IOException, InterruptedException;
+        void run(TrialEnvironment env) throws IOException, InterruptedException;
     }
 
     /// Adapts a trial to `Contest`: creates a new environment for each run, and deletes the run's

@@ -43,7 +43,7 @@ final class WatchGapMeter {
                 .setKey(space.key(0)).setRangeEnd(space.key(space.keys())).build();
     }
 
-    double measureLongestGapMs(TrialEnvironment site, Clients writer, Duration time) {
+    double measureLongestGapMs(TrialEnvironment env, Clients writer, Duration time) {
         reader.first(WatchService.class)
                 .watch(ClientCall.unlimited(), new ResponseForwarder<>(this::onResponse))
                 .next(WatchRequest.newBuilder().setCreateRequest(
@@ -52,7 +52,7 @@ final class WatchGapMeter {
         List<CompletableFuture<Void>> ranges =
                 Stream.generate(this::repeatRanges).limit(CONCURRENT_RANGES).toList();
         try {
-            site.requireFewFailures(LoadRun.of(writer, new LoadPlan(Operation.PUT, WATCHED_KEY,
+            env.requireFewFailures(LoadRun.of(writer, new LoadPlan(Operation.PUT, WATCHED_KEY,
                     PUTS_PER_SECOND, PUTS_PER_SECOND, Duration.ZERO, time), () -> { }));
             return endGap() / 1e6;
         } finally {

@@ -79,9 +79,10 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
             return null;
         }
         Q only = route instanceof Route.OfServerStreaming ? (Q) request : null;
-        if (call instanceof ClientCall && gate instanceof EventLoopGate lender) {
-            GatedStream<R> stream = GatedStream.of(lender.bindToLoop(call), (ReplyStream<R>) reply);
-            return lender.open(() -> open(route, only, stream), stream);
+        if (call instanceof ClientCall && gate instanceof EventLoopGate loopGate) {
+            GatedStream<R> stream =
+                    GatedStream.of(loopGate.bindToLoop(call), (ReplyStream<R>) reply);
+            return loopGate.open(() -> open(route, only, stream), stream);
         }
         return open(route, only, GatedStream.of(call, (ReplyStream<R>) reply));
     }

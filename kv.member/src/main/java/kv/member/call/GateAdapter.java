@@ -28,13 +28,13 @@ record GateAdapter(ServiceGate gate, CallOrigin origin) implements CallGate {
 
     @Override
     public void begin(CallContext context, Runnable serve, Consumer<KvException> refuse) {
-        gate.access().awaitLogin(context, null, serve, refuse);
+        gate.authorizer().awaitLogin(context, null, serve, refuse);
     }
 
     @Override
     public void begin(CallContext context, MessageLite request, Runnable serve,
             Consumer<KvException> refuse) {
-        gate.access().awaitLogin(context, request, serve, refuse);
+        gate.authorizer().awaitLogin(context, request, serve, refuse);
     }
 
     @Override

@@ -13,10 +13,10 @@ import kv.member.loop.Clock;
 
 /// The checkpoint that every call passes before it reaches a service of the member. [#admit] runs
 /// the checks of a call, and [#onCallEnd] notifies its observers. Any thread.
-public record ServiceGate(Clock clock, CallAuthorizer access, ClientVersionCounter versions,
+public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionCounter versions,
         AvailabilityCheck availability, ClientLimits limits, AuditRecorder audit,
-        RequestDurationMetrics requestTimes, SlowCallLog slowLog,
-        WatchSendMetrics watchTimes, TrafficMeter traffic, CallTrace.Starter traces) {
+        RequestDurationMetrics requestDurations, SlowCallLog slowLog,
+        WatchSendMetrics watchSends, TrafficMeter traffic, CallTrace.Starter traces) {
 
     /// Puts services behind this gate, for the calls of one origin.
     public Services guard(Services services, CallOrigin origin) {
@@ -31,7 +31,7 @@ public record ServiceGate(Clock clock, CallAuthorizer access, ClientVersionCount
     /// @throws KvException if the call is refused
     void admit(TrackedCall call, boolean served) {
         if (served) {
-            access.identify(call);
+            authorizer.identify(call);
         }
         if (call.origin() == CallOrigin.CLIENT) {
             versions.count(call);
@@ -39,7 +39,7 @@ public record ServiceGate(Clock clock, CallAuthorizer access, ClientVersionCount
         if (call.isExternal()) {
             availability.check(call);
         }
-        access.check(call);
+        authorizer.check(call);
         if (served && call.isExternal()) {
             limits.admit(call);
         }
@@ -53,8 +53,8 @@ public record ServiceGate(Clock clock, CallAuthorizer access, ClientVersionCount
         if (refusal != null) {
             recordInAudit(call, null, refusal);
         }
-        if (call instanceof TrackedUnary<?> unary && requestTimes.covers(unary)) {
-            requestTimes.observe(unary);
+        if (call instanceof TrackedUnary<?> unary && requestDurations.covers(unary)) {
+            requestDurations.observe(unary);
             slowLog.observe(unary);
         }
         if (call.isExternal()) {
@@ -87,7 +87,7 @@ public record ServiceGate(Clock clock, CallAuthorizer access, ClientVersionCount
     /// @param revoked ends the stream, on its event loop
     /// @return the action that unregisters the stream; must be run when the stream has ended
     Runnable superviseStream(TrackedCall call, Consumer<KvException> revoked) {
-        return access.endOnInvalidToken(call, revoked,
+        return authorizer.endOnInvalidToken(call, revoked,
                 call.isExternal() ? availability.endOnLeaderLoss(call, revoked) : () -> { });
     }
 }

@@ -158,7 +158,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     private void onSent(Object message, long startNs) {
         if (timed) {
-            gate.watchTimes().observe(message, gate.clock().nowNs() - startNs);
+            gate.watchSends().observe(message, gate.clock().nowNs() - startNs);
         }
         trace().onResponse();
     }
@@ -182,7 +182,7 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
     @Override
     public void fail(KvException refusal) {
         gate.onCallEnd(this, refusal);
-        reply.fail(gate.access().redactForCaller(this, refusal));
+        reply.fail(gate.authorizer().redactForCaller(this, refusal));
     }
 
     @Override

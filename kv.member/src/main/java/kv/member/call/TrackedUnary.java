@@ -49,7 +49,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
 
     void begin() {
         arriving = true;
-        gate.access().awaitLogin(this, request(), this::serve, this::fail);
+        gate.authorizer().awaitLogin(this, request(), this::serve, this::fail);
         arriving = false;
     }
 
@@ -67,7 +67,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
             LOG.failure("a call has failed", fault);
             KvException refusal = toRefusal(fault);
             end(refusal);
-            throw gate.access().redactForCaller(this, refusal);
+            throw gate.authorizer().redactForCaller(this, refusal);
         }
     }
 
@@ -104,7 +104,7 @@ final class TrackedUnary<R extends MessageLite> extends TrackedCall implements R
     @Override
     public void fail(KvException refusal) {
         end(refusal);
-        reply.fail(gate.access().redactForCaller(this, refusal));
+        reply.fail(gate.authorizer().redactForCaller(this, refusal));
     }
 
     private void onResponse(long sizeBytes, long keyCount) {

@@ -74,7 +74,7 @@ public final class HttpForwarder {
                 HttpMethod.valueOf(exchange.method()), exchange.target(),
                 Unpooled.wrappedBuffer(exchange.body()));
         exchange.headers().forEach((name, values) -> {
-            if (!ResponseRelay.HOP_BY_HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!ResponseRelay.UNFORWARDED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 request.headers().add(name, values);
             }
         });

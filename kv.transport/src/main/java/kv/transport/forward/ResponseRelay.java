@@ -29,7 +29,7 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
 
     /// The headers that are not forwarded: hop-by-hop headers, and those that the sender sets
     /// itself.
-    static final Set<String> HOP_BY_HOP_HEADERS = Set.of("connection", "keep-alive",
+    static final Set<String> UNFORWARDED_HEADERS = Set.of("connection", "keep-alive",
             "proxy-authenticate", "proxy-authorization", "te", "trailers", "transfer-encoding",
             "upgrade", "content-length", "host", "expect");
 
@@ -109,7 +109,7 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
     private Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String name : responseHead.headers().names()) {
-            if (!HOP_BY_HOP_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!UNFORWARDED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 headers.put(name, String.join(", ", responseHead.headers().getAll(name)));
             }
         }

@@ -196,13 +196,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /// Called by the exchange when a streamed response begins.
     void streaming() {
-        memory.onResponseStart();
+        memory.releaseTaken();
     }
 
     /// Called by the exchange when its response has been written.
     void finished(ChannelFuture answer, boolean keepAlive) {
         current = null;
-        memory.onResponseStart();
+        memory.releaseTaken();
         lastWrite = answer;
         if (ending || !keepAlive || inputClosed && waiting.isEmpty()) {
             ending = true;

@@ -110,7 +110,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     /// Called when an admitted request goes to its handler.
     void onDispatch(int bodyBytes) {
-        onResponseStart();
+        releaseTaken();
         readBytes = 0;
         announcedBytes = -1;
         if (arrivingReservation != null) {
@@ -123,7 +123,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     /// Releases the memory of the request that its handler has taken. Called when the response
     /// begins.
-    void onResponseStart() {
+    void releaseTaken() {
         if (takenReservation != null) {
             takenReservation.close();
             takenReservation = null;
@@ -148,7 +148,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        onResponseStart();
+        releaseTaken();
         if (arrivingReservation != null) {
             stallTimer.cancel(false);
             arrivingReservation.close();

@@ -25,6 +25,6 @@ record WebSocketMessageLimits(RequestClock clock, RequestMemory memory)
 
     @Override
     public void answered() {
-        memory.onResponseStart();
+        memory.releaseTaken();
     }
 }

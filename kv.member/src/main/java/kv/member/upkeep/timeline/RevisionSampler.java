@@ -52,7 +52,7 @@ public final class RevisionSampler implements Loop {
         long revision();
 
         /// The member's last contact with the cluster, with the commit index that it knew then.
-        LastHeard contact();
+        LastHeard lastHeard();
 
         /// Starts a linearizable read.
         CompletableFuture<Void> linearizableRead();
@@ -72,7 +72,7 @@ public final class RevisionSampler implements Loop {
         }
 
         @Override
-        public LastHeard contact() {
+        public LastHeard lastHeard() {
             return leader.latest();
         }
 
@@ -132,7 +132,7 @@ public final class RevisionSampler implements Loop {
     }
 
     private void followContact(long applied) {
-        LastHeard heard = member.contact();
+        LastHeard heard = member.lastHeard();
         if (heard.periodNumber() != confirmedPeriod) {
             if (!heard.equals(awaitedContact)) {
                 awaitedContact = heard;

@@ -47,7 +47,7 @@ class RevisionSamplerTest implements RevisionSampler.SampledMember, Clock {
     }
 
     @Override
-    public LastHeard contact() {
+    public LastHeard lastHeard() {
         return heard;
     }
 

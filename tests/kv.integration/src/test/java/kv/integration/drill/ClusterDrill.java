@@ -84,8 +84,8 @@ final class ClusterDrill {
     }
 
     /// Founds the cluster, with users and leases.
-    void foundCluster(int members) throws IOException {
-        cluster.foundCluster(Collections.nCopies(members, etcd), Optional.empty());
+    void bootstrap(int members) throws IOException {
+        cluster.bootstrap(Collections.nCopies(members, etcd), Optional.empty());
         awaitClusterVersion();
         calls.prepare();
         sendCalls();
@@ -210,7 +210,7 @@ final class ClusterDrill {
         ledger.pause();
         DrilledMember source = anyVoter();
         cluster.awaitServing();
-        cluster.foundCluster(members, Optional.of(cluster.saveSnapshot(source)));
+        cluster.bootstrap(members, Optional.of(cluster.saveSnapshot(source)));
         ledger.resume();
     }
 

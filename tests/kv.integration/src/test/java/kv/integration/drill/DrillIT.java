@@ -43,7 +43,7 @@ class DrillIT {
         ServerProgram etcd = ServerProgram.debianEtcd();
         ClusterDrill.run(new ClusterDrill.Programs(etcd, etcd, ServerProgram.KVD), 1,
                 MAVEN_COMMAND + "DrillIT#aRestoredClusterWithUsersMovesToKvdAndBack", drill -> {
-                    drill.foundCluster(2);
+                    drill.bootstrap(2);
                     drill.take(List.of(DrillStep.RESTORE, DrillStep.SWITCH_USERS));
                     drill.beginMove();
                     drill.take(List.of(DrillStep.TAKEOVER, DrillStep.MOVE_LEADER, DrillStep.RETURN,
@@ -90,7 +90,7 @@ class DrillIT {
         String result = "passed";
         try {
             ClusterDrill.run(programs, seed, repeat, drill -> {
-                drill.foundCluster(2);
+                drill.bootstrap(2);
                 drill.take(stepsUnderEtcd(drill, programs));
                 drill.beginMove();
                 drill.take(stepsOfMove(drill));

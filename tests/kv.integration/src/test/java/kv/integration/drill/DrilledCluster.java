@@ -95,7 +95,7 @@ final class DrilledCluster implements AutoCloseable {
     /// Founds a cluster with one member for each program, in place of the present members.
     ///
     /// @param snapshot the data of the new cluster, if it has any
-    void foundCluster(List<ServerProgram> programs, Optional<Path> snapshot) throws IOException {
+    void bootstrap(List<ServerProgram> programs, Optional<Path> snapshot) throws IOException {
         for (DrilledMember node : members) {
             kill(node);
             forget(node);

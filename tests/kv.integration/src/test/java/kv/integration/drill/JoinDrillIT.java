@@ -47,7 +47,7 @@ class JoinDrillIT {
         ClusterDrill.run(new ClusterDrill.Programs(founders, founders, ServerProgram.KVD), seed,
                 DrillIT.MAVEN_COMMAND + "JoinDrillIT -Dkvd.seed=" + seed, drill -> {
                     var joins = new JoinSteps(drill, folder, tls);
-                    drill.foundCluster(3);
+                    drill.bootstrap(3);
                     drill.beginMove();
                     drill.take(List.of(DrillStep.SWITCH_USERS));
                     for (Map.Entry<String, ClusterDrill.Script> step

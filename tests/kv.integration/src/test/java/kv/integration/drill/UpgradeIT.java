@@ -26,7 +26,7 @@ class UpgradeIT {
                 + " -Dkvd.upgrade.seed=" + SEED;
         var programs = new ClusterDrill.Programs(released, released, ServerProgram.KVD);
         ClusterDrill.run(programs, SEED, repeat, drill -> {
-            drill.foundCluster(3);
+            drill.bootstrap(3);
             drill.take(List.of(DrillStep.SWITCH_USERS));
             drill.beginMove();
             List<DrilledMember> members = drill.cluster.members();

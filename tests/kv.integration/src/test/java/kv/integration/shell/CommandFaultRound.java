@@ -145,7 +145,7 @@ final class CommandFaultRound implements AutoCloseable {
             await(use, "works or ends", run, use.progressProbe());
             results.put(use, (!run.hasEnded() ? "goes on" : (ended.contains(use) ? "" : "then ")
                     + "ends " + exitCode(use, run)) + "; "
-                    + String.join(" ", run.site().remainingKeysAndFiles()));
+                    + String.join(" ", run.fixture().remainingKeysAndFiles()));
             outputs.put(use, run.output());
         }
     }
@@ -163,18 +163,18 @@ final class CommandFaultRound implements AutoCloseable {
     }
 
     private CommandRun start(CommandUse use, String endpoint) throws IOException {
-        CommandFixture site = fixtures.get(use);
+        CommandFixture fixture = fixtures.get(use);
         List<String> words = Stream.of(List.of("--endpoints=" + endpoint), fault.flags(use),
-                site.commandLine(endpoint,
+                fixture.commandLine(endpoint,
                         use.arguments().contains("{url}") ? ports.reserveUrl() : "",
                         memberId)).flatMap(List::stream).toList();
         // `edit` needs a process, because an environment variable names the editor.
         if (program.isKvd() && !needsProcess() && !use.name().equals("edit")) {
-            return CommandRun.embed(site, words);
+            return CommandRun.embed(fixture, words);
         }
         ExternalCommand client = program.isKvd() ? LinkedImage.BUILT.kvsh()
                 : ExternalCommand.of(program.path().resolveSibling("etcdctl"));
-        return CommandRun.spawn(site, client.with(words), fault == CommandFault.CLOSED_OUTPUT);
+        return CommandRun.spawn(fixture, client.with(words), fault == CommandFault.CLOSED_OUTPUT);
     }
 
     @Override

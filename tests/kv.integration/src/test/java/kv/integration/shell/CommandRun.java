@@ -10,7 +10,7 @@ import kv.harness.RunningProcess;
 /// A command of etcdctl or kvsh that was started: as a process, or in the JVM of the test.
 sealed interface CommandRun extends AutoCloseable {
 
-    CommandFixture site();
+    CommandFixture fixture();
 
     /// The command's output and errors so far.
     String output();
@@ -28,25 +28,25 @@ sealed interface CommandRun extends AutoCloseable {
     /// ignores signals.
     ///
     /// @param closedOutput whether the standard output is a pipe that nobody reads any more
-    static Spawned spawn(CommandFixture site, ExternalCommand command, boolean closedOutput)
+    static Spawned spawn(CommandFixture fixture, ExternalCommand command, boolean closedOutput)
             throws IOException {
         String pipe = "mkfifo \"$0.pipe\"; exec 3<>\"$0.pipe\" >\"$0.pipe\" 3<&-; ";
-        return new Spawned(site, command.wrappedBy("sh", "-ec", (closedOutput ? pipe : "")
-                        + "exec env --default-signal \"$@\" <\"$0\"", site.inputFile())
+        return new Spawned(fixture, command.wrappedBy("sh", "-ec", (closedOutput ? pipe : "")
+                        + "exec env --default-signal \"$@\" <\"$0\"", fixture.inputFile())
                 .withoutEnv("ETCDCTL_.*|VISUAL|(?i).*_proxy").withEnv("EDITOR", "true")
-                .withEnv("TMPDIR", site.inputFile().getParent()).start());
+                .withEnv("TMPDIR", fixture.inputFile().getParent()).start());
     }
 
     /// Starts a command of kvsh on a thread.
-    static CommandRun embed(CommandFixture site, List<String> words) {
+    static CommandRun embed(CommandFixture fixture, List<String> words) {
         var kvsh = new EmbeddedKvsh();
-        return new Embedded(site, kvsh, CompletableFuture.supplyAsync(
-                () -> kvsh.runOnly(words, site.input()).exitCode(),
+        return new Embedded(fixture, kvsh, CompletableFuture.supplyAsync(
+                () -> kvsh.runOnly(words, fixture.input()).exitCode(),
                 Thread.ofPlatform().daemon()::start));
     }
 
     /// A command that runs as a separate process.
-    record Spawned(CommandFixture site, RunningProcess process) implements CommandRun {
+    record Spawned(CommandFixture fixture, RunningProcess process) implements CommandRun {
         @Override
         public String output() {
             return process.log();
@@ -64,13 +64,13 @@ sealed interface CommandRun extends AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            site.endProgram();
+            fixture.endProgram();
             process.kill();
         }
     }
 
     /// A command of kvsh that runs on a thread of the test's JVM.
-    record Embedded(CommandFixture site, EmbeddedKvsh kvsh, CompletableFuture<Integer> end)
+    record Embedded(CommandFixture fixture, EmbeddedKvsh kvsh, CompletableFuture<Integer> end)
             implements CommandRun {
         @Override
         public String output() {
@@ -89,7 +89,7 @@ sealed interface CommandRun extends AutoCloseable {
 
         @Override
         public void close() throws IOException {
-            site.endProgram();
+            fixture.endProgram();
             Await.until("a command ends at Ctrl-C", () -> {
                 kvsh.cancel();
                 return hasEnded();

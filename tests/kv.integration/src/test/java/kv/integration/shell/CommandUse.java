@@ -26,10 +26,10 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
             of("lease grant", "600"), of("lease revoke", "{lease}"), of("lease list", ""),
             of("lease timetolive", "{lease}"), of("lease keep-alive, once", "--once {lease}"),
             new CommandUse("lease keep-alive", "{lease}", printed("keepalived"),
-                    run -> run.site().revokeLease()),
+                    run -> run.fixture().revokeLease()),
             new CommandUse("lock", "--ttl=600 {key}/queue", printed("/queue/"), printed("/queue/")),
             new CommandUse("lock, program", "--ttl=600 {key}/queue sh {folder}/.program",
-                    run -> run.site().isProgramRunning(), run -> run.site().endProgram()),
+                    run -> run.fixture().isProgramRunning(), run -> run.fixture().endProgram()),
             new CommandUse("lock, waiting", "--ttl=600 {key}/taken touch {folder}/ran", queued(),
                     freed(NEVER_TRUE)),
             new CommandUse("elect", "{key}/queue me", printed("/queue/"), printed("/queue/")),
@@ -70,7 +70,7 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
             of("du, history", "--history {key}/"), of("bigkeys", "{key}/"),
             of("top", "--time=1s {key}/"), of("stat", "--count=1 {key}/"),
             of("latency", "--count=1"), of("slow", ""), of("audit", ""), of("events", ""),
-            new CommandUse("monitor", "{key}/k", run -> run.site().put("k", "first")
+            new CommandUse("monitor", "{key}/k", run -> run.fixture().put("k", "first")
                     && run.output().contains("first"), changed("k", printed("second"))),
             of("limit set", "user {name} --requests=1"), of("limit list", ""),
             of("limit lift", "user {name}"), of("snapshot order", ""),
@@ -95,23 +95,23 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
     }
 
     private static Probe changed(String key, Probe then) {
-        return run -> run.site().put(key, "second") && then.ask(run);
+        return run -> run.fixture().put(key, "second") && then.ask(run);
     }
 
     private static Probe queued() {
-        return run -> run.site().remainingKeysAndFiles().contains("taken/*");
+        return run -> run.fixture().remainingKeysAndFiles().contains("taken/*");
     }
 
     private static Probe freed(Probe then) {
-        return run -> run.site().delete("taken/0") && then.ask(run);
+        return run -> run.fixture().delete("taken/0") && then.ask(run);
     }
 
     private static Probe copied(String value) {
-        return run -> run.site().has("copy", value);
+        return run -> run.fixture().has("copy", value);
     }
 
     private static Probe loading() {
-        return run -> run.site().remainingKeysAndFiles().contains("load/*");
+        return run -> run.fixture().remainingKeysAndFiles().contains("load/*");
     }
 
     /// The name of the command.

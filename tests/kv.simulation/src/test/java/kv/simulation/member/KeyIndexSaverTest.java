@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests when a running member saves its key index.
-class IndexSaverTest {
+class KeyIndexSaverTest {
 
     private static final Path DATA = Path.of("/data");
     private static final Path FILE = DataDirectory.savedIndex(DATA);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that a scenario's result passes or fails by the rules in the manual.
-class RowTest {
+class ScenarioResultTest {
 
     private static final Pattern ALLOWANCE =
             Pattern.compile("(?m)^\\| ([^|]+) \\| ([\\d.]+) s \\| [^|]+ \\|$");
