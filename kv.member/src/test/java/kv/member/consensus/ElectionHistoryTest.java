@@ -58,7 +58,7 @@ class ElectionHistoryTest {
 
     @Test
     void aCauseThatThisMemberHasNotSeenIsLeftOut() {
-        elect(2, SELF);
+        assertEquals("UNKNOWN 0 0", elect(2, SELF), "it has known no leader since its start");
         assertEquals("UNKNOWN 9 90", elect(3, SELF), "it has lost its followers");
         assertEquals("UNKNOWN 9 90", elect(4, 1));
         assertEquals("UNKNOWN 1 90", elect(5, 2), "it may have been cut off");
