@@ -13,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 360
     # The scripts install Debian's packages, and some tests create namespaces and mounts.
     container:
       image: buildpack-deps:bookworm
