@@ -116,7 +116,7 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
             return new ConnectionFactory[] {
                 new SslConnectionFactory(new Engines(engines), plain.getProtocol()), plain};
         }).orElse(new ConnectionFactory[] {plain});
-        var connector = new ServerConnector(server, 1, 1, protocols);
+        var connector = new ConsoleConnector(server, protocols);
         connector.addBean(new Rejections());
         server.addBean(new Limit(connector));
         try {
