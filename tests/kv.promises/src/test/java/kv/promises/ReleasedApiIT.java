@@ -29,11 +29,6 @@ class ReleasedApiIT {
     /// breaks no plugin, because only generated classes implement them.
     private static final String GENERATED = "kv.api.pb.";
 
-    /// What only a newer protoc adds to the class of a file, for the use of generated code.
-    private static final String INTERNALS_OF_PROTOC = "kv\\.api\\.pb\\.\\w+\\.("
-            + "\\w+\\$InternalDescriptors .*|(\\w+OuterClass|Auth|Kv|Membership|Raft|RaftInternal"
-            + "|Rpc|Snap) superclass SUPERCLASS_REMOVED)";
-
     private static final Set<JApiCompatibilityChangeType> NEW_DUTIES = Set.of(
             JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
             JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
@@ -64,8 +59,7 @@ class ReleasedApiIT {
         List<JApiClass> types = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                 .compare(new JApiCmpArchive(released(module).toFile(), "released"),
                         new JApiCmpArchive(Released.onClassPath(module).toFile(), "built"));
-        assertEquals(List.of(), types.stream().flatMap(ReleasedApiIT::breaks)
-                .filter(line -> !line.matches(INTERNALS_OF_PROTOC)).toList());
+        assertEquals(List.of(), types.stream().flatMap(ReleasedApiIT::breaks).toList());
     }
 
     /// Returns a line `type member CHANGE` for each change of the type that breaks compiled

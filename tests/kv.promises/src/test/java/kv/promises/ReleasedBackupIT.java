@@ -48,6 +48,14 @@ class ReleasedBackupIT {
                 "--to-revision=" + earlier);
     }
 
+    /// The last snapshot before the earlier moment has the wrong data of a contradicted member.
+    @Test
+    void withdrawnSnapshotIsNotUsed() throws IOException {
+        String name = "backup/a5dbaf4e/withdrawn";
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
+        assertRestored(name, List.of(), "--to-revision=" + earlier);
+    }
+
     /// @param access the flags for reading the backup
     /// @param earlier the flag that selects the moment of [ServedState#old]
     private void assertRestored(String name, List<String> access, String earlier)

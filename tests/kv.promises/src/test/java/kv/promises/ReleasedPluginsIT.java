@@ -37,12 +37,12 @@ class ReleasedPluginsIT {
 
     @Test
     void theNewestExamplesServe() throws Exception {
-        assertExamplesServe("420b4f05");
+        assertExamplesServe("a5dbaf4e");
     }
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"d9b154be", "8171441c"})
+    @ValueSource(strings = {"d9b154be", "8171441c", "420b4f05"})
     void olderExamplesServe(String release) throws Exception {
         assertExamplesServe(release);
     }

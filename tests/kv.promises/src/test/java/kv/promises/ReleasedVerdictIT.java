@@ -10,9 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import kv.harness.ProcessMember;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Members must keep the events and the integrity verdicts (trusted or contradicted) that a
 /// released version has stored. The third voter stays down, so no majority can reach these verdicts
@@ -21,15 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ReleasedVerdictIT {
 
-    private static final String RECORD = "verdict/420b4f05/";
-
     @TempDir
     private Path folder;
 
-    @Test
-    void verdictsAndEventsAreKept() throws Exception {
-        try (ProcessMember trusted = member("trusted");
-                ProcessMember contradicted = member("contradicted")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"verdict/420b4f05/", "verdict/a5dbaf4e/"})
+    void verdictsAndEventsAreKept(String cluster) throws Exception {
+        try (ProcessMember trusted = member(cluster + "trusted");
+                ProcessMember contradicted = member(cluster + "contradicted")) {
             trusted.launch();
             contradicted.start();
             trusted.awaitReady();
@@ -37,19 +37,19 @@ class ReleasedVerdictIT {
             assertTrue(report(trusted, "integrity").get("trusted").getAsBoolean());
             assertFalse(report(trusted, "integrity").get("contradicted").getAsBoolean());
             assertTrue(report(contradicted, "integrity").get("contradicted").getAsBoolean());
-            assertHasEvents(trusted, "trusted");
-            assertHasEvents(contradicted, "contradicted");
+            assertHasEvents(trusted, cluster + "trusted");
+            assertHasEvents(contradicted, cluster + "contradicted");
         }
     }
 
     private static void assertHasEvents(ProcessMember member, String name) throws Exception {
         List<JsonElement> events = report(member, "events").getAsJsonArray("events").asList();
-        List<JsonElement> recorded = Released.json(RECORD + name).getAsJsonArray("events").asList();
+        List<JsonElement> recorded = Released.json(name).getAsJsonArray("events").asList();
         assertTrue(!recorded.isEmpty() && events.containsAll(recorded), name + " has " + events);
     }
 
     private ProcessMember member(String name) throws IOException {
-        return Released.clusterMember(RECORD + name, folder);
+        return Released.clusterMember(name, folder);
     }
 
     private static JsonObject report(ProcessMember member, String call) throws Exception {

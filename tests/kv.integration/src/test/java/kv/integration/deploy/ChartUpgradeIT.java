@@ -46,6 +46,12 @@ class ChartUpgradeIT {
 
     @Test
     @ExtendWith(IsolatedNetwork.class)
+    void upgradesTheThirdChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(RenderedChart.THIRD_CHART, directory);
+    }
+
+    @Test
+    @ExtendWith(IsolatedNetwork.class)
     void upgradesThePreviousChartAndRollsBack(@TempDir Path directory) throws Exception {
         upgradeAndRollBack(RenderedChart.PREVIOUS_CHART, directory);
     }

@@ -1,0 +1,64 @@
+package kv.promises;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ReservedPorts;
+import kv.harness.RunningProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `kvd init` must renew and extend the folder that a released version wrote, and a member must
+/// start with the configuration file in that folder.
+@Tag("long")
+@Timeout(180)
+class ReleasedInitIT {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void renewedMemberServesRenewedAndNewUsers() throws IOException {
+        Path cluster = Released.unpack("init/a5dbaf4e", folder.resolve("kvd-cluster"));
+        Path certificate = cluster.resolve("members/m1/server.pem");
+        String recorded = Files.readString(certificate);
+        ExternalCommand init = LinkedImage.BUILT.kvd().inDirectory(folder).with("init");
+        init.succeed("renew");
+        init.succeed("user", "reader");
+        assertNotEquals(recorded, Files.readString(certificate));
+
+        try (ReservedPorts ports = new ReservedPorts();
+                RunningProcess member = start(cluster, ports)) {
+            URI endpoint = member.awaitReady().listeners("client").getFirst();
+            kvsh(cluster.resolve("users/app"), endpoint).succeed("put", "key", "value");
+            assertEquals("key\nvalue\n",
+                    kvsh(cluster.resolve("users/reader"), endpoint).succeed("get", "key"));
+        }
+    }
+
+    /// Starts m1 with its recorded configuration, but in the test's folder and on free ports.
+    private RunningProcess start(Path cluster, ReservedPorts ports) throws IOException {
+        Path file = cluster.resolve("members/m1/kvd.yml");
+        Files.writeString(file, Files.readString(file)
+                .replace(":2379\"", ":" + ports.reserve() + '"')
+                .replace(":2380\"", ":" + ports.reserve() + '"')
+                .replace(":2390\"", ":" + ports.reserve() + '"')
+                .replace("/etc/kvd", cluster.resolve("members").toString())
+                .replace("/var/lib/kvd", folder.toString()));
+        return LinkedImage.BUILT.kvd().start("--config-file", file);
+    }
+
+    private static ExternalCommand kvsh(Path userFolder, URI endpoint) {
+        return LinkedImage.BUILT.kvsh().wrappedBy("sh", userFolder.resolve("run"))
+                .withEnv("ETCDCTL_ENDPOINTS", endpoint)
+                .with("--dial-timeout=30s", "--command-timeout=30s");
+    }
+}
