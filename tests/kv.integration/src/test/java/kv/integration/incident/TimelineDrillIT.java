@@ -84,7 +84,7 @@ class TimelineDrillIT {
         assertEquals("", events.errors());
 
         wrong.kill();
-        kvsh("member", "remove", "m1");
+        removeMember("m1");
         // The event of m1's orderly stop was lost with the removed member.
         events.allow("m2 and m3 (lost contact with|reached) m1.*", "m1 .* was removed.*");
         assertEquals("", events.errors());
@@ -102,7 +102,7 @@ class TimelineDrillIT {
         kvsh("compaction", "--physical", cluster.member(1).rpc().put("other", ""));
         String dispute = "The data of m1 .*, m2 .* differed, without a majority.";
         events.await(dispute);
-        kvsh("member", "remove", "m2");
+        removeMember("m2");
         events.await(dispute, "The data was no longer in dispute, .*");
         assertEquals("", events.errors());
     }
@@ -118,6 +118,12 @@ class TimelineDrillIT {
 
     private void kvsh(Object... words) throws IOException {
         LinkedImage.BUILT.kvsh().with("--endpoints", events.endpoints()).succeed(words);
+    }
+
+    /// Like etcd, kvd refuses a removal until the voters have been connected for five seconds.
+    private void removeMember(String name) throws IOException {
+        Await.until(name + " is removed", () -> LinkedImage.BUILT.kvsh()
+                .run("--endpoints", events.endpoints(), "member", "remove", name).exitCode() == 0);
     }
 
     private List<ProcessMember> followers() throws IOException {
@@ -249,7 +255,7 @@ class TimelineDrillIT {
         events = new ExpectedEvents(cluster);
         events.beginFault("a removed leader");
         ProcessMember leader = cluster.leader();
-        kvsh("member", "remove", leader.name());
+        removeMember(leader.name());
         events.await(leader.name() + " .* was removed from the cluster.",
                 ELECTED + "(, because m. had been removed|: m. handed over)\\.");
         Await.pause(LATE_EVENTS_MS);
