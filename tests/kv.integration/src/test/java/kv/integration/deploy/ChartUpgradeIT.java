@@ -4,6 +4,7 @@ import static kv.integration.deploy.ChartCluster.UPGRADE;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kv.harness.LinkedImage;
 import kv.integration.program.IsolatedNetwork;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,8 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ChartUpgradeIT {
 
     @BeforeAll
-    static void requirePrograms() {
+    static void requirePrograms() throws IOException {
         ChartCluster.requirePrograms();
+        // Pods ask for the image on their own threads, where a refusal would not end the test.
+        LinkedImage.released();
     }
 
     @Test
