@@ -118,12 +118,8 @@ class KvdTest {
 
     @Test
     void stopsByItselfWhileACallbackOfReadyWaits() throws IOException {
-        String first;
-        String second;
-        try (ServerSocket one = occupiedPort(); ServerSocket other = occupiedPort()) {
-            first = "http://127.0.0.1:" + one.getLocalPort();
-            second = "http://127.0.0.1:" + other.getLocalPort();
-        }
+        String first = TestServer.freeUrl();
+        String second = TestServer.freeUrl();
         String both = "a=" + first + ",b=" + second;
         try (Kvd removed = peer("a", first, both).start()) {
             CompletableFuture<Void> waiting = removed.ready().thenRun(removed.stopped()::join);

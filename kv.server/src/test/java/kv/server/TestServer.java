@@ -4,12 +4,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 record TestServer(Kvd kvd) implements AutoCloseable {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";
+    private static final List<Socket> PORT_HOLDERS = new CopyOnWriteArrayList<>();
 
     /// @param flags override the defaults, which make a single-member cluster on free ports
     static TestServer start(Path directory, String... flags) {
@@ -26,10 +28,14 @@ record TestServer(Kvd kvd) implements AutoCloseable {
                 .arguments(List.of(flags)).start());
     }
 
+    /// Returns the URL of a port on which a member can listen. A bound socket that does not listen
+    /// keeps the system from giving the port to another process.
     static String freeUrl() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "http://127.0.0.1:" + socket.getLocalPort();
-        }
+        var holder = new Socket();
+        PORT_HOLDERS.add(holder);
+        holder.setReuseAddress(true);
+        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return "http://127.0.0.1:" + holder.getLocalPort();
     }
 
     /// Waits until the member serves clients.

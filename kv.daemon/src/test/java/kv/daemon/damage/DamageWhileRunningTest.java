@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DamageWhileRunningTest {
 
     private static final String ENGINE = "rocksdb";
+    private static final List<Socket> PORT_HOLDERS = new CopyOnWriteArrayList<>();
 
     /// A restored data directory. Its log has no entries for the keys, so a new member needs a
     /// snapshot.
@@ -75,10 +78,14 @@ class DamageWhileRunningTest {
         DataDirectories.flipBit(table, Files.size(table) / 2, 0);
     }
 
+    /// Returns the URL of a port on which a member can listen. A bound socket that does not listen
+    /// keeps the system from giving the port to another process.
     private static String freeUrl() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "http://127.0.0.1:" + free.getLocalPort();
-        }
+        var holder = new Socket();
+        PORT_HOLDERS.add(holder);
+        holder.setReuseAddress(true);
+        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return "http://127.0.0.1:" + holder.getLocalPort();
     }
 
     @AfterEach

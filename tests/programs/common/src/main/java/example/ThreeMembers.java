@@ -2,7 +2,8 @@ package example;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,12 +27,16 @@ final class ThreeMembers {
     private static final int LARGE_BYTES = 50_000;
 
     private final List<String> peerUrls = new ArrayList<>();
+    /// Bound sockets that do not listen, so that no other process gets the peer ports.
+    private final List<Socket> portHolders = new ArrayList<>();
 
     ThreeMembers() throws IOException {
         for (int i = 0; i < 3; i++) {
-            try (var port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                peerUrls.add("http://127.0.0.1:" + port.getLocalPort());
-            }
+            var holder = new Socket();
+            portHolders.add(holder);
+            holder.setReuseAddress(true);
+            holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            peerUrls.add("http://127.0.0.1:" + holder.getLocalPort());
         }
     }
 

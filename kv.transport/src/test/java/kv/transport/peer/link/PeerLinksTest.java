@@ -10,7 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -128,13 +131,18 @@ class PeerLinksTest {
         }
     }
 
+    /// Holds a port on which no process listens, so that the system gives it to no other process.
+    private static Socket reservePort() throws IOException {
+        var holder = new Socket();
+        holder.setReuseAddress(true);
+        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return holder;
+    }
+
     @Test
     void reportsMessagesThatWereNotDelivered() throws IOException {
-        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
-            int port;
-            try (var socket = new ServerSocket(0)) {
-                port = socket.getLocalPort();
-            }
+        try (var one = TestMember.open(1); var two = TestMember.open(2); var dead = reservePort()) {
+            int port = dead.getLocalPort();
             one.links().connect(3, List.of(URI.create("http://127.0.0.1:" + port)));
             pair(one, two);
             one.links().send(List.of(Message.newBuilder().setType(MessageType.MsgHeartbeat)
@@ -147,11 +155,8 @@ class PeerLinksTest {
 
     @Test
     void usesAnotherUrlWhenOneFails() throws IOException {
-        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
-            int port;
-            try (var socket = new ServerSocket(0)) {
-                port = socket.getLocalPort();
-            }
+        try (var one = TestMember.open(1); var two = TestMember.open(2); var dead = reservePort()) {
+            int port = dead.getLocalPort();
             two.connect(one);
             one.links().connect(2,
                     List.of(URI.create("http://127.0.0.1:" + port), two.url()));
@@ -230,11 +235,8 @@ class PeerLinksTest {
 
     @Test
     void reachesAPeerThroughTheStreamsThatItOpened() throws IOException {
-        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
-            int port;
-            try (var socket = new ServerSocket(0)) {
-                port = socket.getLocalPort();
-            }
+        try (var one = TestMember.open(1); var two = TestMember.open(2); var dead = reservePort()) {
+            int port = dead.getLocalPort();
             one.links().connect(2, List.of(URI.create("http://127.0.0.1:" + port)));
             two.connect(one);
             await("both streams", () -> one.links().member(2).streaming());
@@ -291,7 +293,8 @@ class PeerLinksTest {
     /// Data from other members is validated: garbage ends the stream and is counted.
     @Test
     void closesStreamsWithInvalidData() throws IOException {
-        try (var one = TestMember.open(1); var server = new ServerSocket(0)) {
+        try (var one = TestMember.open(1);
+                var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             one.links().connect(2,
                     List.of(URI.create("http://127.0.0.1:" + server.getLocalPort())));
             Map<String, String> from = Map.of("From", "2");
@@ -331,7 +334,8 @@ class PeerLinksTest {
 
     @Test
     void reportsWhyASnapshotFailed() throws Exception {
-        try (var one = TestMember.open(1); var server = new ServerSocket(0)) {
+        try (var one = TestMember.open(1);
+                var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             one.links().connect(2,
                     List.of(URI.create("http://127.0.0.1:" + server.getLocalPort())));
             var reason = new CompletableFuture<String>();

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -30,11 +32,12 @@ class BackendsTest {
                 .collect(Collectors.groupingBy(port -> port, Collectors.counting()));
     }
 
-    /// Returns a port on which no process listens.
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+    /// Holds a port on which no process listens, so that the system gives it to no other process.
+    static Socket reservePort() throws IOException {
+        var holder = new Socket();
+        holder.setReuseAddress(true);
+        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return holder;
     }
 
     private static int nextPort(Backends all) {
@@ -63,11 +66,13 @@ class BackendsTest {
 
     @Test
     void leavesOutAnEndpointThatCannotBeConnected() throws IOException {
-        Backend dead = backend(freePort(), 0, 0);
-        var all = new Backends(List.of(dead, backend(2, 0, 0)), new SplittableRandom(1));
-        assertThrows(IOException.class, dead::connect);
-        assertFalse(dead.active());
-        assertEquals(2, nextPort(all));
-        assertEquals(2, nextPort(all));
+        try (Socket reserved = reservePort()) {
+            Backend dead = backend(reserved.getLocalPort(), 0, 0);
+            var all = new Backends(List.of(dead, backend(2, 0, 0)), new SplittableRandom(1));
+            assertThrows(IOException.class, dead::connect);
+            assertFalse(dead.active());
+            assertEquals(2, nextPort(all));
+            assertEquals(2, nextPort(all));
+        }
     }
 }

@@ -69,12 +69,6 @@ class GatewayTest {
         return server;
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 0, LOOPBACK)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private void start(int... ports) {
         List<Backend> backends = Arrays.stream(ports)
                 .mapToObj(port -> new Backend(new HostPort("127.0.0.1", port), 0, 0)).toList();
@@ -138,8 +132,8 @@ class GatewayTest {
 
     @Test
     void goesOnWithoutADeadEndpointUntilItIsBack() throws Exception {
-        int dead = freePort();
-        try (ServerSocket live = echo("live:", 0)) {
+        try (Socket reserved = BackendsTest.reservePort(); ServerSocket live = echo("live:", 0)) {
+            int dead = reserved.getLocalPort();
             start(dead, live.getLocalPort());
             assertEquals("live:1", exchange("1"));
             awaitMessage("deactivated endpoint");
@@ -157,7 +151,9 @@ class GatewayTest {
 
     @Test
     void closesAClientThatNobodyCanServe() throws IOException {
-        start(freePort());
-        assertEquals("", exchange(""));
+        try (Socket reserved = BackendsTest.reservePort()) {
+            start(reserved.getLocalPort());
+            assertEquals("", exchange(""));
+        }
     }
 }
