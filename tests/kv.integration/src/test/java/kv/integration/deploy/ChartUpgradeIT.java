@@ -55,8 +55,8 @@ class ChartUpgradeIT {
 
     @Test
     @ExtendWith(IsolatedNetwork.class)
-    void upgradesThePreviousChartAndRollsBack(@TempDir Path directory) throws Exception {
-        upgradeAndRollBack(RenderedChart.PREVIOUS_CHART, directory);
+    void upgradesTheNewestChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(RenderedChart.NEWEST_CHART, directory);
     }
 
     private static void upgradeAndRollBack(Path chart, Path directory) throws Exception {

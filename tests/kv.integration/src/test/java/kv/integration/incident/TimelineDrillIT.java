@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import kv.harness.Await;
+import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
@@ -122,8 +123,15 @@ class TimelineDrillIT {
 
     /// Like etcd, kvd refuses a removal until the voters have been connected for five seconds.
     private void removeMember(String name) throws IOException {
-        Await.until(name + " is removed", () -> LinkedImage.BUILT.kvsh()
-                .run("--endpoints", events.endpoints(), "member", "remove", name).exitCode() == 0);
+        Await.until(name + " is removed", () -> {
+            CommandResult removal = LinkedImage.BUILT.kvsh()
+                    .run("--endpoints", events.endpoints(), "member", "remove", name);
+            if (removal.output().contains("unhealthy cluster")) {
+                return false;
+            }
+            removal.requireSuccess();
+            return true;
+        });
     }
 
     private List<ProcessMember> followers() throws IOException {
