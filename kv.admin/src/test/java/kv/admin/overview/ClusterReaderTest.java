@@ -48,6 +48,7 @@ class ClusterReaderTest {
     private static final class ScriptedCluster implements ClientSession {
 
         private final Map<String, MessageLite> answers = new HashMap<>();
+        private final Map<String, Integer> callCounts = new HashMap<>();
 
         ScriptedCluster() {
             answers.put("status", status());
@@ -78,6 +79,7 @@ class ClusterReaderTest {
 
         @SuppressWarnings("unchecked")
         private void answer(String method, Reply<?> reply) {
+            callCounts.merge(method, 1, Integer::sum);
             MessageLite message = answers.get(method);
             if (message == null) {
                 reply.fail(new KvException(StatusCode.UNIMPLEMENTED, "no " + method));
@@ -149,10 +151,12 @@ class ClusterReaderTest {
         assertEquals(List.of("https://b:2379", "http://b:2379"), member.clientUrls());
     }
 
+    /// The console subtracts one read for each query from the member's count of calls.
     @Test
-    void countsItsOwnReads() {
+    void eachQueryReadsOneKey() {
         reader.read();
         reader.read();
+        assertEquals(2, cluster.callCounts.get("range"));
     }
 
     @Test
