@@ -3,13 +3,17 @@ package kv.admin.access;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import kv.admin.frame.Area;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Visit;
 import kv.api.pb.authpb.Permission;
+import kv.api.pb.etcdserverpb.AuthUserGetRequest;
+import kv.api.service.AuthService;
 import kv.client.access.AccessReader;
+import kv.client.access.Logins;
 import kv.client.access.Rights;
 import kv.client.keys.KeyRange;
 
@@ -51,6 +55,12 @@ public final class AccessArea {
     record Answer(boolean read, boolean write, String sentence, List<Grant> grants) {
     }
 
+    /// Whether a user can have a password.
+    ///
+    /// @param refusal why not, and what to do; absent if nothing is known against it
+    record PasswordCheck(Optional<String> refusal) {
+    }
+
     /// The page with its calls.
     public Area area() {
         return Area.of("access", "Access", OwnRights.call(),
@@ -62,6 +72,10 @@ public final class AccessArea {
                         .takes("prefix", Type.BOOLEAN, "Whether all keys that begin with it are"
                                 + " meant.")
                         .returns(Answer.class, AccessArea::test),
+                Call.query("access/users/password-check", "Tells whether a user can have a"
+                        + " password. The member may log a refused login.")
+                        .needs("user", Type.STRING, "The user.")
+                        .returns(PasswordCheck.class, AccessArea::checkPassword),
                 AccessChanges.addUser(), AccessChanges.deleteUser(), AccessChanges.setPassword(),
                 AccessChanges.giveRole(), AccessChanges.takeRole(),
                 AccessChanges.addRole(), AccessChanges.deleteRole(),
@@ -75,6 +89,20 @@ public final class AccessArea {
                 reader.users(MOST).entrySet().stream()
                         .map(user -> new User(user.getKey(), user.getValue())).toList(),
                 reader.roles(MOST).entrySet().stream().map(AccessArea::role).toList());
+    }
+
+    private static PasswordCheck checkPassword(Visit visit) {
+        // Only those who may read the user learn about it.
+        visit.ask(AuthService.class, AuthService::userGet,
+                AuthUserGetRequest.newBuilder().setName(visit.values().text("user")).build());
+        return new PasswordCheck(passwordRefusal(visit));
+    }
+
+    /// Why a password has no effect for the user that the parameter `user` names.
+    static Optional<String> passwordRefusal(Visit visit) {
+        return Optional.of(visit.values().text("user"))
+                .filter(new AccessReader(visit.cluster())::isPasswordless)
+                .map(Logins::passwordlessAdvice);
     }
 
     private static Role role(Map.Entry<String, List<Permission>> role) {

@@ -23,6 +23,7 @@ import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.service.AuthService;
 import kv.client.call.Caller;
 import kv.client.keys.KeyRange;
+import kv.client.safety.GraveAction;
 
 /// Changes of users and roles, made by the cluster with the rights of the user. Stateless.
 final class AccessChanges {
@@ -81,8 +82,8 @@ final class AccessChanges {
     static Call deleteUser() {
         return change(Call.change("access/users/delete", "Deletes a user.")
                 .needs(USER, Type.STRING, THE_USER)
-                .confirmedBy(visit -> new Confirmation("Delete the user " + user(visit) + "?",
-                        user(visit), List.of())),
+                .confirmedBy(visit -> new Confirmation(
+                        GraveAction.DELETE_USER.question(user(visit)), user(visit), List.of())),
                 AuthService::userDelete, visit -> AuthUserDeleteRequest.newBuilder()
                         .setName(user(visit)).build(),
                 visit -> user(visit) + " is deleted.");
@@ -94,7 +95,8 @@ final class AccessChanges {
                 .needs(PASSWORD, Type.SECRET, "The new password."),
                 AuthService::userChangePassword, visit -> AuthUserChangePasswordRequest.newBuilder()
                         .setName(user(visit)).setPassword(password(visit)).build(),
-                visit -> user(visit) + " has a new password.");
+                visit -> AccessArea.passwordRefusal(visit)
+                        .orElse(user(visit) + " has a new password."));
     }
 
     static Call giveRole() {
@@ -124,8 +126,8 @@ final class AccessChanges {
     static Call deleteRole() {
         return change(Call.change("access/roles/delete", "Deletes a role.")
                 .needs(ROLE, Type.STRING, THE_ROLE)
-                .confirmedBy(visit -> new Confirmation("Delete the role " + role(visit)
-                        + "? Its users lose its permissions.", role(visit), List.of())),
+                .confirmedBy(visit -> new Confirmation(
+                        GraveAction.DELETE_ROLE.question(role(visit)), role(visit), List.of())),
                 AuthService::roleDelete, visit -> AuthRoleDeleteRequest.newBuilder()
                         .setRole(role(visit)).build(),
                 visit -> "The role " + role(visit) + " is deleted.");
@@ -167,8 +169,7 @@ final class AccessChanges {
 
     static Call enable() {
         return change(Call.change("access/enable", "Turns authentication on.")
-                .confirmedBy(_ -> new Confirmation("Turn authentication on? From then on every"
-                        + " client must log in, and the user root needs the role root.",
+                .confirmedBy(_ -> new Confirmation(GraveAction.ENABLE_AUTH.question(),
                         "enable", List.of())),
                 AuthService::authEnable, _ -> AuthEnableRequest.getDefaultInstance(),
                 _ -> "Authentication is on. Log in to continue.");
@@ -176,8 +177,7 @@ final class AccessChanges {
 
     static Call disable() {
         return change(Call.change("access/disable", "Turns authentication off.")
-                .confirmedBy(_ -> new Confirmation("Turn authentication off? From then on"
-                        + " everybody who reaches the cluster may read and change everything.",
+                .confirmedBy(_ -> new Confirmation(GraveAction.DISABLE_AUTH.question(),
                         "disable", List.of())),
                 AuthService::authDisable, _ -> AuthDisableRequest.getDefaultInstance(),
                 _ -> "Authentication is off.");

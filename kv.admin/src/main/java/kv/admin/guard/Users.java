@@ -13,6 +13,7 @@ import kv.api.service.AuthService;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 import kv.client.access.AccessReader;
+import kv.client.access.Logins;
 import kv.client.call.Caller;
 
 /// Finds out who sends a request. Users log in with their name and password of the cluster.
@@ -124,6 +125,10 @@ public final class Users {
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED))) {
                 AuditLog.write(user, address, "login", "refused: wrong name or password");
                 throw new Refusal(401, "The name or the password is wrong.");
+            }
+            if (Logins.isPasswordless(refusal)) {
+                AuditLog.write(user, address, "login", "refused: the user has no password");
+                throw new Refusal(401, Logins.passwordlessAdvice(user));
             }
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_NOT_ENABLED))) {
                 throw new Refusal(409, guests

@@ -27,6 +27,7 @@ import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.leases.LeaseReader;
+import kv.client.safety.GraveAction;
 
 /// Returns a folder to an earlier state. Stateless.
 final class FolderRevert {
@@ -77,8 +78,8 @@ final class FolderRevert {
         long deleted = plan.groups().stream()
                 .filter(group -> group.effect().equals(name(Effect.DELETED)))
                 .mapToLong(Group::keys).sum();
-        return new Confirmation("Return " + plan.writes() + (plan.writes() == 1 ? " key" : " keys")
-                + " to revision " + plan.from() + "?"
+        return new Confirmation(GraveAction.REVERT_KEYS.question(
+                plan.writes() + (plan.writes() == 1 ? " key" : " keys"), plan.from())
                 + (deleted == 0 ? "" : " That deletes " + deleted + "."),
                 deleted == 0 ? "" : Long.toString(deleted), List.of());
     }

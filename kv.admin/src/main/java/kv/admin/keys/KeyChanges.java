@@ -23,6 +23,7 @@ import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.leases.LeaseReader;
+import kv.client.safety.GraveAction;
 
 /// Changes keys. Each change happens only if nobody else has changed the keys since the user saw
 /// them.
@@ -140,7 +141,7 @@ record KeyChanges(Masks masks) {
         }
         List<String> sample = found.getKvsList().stream()
                 .map(pair -> pair.getKey().toStringUtf8()).toList();
-        return new Confirmation("Delete " + range.inWords() + "? There "
+        return new Confirmation(GraveAction.DELETE_KEYS.question(range.inWords()) + " There "
                 + (found.getCount() == 1 ? "is 1" : "are " + found.getCount())
                 + (found.getMore() ? ", such as:" : ":"),
                 Long.toString(found.getCount()), sample);

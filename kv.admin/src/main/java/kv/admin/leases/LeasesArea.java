@@ -17,6 +17,7 @@ import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.service.LeaseService;
 import kv.client.leases.LeaseReader;
 import kv.client.leases.LeaseView;
+import kv.client.safety.GraveAction;
 
 /// The page `leases`. Stateless.
 public final class LeasesArea {
@@ -120,8 +121,8 @@ public final class LeasesArea {
     private static Confirmation confirmRevocation(Visit visit) {
         LeaseView lease = read(visit);
         int keys = lease.keys().size();
-        return new Confirmation("End lease " + lease.hexId() + (keys == 0 ? "? It has no keys."
-                : " and delete its " + (keys == 1 ? "key?" : keys + " keys?")),
+        return new Confirmation(keys == 0 ? "Revoke the lease? It has no keys."
+                : GraveAction.REVOKE_LEASE.question(keys == 1 ? "its key" : keys + " keys"),
                 keys == 0 ? "" : Integer.toString(keys),
                 lease.keys().stream().limit(SAMPLE)
                         .map(key -> Blob.of(key, MAX_KEY_BYTES).text().orElse("(not text)"))

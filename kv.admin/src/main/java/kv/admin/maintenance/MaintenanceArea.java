@@ -27,6 +27,7 @@ import kv.client.cluster.MemberView;
 import kv.client.cluster.NoSpaceRecovery;
 import kv.client.local.MemberCalls;
 import kv.client.members.HashComparison;
+import kv.client.safety.GraveAction;
 
 /// The page `maintenance`. Immutable.
 ///
@@ -83,7 +84,7 @@ public record MaintenanceArea(OwnMember own) {
                         .returns(Done.class, MaintenanceArea::defragment),
                 Call.change("maintenance/reclaim", "Removes all history, defragments each member,"
                         + " and clears the alarm NOSPACE.")
-                        .confirmedBy(_ -> Confirmation.of(NoSpaceRecovery.QUESTION))
+                        .confirmedBy(_ -> Confirmation.of(GraveAction.RECLAIM.question()))
                         .returns(Done.class, MaintenanceArea::reclaim),
                 Call.file("maintenance/snapshot", "Sends all data as a file for"
                         + " `kvd snapshot restore` or `etcdutl snapshot restore`.")
@@ -91,8 +92,7 @@ public record MaintenanceArea(OwnMember own) {
                 Call.query("maintenance/hashes", "Compares the data of all members.")
                         .returns(Hashes.class, MaintenanceArea::hashes),
                 Call.change("maintenance/disarm", "Clears all alarms.")
-                        .confirmedBy(_ -> Confirmation.of("Clear all alarms? Members accept writes"
-                                + " again, even if their reason persists."))
+                        .confirmedBy(_ -> Confirmation.of(GraveAction.DISARM_ALARMS.question()))
                         .returns(Done.class, MaintenanceArea::disarm),
                 Call.change("maintenance/log", "Changes the log level of the member that runs this"
                         + " console, until its next start.")
@@ -118,9 +118,8 @@ public record MaintenanceArea(OwnMember own) {
 
     private static Confirmation confirmCompaction(Visit visit) {
         long revision = visit.values().number("revision", 0);
-        return new Confirmation("Remove the history before revision " + revision + "? Earlier"
-                + " values can no longer be read or restored, and watches that start before it are"
-                + " canceled.", Long.toString(revision), List.of());
+        return new Confirmation(
+                GraveAction.COMPACT.question(revision), Long.toString(revision), List.of());
     }
 
     private static Done compact(Visit visit) {
@@ -131,9 +130,8 @@ public record MaintenanceArea(OwnMember own) {
     }
 
     private static Confirmation confirmDefragmentation(Visit visit) {
-        return Confirmation.of("Release unused disk space of "
-                + Ids.member(Readings.view(visit), visit).shownName()
-                + "? A member of etcd does not respond in the meantime; kvd continues.");
+        return Confirmation.of(GraveAction.DEFRAGMENT.question(
+                Ids.member(Readings.view(visit), visit).shownName()));
     }
 
     private static Done defragment(Visit visit) {

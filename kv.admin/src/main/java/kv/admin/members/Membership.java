@@ -18,6 +18,7 @@ import kv.api.service.ClusterService;
 import kv.api.service.MaintenanceService;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.safety.GraveAction;
 
 /// Changes of the membership, made by the cluster with the rights of the user. Stateless.
 final class Membership {
@@ -37,19 +38,13 @@ final class Membership {
     private Membership() {
     }
 
-    /// A member with a vote counts for the quorum before it has started. Without a quorum, a wrong
-    /// URL cannot be corrected.
     static Confirmation confirmAddition(Visit visit) {
         String name = visit.values().text("name");
         if (visit.values().flag("learner")) {
-            return Confirmation.of("Add " + name + " as a learner?");
+            return Confirmation.of(GraveAction.ADD_LEARNER.question(name));
         }
-        ClusterView view = Readings.view(visit);
-        long voters = view.members().stream().filter(member -> !member.learner()).count() + 1;
-        return new Confirmation("Add " + name + " with a vote? "
-                + (view.respondingVoters() > voters / 2
-                        ? "It counts as a failed member" : "The cluster stops")
-                + " until it has started. A learner is safer.", name, List.of());
+        return new Confirmation(
+                GraveAction.addingVoterTo(Readings.view(visit)).question(name), name, List.of());
     }
 
     static Added add(Visit visit) {
@@ -96,9 +91,7 @@ final class Membership {
 
     static Confirmation confirmRemoval(Visit visit) {
         String name = Ids.member(Readings.view(visit), visit).shownName();
-        return new Confirmation("Remove " + name + " from the cluster? Its data is no longer used,"
-                + " and it can come back only as a new member with an empty data directory.",
-                name, List.of());
+        return new Confirmation(GraveAction.REMOVE_MEMBER.question(name), name, List.of());
     }
 
     static Changed remove(Visit visit) {

@@ -19,6 +19,18 @@ public final class Logins {
         return refusal.code().filter(OUTDATED::contains).isPresent();
     }
 
+    /// Whether a login was refused because the user was added with `--no-password`. etcd has no
+    /// code for this error.
+    public static boolean isPasswordless(KvException refusal) {
+        return refusal.getMessage().endsWith("password was given for no password user");
+    }
+
+    /// Says that a user can have no password, and what to do.
+    public static String passwordlessAdvice(String user) {
+        return user + " was added with --no-password, so no password works. To give it one,"
+                + " delete the user, and add it again with a password and its roles.";
+    }
+
     /// Whether a call had no token, or one that is no longer valid.
     public static boolean needed(KvException refusal) {
         return outdated(refusal) || refusal.code().equals(Optional.of(ErrorCode.USER_EMPTY));

@@ -35,10 +35,6 @@ import kv.client.local.MemberCalls;
 public record NoSpaceRecovery(Caller cluster, Function<String, Services> servicesOf,
         LongUnaryOperator exemptBytes) {
 
-    /// The question that the user must confirm before the history is removed.
-    public static final String QUESTION = "Remove the history of all keys and defragment each"
-            + " member? Earlier changes can then no longer be undone.";
-
     /// The fraction of the quota above which the alarm would soon return.
     private static final double STILL_FULL_FRACTION = 0.95;
     private static final RangeRequest READ_BARRIER = RangeRequest.newBuilder()

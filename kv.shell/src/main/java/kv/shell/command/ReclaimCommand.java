@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.NoSpaceRecovery;
+import kv.client.safety.GraveAction;
 import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ final class ReclaimCommand implements Callable<Integer> {
         Connection connection = kvsh.connection();
         ClusterView view = connection.cluster(STATUS_TIMEOUT);
         if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
-            ConfirmationPrompt.require(kvsh.streams().input(), NoSpaceRecovery.QUESTION,
+            ConfirmationPrompt.require(kvsh.streams().input(), GraveAction.RECLAIM.question(),
                     "nothing was removed");
         }
         return connection.read(false, cluster -> {
