@@ -16,7 +16,7 @@
 
   <properties>
     <!-- kv.daemon.process calls functions of the C library. -->
-    <kvd.test.jvm>--enable-native-access=kv.daemon</kvd.test.jvm>
+    <kvd.test.jvm>--add-reads kv.daemon=java.logging --enable-native-access=kv.daemon</kvd.test.jvm>
     <!-- Other modules wait for this one, so its tests use both cores. -->
     <kvd.test.forks>2</kvd.test.forks>
   </properties>

@@ -267,7 +267,7 @@ public final class Member {
                 loops.raft().elections(), loops.wal(), loops.peers().links(), state.cluster(),
                 state.alarms(), state.store(), loops.install(), quarantine.comparisons(),
                 backupState),
-                config.member().memberDirectory(), world.clock());
+                world.files(), config.member().memberDirectory(), world.clock());
         events.calls().forEach(services.localCalls()::add);
         events.start(startNs, config.cluster().state() == ClusterState.FORCED, ready);
         return events;

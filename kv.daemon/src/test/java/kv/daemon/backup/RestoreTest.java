@@ -326,7 +326,7 @@ class RestoreTest {
         StoreRefusal refusal = assertThrows(StoreRefusal.class,
                 () -> DataDirectory.open(DiskFiles.INSTANCE, directory));
         assertTrue(refusal.getMessage().contains("contains an interrupted restore"));
-        assertEquals(List.of("lock", "restoring"), DiskFiles.INSTANCE.list(directory));
+        assertEquals(List.of("restoring"), DiskFiles.INSTANCE.list(directory));
         assertThrows(SnapshotFailure.class,
                 () -> restore(unpack("snapshots/v3.7.1-empty"), 0));
     }

@@ -39,7 +39,7 @@ final class DataDirectories {
         }
     }
 
-    /// The size and checksum of each file. An empty lock file counts as none.
+    /// The size and checksum of each file but `lock`, which any start deletes.
     static Map<Path, String> checksums(Path directory) throws IOException {
         Map<Path, String> state = new TreeMap<>();
         ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
@@ -52,7 +52,7 @@ final class DataDirectories {
                 state.put(file, channel.size() + " " + checksum.getValue());
             }
         }
-        state.remove(Path.of("lock"), "0 0");
+        state.remove(Path.of("lock"));
         return state;
     }
 

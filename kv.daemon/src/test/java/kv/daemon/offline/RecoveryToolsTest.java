@@ -145,7 +145,6 @@ class RecoveryToolsTest {
     @Test
     void commandsThatReadSeeTheLogAndChangeNothing() throws IOException {
         takeOver();
-        Files.delete(kvd.resolve("lock"));
         final Map<String, Integer> before = ToolFixtures.fileHashes(kvd);
 
         assertEquals(HASH, run(0, "hashkv", kvd));

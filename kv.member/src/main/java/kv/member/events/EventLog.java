@@ -21,6 +21,7 @@ import kv.api.report.EventRecord;
 import kv.api.report.ReportJson;
 import kv.member.log.Log;
 import kv.member.log.OutputQueue;
+import kv.store.file.FileAccess;
 
 /// The newest events of each kind, in memory and in a file with one line of JSON each. Only
 /// [#load] waits for the disk. Any thread.
@@ -34,6 +35,7 @@ final class EventLog implements AutoCloseable {
     private static final int MAX_FILE_BYTES = 4 << 20;
     private static final Log LOG = Log.of(EventLog.class);
 
+    private final FileAccess files;
     private final Path file;
     private final OutputQueue<String> queue;
     /// Guarded by this object's lock.
@@ -45,7 +47,8 @@ final class EventLog implements AutoCloseable {
     private volatile int appendedLineCount;
 
     /// @param threads the executor that writes the file
-    EventLog(Path file, Executor threads) {
+    EventLog(FileAccess files, Path file, Executor threads) {
+        this.files = files;
         this.file = file;
         queue = new OutputQueue<>(new FileOutput(), threads);
     }
@@ -55,7 +58,7 @@ final class EventLog implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             return;
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = files.withPath(file, Files::newInputStream)) {
             String text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
             // An event that was queued while the file was rewritten is in the file twice.
             text.lines().distinct().forEach(
@@ -122,6 +125,13 @@ final class EventLog implements AutoCloseable {
 
         @Override
         public void write(List<String> lines) throws IOException {
+            files.withPath(file, reached -> {
+                write(lines, reached);
+                return null;
+            });
+        }
+
+        private void write(List<String> lines, Path file) throws IOException {
             if (!needsRewrite.getAndSet(false) && appendedLineCount < MAX_APPENDED_LINES
                     && Files.isRegularFile(file)) {
                 // Sync each append: if a power failure erased a start event, the next start would

@@ -24,6 +24,7 @@ import kv.member.config.Version;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.net.FileThreads;
+import kv.store.file.FileAccess;
 
 /// Records the events of one run of a member, on the thread `kvd-events`, and answers the calls
 /// about them from memory. An exception in the recorder is logged and does not stop the member. Any
@@ -52,10 +53,11 @@ public final class EventRecorder {
 
     /// @param directory the data directory's subdirectory `member`, in which etcd and earlier
     ///     releases ignore unknown files
-    public EventRecorder(ObservedMember member, Path directory, Clock clock) {
+    public EventRecorder(ObservedMember member, FileAccess files, Path directory, Clock clock) {
         this.member = member;
         this.clock = new EventClock(clock);
-        log = new EventLog(directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
+        log = new EventLog(
+                files, directory.resolve("events.log"), FileThreads.serial("kvd-events-file"));
     }
 
     /// Records the member's start, and begins to poll for events.

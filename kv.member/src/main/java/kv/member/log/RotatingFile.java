@@ -21,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -46,18 +47,22 @@ public final class RotatingFile extends OutputStream {
     private final LogRotation rotation;
     private final InstantSource clock;
     private final boolean keepsMode;
+    private final Executor tidying;
     private OutputStream out;
     private long sizeBytes;
 
     RotatingFile(Path file, LogRotation rotation, InstantSource clock) throws IOException {
-        this(file, rotation, clock, true);
+        this(file, rotation, clock, true,
+                task -> Thread.ofPlatform().daemon().name("kvd-log-files").start(task));
     }
 
     /// Opens the file to append to it, or creates it.
     ///
     /// @param keepsMode false if only the owner may read a new file, whatever the one before allows
-    public RotatingFile(Path file, LogRotation rotation, InstantSource clock, boolean keepsMode)
-            throws IOException {
+    /// @param tidying compresses and deletes full files
+    public RotatingFile(Path file, LogRotation rotation, InstantSource clock, boolean keepsMode,
+            Executor tidying) throws IOException {
+        this.tidying = tidying;
         this.keepsMode = keepsMode;
         this.file = file.toAbsolutePath();
         this.rotation = rotation;
@@ -130,7 +135,7 @@ public final class RotatingFile extends OutputStream {
         if (!renamed) {
             sizeBytes = 0;
         }
-        Thread.ofPlatform().daemon().name("kvd-log-files").start(this::tidy);
+        tidying.execute(this::tidy);
     }
 
     /// Whether a path is a device, a pipe, or a descriptor such as `/dev/stdout`, which may lead to
@@ -171,8 +176,10 @@ public final class RotatingFile extends OutputStream {
                 }
             }
         } catch (IOException e) {
-            System.getLogger(RotatingFile.class.getName()).log(
-                    System.Logger.Level.WARNING, "failed to compress or delete old log files", e);
+            // The directory's path may be an alias that means nothing to the operator.
+            System.getLogger(RotatingFile.class.getName()).log(System.Logger.Level.WARNING,
+                    "failed to compress or delete old log files: "
+                            + e.toString().replace(file.getParent().toString(), "."));
         }
     }
 

@@ -65,6 +65,11 @@ public record UnsyncedFiles(FileAccess disk) implements FileAccess {
         return disk.freeBytes(path);
     }
 
+    @Override
+    public <T> T withPath(Path path, PathAction<T> action) throws IOException {
+        return disk.withPath(path, action);
+    }
+
     /// @param file performs all other operations
     private record UnsyncedFile(StoreFile file) implements StoreFile {
 

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import kv.api.report.EventRecord;
 import kv.api.report.ReportJson;
+import kv.store.file.DiskFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,7 @@ class EventLogTest {
     }
 
     private EventLog open() {
-        var log = new EventLog(file(), Runnable::run);
+        var log = new EventLog(DiskFiles.INSTANCE, file(), Runnable::run);
         log.load();
         return log;
     }
@@ -113,7 +114,7 @@ class EventLogTest {
 
     @Test
     void answersWhileItsDiskHangs() {
-        var log = new EventLog(file(), _ -> { });
+        var log = new EventLog(DiskFiles.INSTANCE, file(), _ -> { });
         log.add(event("disk-stalled", 1));
         assertEquals(1, log.all().size());
         assertFalse(Files.exists(file()));

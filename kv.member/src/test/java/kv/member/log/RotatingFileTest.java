@@ -79,7 +79,7 @@ class RotatingFileTest {
     @Test
     void aFileThatDoesNotKeepItsModeIsFollowedByOneForTheOwnerAlone() throws IOException {
         Path log = directory.resolve("kvd.log");
-        try (var file = new RotatingFile(log, keeping(0), () -> now, false)) {
+        try (var file = new RotatingFile(log, keeping(0), () -> now, false, Runnable::run)) {
             Files.setPosixFilePermissions(log, PosixFilePermissions.fromString("rw-r--r--"));
             write(file, "1234567\n");
             write(file, "1234567\n");

@@ -21,12 +21,13 @@ import kv.member.log.StandardStream;
 import kv.net.FileThreads;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
+import kv.store.file.FileAccess;
 
 /// Connects a member's audit to the audit file and the audit plugins. Nothing is written before the
 /// first record.
 ///
 /// @param assembly closes the audit outputs at shutdown
-record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly, FileAccess files) {
     private static final Log LOG = Log.of(AuditSetup.class);
     /// Limits audit searches to half of the concurrent `/kvd/` calls allowed for root, so that
     /// searches in a hanging file cannot block the other calls.
@@ -68,7 +69,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly)
         Path file = audit.file().orElseGet(
                 () -> config.member().dataDirectory().resolve("member", "audit.log"));
         OutputQueue<?> queue = assembly.add(Part.AUDIT, member.audit().addSink("audit-file",
-                new AuditFile(file, audit.maxBytes(), InstantSource.system()),
+                new AuditFile(files, file, audit.maxBytes(), InstantSource.system()),
                 FileThreads.parallel("kvd-audit")));
         var searches = new Semaphore(MAX_CONCURRENT_SEARCHES);
         return (request, _) -> {
@@ -76,7 +77,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly)
                 throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
             }
             try {
-                return AuditSearch.answer(file, queue, request);
+                return AuditSearch.answer(files, file, queue, request);
             } finally {
                 searches.release();
             }

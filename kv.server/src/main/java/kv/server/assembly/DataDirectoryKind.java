@@ -25,8 +25,9 @@ public enum DataDirectoryKind {
     static final String TEMPORARY = "kvd-tmp";
 
     private static final Log LOG = Log.of(DataDirectoryKind.class);
+    private static final String LEFTOVER = "lock|etcd-original(\\.[0-9]+)?";
     private static final Pattern KNOWN =
-            Pattern.compile("member|proxy|lock|etcd-original(\\.[0-9]+)?|" + TEMPORARY + "[0-9]*");
+            Pattern.compile("member|proxy|" + LEFTOVER + "|" + TEMPORARY + "[0-9]*");
 
     /// Finds and logs the kind of the directory.
     ///
@@ -47,6 +48,11 @@ public enum DataDirectoryKind {
                 : "server has already been initialized",
                 "data-dir", directory, "dir-type", kind.name().toLowerCase(Locale.ROOT));
         return kind;
+    }
+
+    /// The files beside `member` which show that a member has run in the directory before.
+    static List<String> leftovers(Path directory) {
+        return names(directory).stream().filter(name -> name.matches(LEFTOVER)).toList();
     }
 
     private static List<String> names(Path directory) {

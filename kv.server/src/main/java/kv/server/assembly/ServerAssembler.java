@@ -52,9 +52,9 @@ import kv.server.telemetry.MemoryReport;
 import kv.server.telemetry.ServerMetrics;
 import kv.server.telemetry.SpanExport;
 import kv.store.file.DataDirectory;
-import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
+import kv.store.file.HeldFiles;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
@@ -78,6 +78,7 @@ final class ServerAssembler {
     private final AssemblyPlan plan = new AssemblyPlan();
     private final List<ConnectionProtocol> protocols = new ArrayList<>();
     private final PluginHandlers handlers;
+    private final HeldFiles heldFiles;
     private final FileAccess files;
     private ServerConfig config;
     private OpenMetrics metrics;
@@ -88,6 +89,7 @@ final class ServerAssembler {
     private List<Listener> clients;
     /// The listeners of `--listen-client-http-urls`.
     private List<Listener> http;
+    private DirectoryMonitor monitor;
     private DirectoryEngines engines;
     private JoinCoordinator join;
     private ThreadedMember member;
@@ -103,8 +105,9 @@ final class ServerAssembler {
         this.plugins = plugins;
         this.assembly = assembly;
         this.handlers = new PluginHandlers(new PluginSelection(plugins, config), assembly, plan);
-        this.files = config.storage().fsync()
-                ? DiskFiles.INSTANCE : new UnsyncedFiles(DiskFiles.INSTANCE);
+        this.heldFiles = assembly.add(Part.DATA_DIRECTORY,
+                new HeldFiles(config.member().dataDirectory(), config.member().walDirectory()));
+        this.files = config.storage().fsync() ? heldFiles : new UnsyncedFiles(heldFiles);
     }
 
     /// Binds the addresses first, so that a port in use is detected before the disk is changed.
@@ -175,16 +178,35 @@ final class ServerAssembler {
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         final boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
+        final List<String> leftovers = DataDirectoryKind.leftovers(config.member().dataDirectory());
         openData(parts.engine().orElseThrow(), wal, working);
         ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));
+        if (!initialized && !founding.joins() && !leftovers.isEmpty()) {
+            warnOfEmptyCluster(leftovers);
+        }
         var chance = new SplittableRandom();
         var world = new MemberEnvironment(files, Clock.SYSTEM, chance::nextInt, registry(),
                 network, memory).with(parts.authenticators(), traces);
         member = assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
+        monitor.whenChanged(member.failure()::complete);
         parts.backup().ifPresent(target -> member.backUpTo(target, Clock.SYSTEM));
         checkPeers(founding, initialized);
         equipMember();
         return member;
+    }
+
+    /// etcdutl refuses a directory that has any file, and a script may start the member anyway.
+    private void warnOfEmptyCluster(List<String> leftovers) {
+        LOG.warn("founding an empty cluster beside the files of an earlier member",
+                "data-dir", config.member().dataDirectory(), "files", leftovers,
+                "next-step", "if you meant to restore a snapshot, stop this member, move all files"
+                        + " out of the data directory, and restore again");
+    }
+
+    /// Returns the cause of a member's failure. A deleted directory makes the log or the storage
+    /// engine fail, perhaps before it is noticed.
+    Throwable causeOf(Throwable failure) {
+        return monitor.check().map(Throwable.class::cast).orElse(failure);
     }
 
     private void openData(Plugin<StorageProvider> engine, WalDirectory wal, Runnable working) {
@@ -195,13 +217,15 @@ final class ServerAssembler {
         }
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
+        monitor = assembly.add(Part.DATA_DIRECTORY, new DirectoryMonitor(heldFiles, directory));
         directory.openToOthers().ifPresent(permissions -> LOG.warn("check file permission",
                 "error", "other users have access to the data directory (" + permissions + ")",
                 "next-step", "chmod 700 " + directory.root()));
         ReturnToEtcd.refuse(files, directory);
+        StorageProvider provider = heldFiles.holdEngines(engine.provider());
         takeover = assembly.add(Part.DATA_DIRECTORY, EtcdTakeover.prepare(
-                files, directory, wal, engine.provider(), engineOptions(), working));
-        engines = assembly.add(Part.ENGINE, open(engine.provider(), directory));
+                files, directory, wal, provider, engineOptions(), working));
+        engines = assembly.add(Part.ENGINE, open(provider, directory));
         if (converts && directory.engine().isPresent() && !forced) {
             StoredVotersCheck.check(wal, engines.current()); // once, for earlier releases of kvd
         }
@@ -220,7 +244,7 @@ final class ServerAssembler {
     private void equipMember() {
         plugins.facilities().offer(member.services(CallOrigin.CLIENT),
                 member.services(CallOrigin.PROCESS), memory.clientMemory());
-        new AuditSetup(config, plugins, assembly).start(member);
+        new AuditSetup(config, plugins, assembly, files).start(member);
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
@@ -248,7 +272,10 @@ final class ServerAssembler {
         engines.compareWith(wal);
         tryLaterPorts();
         Stream.of(peers, clients, http).flatMap(List::stream).forEach(Listener::turnAway);
-        return join.admit(working);
+        return join.admit(() -> {
+            monitor.requireUnchanged();
+            working.run();
+        });
     }
 
     private boolean guarded() {
@@ -264,6 +291,7 @@ final class ServerAssembler {
     /// tried first.
     void claimDirectory() {
         tryLaterPorts();
+        monitor.requireUnchanged();
         member.beginWriting(); // reopens the engine, which a protocol may read as soon as it exists
         if (converts) {
             makeClientProtocols();

@@ -164,7 +164,7 @@ public final class ServerLifecycle implements AutoCloseable {
         }
         awaitAny(member.failure(), stopped);
         if (member.failure().isDone()) {
-            fail(member.failure().join());
+            fail(server.causeOf(member.failure().join()));
         }
     }
 

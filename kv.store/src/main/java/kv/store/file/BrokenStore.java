@@ -97,6 +97,13 @@ public final class BrokenStore extends Error {
                 "check the disk and the kernel log, and " + RecoveryAdvice.FOR_DAMAGE, null);
     }
 
+    /// Creates the error for a directory or lock file that was taken from a running member.
+    static BrokenStore displaced(Path path, String what) {
+        return new BrokenStore(Cause.NAME_FAILED, path, NO_OFFSET, path + " " + what + ".",
+                "check that the data directory and the log are the ones that you want, and that no"
+                        + " other server uses them, then start again.", null);
+    }
+
     private static final String CHECK_DISK =
             "check the disk and the kernel log before the server is started again.";
 

@@ -15,7 +15,7 @@ import kv.store.file.FileAccess.OpenMode;
 /// The directory with all data of a member, locked for this process.
 ///
 /// ```
-///   <data-dir>/lock                     held while a process uses the directory; names its pid
+///   <data-dir>/lock                     exists while a process uses the directory, see LockFile
 ///   <data-dir>/member/storage-engine    name of the engine that wrote it, and of its directory
 ///   <data-dir>/member/<engine>/         the storage engine's own files, from the beginning
 ///   <data-dir>/member/<engine>.<at>/    the same, created from a snapshot of another member
@@ -48,12 +48,9 @@ public final class DataDirectory implements AutoCloseable {
 
     private final FileAccess files;
     private final Path root;
-    /// Null if a directory without a lock file is only read.
-    private final StoreFile lock;
-    /// What the lock file contained before this process wrote its pid; null if it did not.
-    private ByteBuffer formerHolder;
+    private final DirectoryLock lock;
 
-    private DataDirectory(FileAccess files, Path root, StoreFile lock) {
+    private DataDirectory(FileAccess files, Path root, DirectoryLock lock) {
         this.files = files;
         this.root = root;
         this.lock = lock;
@@ -66,37 +63,43 @@ public final class DataDirectory implements AutoCloseable {
         Path root = directory.toAbsolutePath().normalize();
         try {
             files.createDurably(root);
-            StoreFile lock = lock(files, root);
-            refuseUnfinishedRestore(files, root, lock);
-            DataDirectory opened = new DataDirectory(files, root, lock);
-            opened.formerHolder = content(lock);
-            opened.writeLock(
-                    StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
-            files.createDirectories(opened.snapDirectory());
-            files.syncDirectory(opened.memberDirectory());
-            files.syncDirectory(root);
+            DataDirectory opened = new DataDirectory(files, root, files.lock(root));
+            opened.prepareOrClose();
             return opened;
         } catch (IOException failed) {
             throw unwritable(root, failed);
         }
     }
 
-    /// Opens a directory without creating or changing anything; it may be read-only. No server can
-    /// start on it until it is closed, provided that it has a lock file.
+    private void prepareOrClose() throws IOException {
+        try {
+            refuseUnfinishedRestore();
+            files.createDirectories(snapDirectory());
+            files.syncDirectory(memberDirectory());
+            files.syncDirectory(root);
+        } catch (IOException | RuntimeException | Error failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    /// Opens a directory without changing its data. No server can start on it until it is closed,
+    /// unless it gets no lock file because it is missing, read-only or etcd's.
     ///
     /// @throws StoreRefusal if it cannot be read, or a server uses it
     public static DataDirectory openReadOnly(FileAccess files, Path directory) {
         Path root = directory.toAbsolutePath().normalize();
-        if (!files.exists(root.resolve("lock"))) {
-            return new DataDirectory(files, root, null);
+        var unlocked = new DataDirectory(files, root, () -> { });
+        if (!files.exists(lockFile(root)) && files.exists(unlocked.memberDirectory())
+                && !files.exists(engineRecord(root))) {
+            return unlocked;
         }
         try {
-            StoreFile lock = files.open(root.resolve("lock"), OpenMode.READ);
-            if (!lock.tryLockShared()) {
-                throw used(root, lock);
-            }
-            return new DataDirectory(files, root, lock);
+            return new DataDirectory(files, root, LockFile.acquire(files, root, true));
         } catch (IOException failed) {
+            if (!files.exists(lockFile(root))) {
+                return unlocked;
+            }
             throw new StoreRefusal(root, "cannot be read (" + failed + ")",
                     "make it readable for user " + System.getProperty("user.name") + ".");
         }
@@ -109,33 +112,15 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Rejects a directory with an interrupted restore, whose data may be incomplete or not moved
     /// to its place yet.
-    private static void refuseUnfinishedRestore(FileAccess files, Path root, StoreFile lock) {
+    private void refuseUnfinishedRestore() {
         if (files.exists(restoring(root).resolve("member"))) {
-            lock.close();
             throw new StoreRefusal(root, "contains an interrupted restore",
                     "delete this directory and restore the snapshot again.");
         }
     }
 
-    private static StoreFile lock(FileAccess files, Path root) throws IOException {
-        StoreFile lock = files.open(root.resolve("lock"), OpenMode.CREATE);
-        if (!lock.tryLock()) {
-            throw used(root, lock);
-        }
-        return lock;
-    }
-
-    private void writeLock(ByteBuffer holder) {
-        lock.truncate(0);
-        lock.write(holder, 0);
-    }
-
-    private static StoreRefusal used(Path root, StoreFile lock) {
-        try (lock) {
-            return new StoreRefusal(root,
-                    "is used by another process (" + LockHolder.describe(text(lock)) + ")",
-                    "stop that process, or use another --data-dir.");
-        }
+    private static Path lockFile(Path root) {
+        return root.resolve(LockFile.NAME);
     }
 
     private static StoreRefusal unwritable(Path root, IOException failed) {
@@ -313,24 +298,16 @@ public final class DataDirectory implements AutoCloseable {
         files.replaceText(memberDirectory().resolve(ENGINE_RECORD), content + "\n");
     }
 
-    /// Deletes the lock file of a directory that is left to etcd. Only [#close()] may follow.
-    public void deleteLock() throws IOException {
-        files.delete(lock.path());
+    /// Renews the lock, and returns the failure if it is lost for good. Any thread.
+    public Optional<BrokenStore> renewLock() {
+        return lock.renew() ? Optional.empty() : Optional.of(BrokenStore.displaced(
+                lockFile(root), "was moved, deleted or taken by another process"));
     }
 
-    /// Unlocks the directory. The lock file gets its former content back, so that a refused start
-    /// changes nothing.
+    /// Deletes the lock file, and unlocks the directory. All other files must be closed.
     @Override
     public void close() {
-        try (lock) {
-            if (formerHolder != null) {
-                writeLock(formerHolder);
-            }
-        } catch (BrokenStore _) {
-            // The content only serves a message, and the disk may be why the server stops.
-        } finally {
-            formerHolder = null;
-        }
+        lock.close();
     }
 
     private static String checked(String engine) {
@@ -341,12 +318,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static String text(StoreFile file) {
-        return StandardCharsets.US_ASCII.decode(content(file)).toString().strip();
-    }
-
-    private static ByteBuffer content(StoreFile file) {
         ByteBuffer content = ByteBuffer.allocate(ENGINE_RECORD_MAX_BYTES);
         file.read(content, 0);
-        return content.flip();
+        return StandardCharsets.US_ASCII.decode(content.flip()).toString().strip();
     }
 }

@@ -117,8 +117,12 @@ public final class DiskFiles implements FileAccess {
     /// directories, and its file system journals names itself.
     @Override
     public void syncDirectory(Path directory) {
+        syncDirectory(this, directory);
+    }
+
+    static void syncDirectory(FileAccess files, Path directory) {
         if (isPosix(directory)) {
-            try (FileChannel channel = openDirectory(directory)) {
+            try (FileChannel channel = openDirectory(files, directory)) {
                 channel.force(true);
             } catch (IOException failed) {
                 throw BrokenStore.syncing(directory, failed);
@@ -127,9 +131,9 @@ public final class DiskFiles implements FileAccess {
     }
 
     /// A directory that cannot be opened has not failed to sync.
-    private static FileChannel openDirectory(Path directory) {
+    private static FileChannel openDirectory(FileAccess files, Path directory) {
         try {
-            return FileChannel.open(directory, StandardOpenOption.READ);
+            return files.withPath(directory, FileChannel::open);
         } catch (IOException failed) {
             throw BrokenStore.naming(directory, failed);
         }
@@ -163,7 +167,23 @@ public final class DiskFiles implements FileAccess {
                 : new FileAttribute<?>[0];
     }
 
-    private static boolean isPosix(Path path) {
+    static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /// What identifies a file whatever its name is; null if the system has no such thing.
+    static Object fileKey(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    }
+
+    /// Closes a channel on which no data depends. It may be null.
+    static void closeQuietly(FileChannel channel) {
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } catch (IOException failed) {
+            // The descriptor is released in any case.
+        }
     }
 }

@@ -111,6 +111,24 @@ public interface FileAccess {
     /// Free bytes on the file system of this path.
     long freeBytes(Path path) throws IOException;
 
+    /// Locks an existing data directory for writing.
+    ///
+    /// @throws StoreRefusal if it is in use
+    default DirectoryLock lock(Path directory) throws IOException {
+        return LockFile.acquire(this, directory, false);
+    }
+
+    /// Runs code that uses the real disk by itself, with the path that leads to the file now.
+    default <T> T withPath(Path path, PathAction<T> action) throws IOException {
+        return action.run(path);
+    }
+
+    /// The code for [#withPath].
+    interface PathAction<T> {
+        /// @param reached valid only during the call, and not for messages
+        T run(Path reached) throws IOException;
+    }
+
     /// How [#open(Path, OpenMode)] handles an existing or a missing file.
     enum OpenMode {
         /// Opens an existing file for reading only.

@@ -22,10 +22,13 @@ final class GradualDeletion implements Runnable {
 
     private final Path path;
     private final FileChannel file;
+    private final FileChannel directory;
 
-    private GradualDeletion(Path path, FileChannel file) {
+    private GradualDeletion(Path path, FileChannel file) throws IOException {
         this.path = path;
         this.file = file;
+        // Opened at once, because the path may lead elsewhere later.
+        directory = FileChannel.open(path.toAbsolutePath().getParent());
     }
 
     /// An operation that unlinks a file, such as deleting it or renaming another file over it.
@@ -54,7 +57,11 @@ final class GradualDeletion implements Runnable {
             file.close();
             throw failed;
         }
-        beside.execute(new GradualDeletion(path, file));
+        try {
+            beside.execute(new GradualDeletion(path, file));
+        } catch (IOException noDirectory) {
+            file.close(); // frees the space at once
+        }
     }
 
     /// Whether the file is large and may be truncated. A file with another hard link, such as a
@@ -68,7 +75,7 @@ final class GradualDeletion implements Runnable {
 
     @Override
     public void run() {
-        try (file; FileChannel directory = FileChannel.open(path.toAbsolutePath().getParent())) {
+        try (file; directory) {
             // Sync the unlink first, or a power failure could bring back a truncated file.
             directory.force(true);
             for (long left = file.size() - STEP_BYTES; left > 0; left -= STEP_BYTES) {
@@ -76,7 +83,8 @@ final class GradualDeletion implements Runnable {
                 LockSupport.parkNanos(PAUSE_NS);
             }
         } catch (IOException failed) {
-            LOG.log(System.Logger.Level.DEBUG, "freed the rest of " + path + " at once", failed);
+            LOG.log(System.Logger.Level.DEBUG,
+                    "freed the rest of " + path.getFileName() + " at once", failed);
         }
     }
 }

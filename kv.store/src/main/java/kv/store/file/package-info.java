@@ -6,6 +6,9 @@
 /// start on this directory; nothing was changed) and [kv.store.file.BrokenStore] (a running server
 /// must stop at once).
 ///
+/// A running member uses [kv.store.file.HeldFiles], which keeps it in the directories that it has
+/// opened.
+///
 /// Not here: the content of the files (kv.store.wal, the engines) and exit codes (kv.daemon). This
 /// package has no buffers, retries or threads.
 package kv.store.file;

@@ -153,9 +153,9 @@ class DataDirectoryTest {
 
     @Test
     void describesAnUnknownProcess() {
-        assertEquals("its pid is unknown", LockHolder.describe(""));
-        assertEquals("its pid is unknown", LockHolder.describe("no number"));
+        assertEquals("its pid is unknown", new LockHolder("").describe());
+        assertEquals("its pid is unknown", new LockHolder("no number").describe());
         assertEquals("pid " + Long.MAX_VALUE / 10 + ", which this user cannot see",
-                LockHolder.describe(String.valueOf(Long.MAX_VALUE / 10)));
+                new LockHolder(String.valueOf(Long.MAX_VALUE / 10)).describe());
     }
 }

@@ -43,4 +43,12 @@ public interface StorageProvider extends PluginProvider {
     default Optional<StorageEngine> openReadOnly(Path directory, StorageOptions options) {
         return Optional.empty();
     }
+
+    /// Whether the engine may get its directory as an alias such as `/proc/self/fd/7`, which
+    /// follows the directory if an operator moves it. The engine then damages no other directory
+    /// that takes its place. Such an engine must not resolve, store or log the path, use its name
+    /// or parent, or pass it to another process. kvd corrects the path in exceptions.
+    default boolean acceptsDirectoryAlias() {
+        return false;
+    }
 }

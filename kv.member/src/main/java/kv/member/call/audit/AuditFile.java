@@ -18,6 +18,7 @@ import kv.member.config.LogRotation;
 import kv.member.log.NamedPipe;
 import kv.member.log.RotatingFile;
 import kv.member.log.StandardStream;
+import kv.store.file.FileAccess;
 
 /// Appends each record to a file as one line of JSON. The file is created with the first record,
 /// and is open only during a write, so it may be moved or deleted at any time. A [NamedPipe] and a
@@ -26,6 +27,7 @@ public final class AuditFile implements AuditSink {
     private static final int FILE_COUNT = 5;
     private static final int WRITE_CHARS = 16 << 10;
 
+    private final FileAccess files;
     private final Path file;
     private final LogRotation rotation;
     private final InstantSource clock;
@@ -35,7 +37,8 @@ public final class AuditFile implements AuditSink {
     private boolean lastLineComplete;
 
     /// @param maxBytes the size of this file and its predecessors together
-    public AuditFile(Path file, long maxBytes, InstantSource clock) {
+    public AuditFile(FileAccess files, Path file, long maxBytes, InstantSource clock) {
+        this.files = files;
         this.file = file;
         this.rotation = new LogRotation(maxBytes / FILE_COUNT, 0, FILE_COUNT - 1, false, false);
         this.clock = clock;
@@ -49,9 +52,16 @@ public final class AuditFile implements AuditSink {
             write(records, "", standardStream.orElse(pipe));
             return;
         }
-        String start = lastLineComplete || endsWithLine() ? "" : "\n";
+        files.withPath(file, reached -> {
+            append(records, reached);
+            return null;
+        });
+    }
+
+    private void append(List<AuditRecord> records, Path reached) throws IOException {
+        String start = lastLineComplete || endsWithLine(reached) ? "" : "\n";
         lastLineComplete = false;
-        try (var out = new RotatingFile(file, rotation, clock, false)) {
+        try (var out = new RotatingFile(reached, rotation, clock, false, Runnable::run)) {
             write(records, start, out);
         }
         lastLineComplete = true;
@@ -78,7 +88,7 @@ public final class AuditFile implements AuditSink {
         }
     }
 
-    private boolean endsWithLine() throws IOException {
+    private static boolean endsWithLine(Path file) throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) == 0) {
             return true;
         }

@@ -19,6 +19,7 @@ import kv.api.report.AuditReport;
 import kv.api.report.ReportJson;
 import kv.member.log.OutputQueue;
 import kv.member.log.RotatingFile;
+import kv.store.file.FileAccess;
 
 /// One search in the files of an [AuditFile], from the newest file on. Used by one thread.
 public final class AuditSearch {
@@ -46,7 +47,8 @@ public final class AuditSearch {
     /// one of `revisions`. Blocks.
     ///
     /// @param queue the queue of records that wait to be written to the file
-    public static AuditReport answer(Path file, OutputQueue<?> queue, JsonObject request) {
+    public static AuditReport answer(
+            FileAccess files, Path file, OutputQueue<?> queue, JsonObject request) {
         var search = new AuditSearch(ReportJson.read(request, AuditQuery.class));
         queue.await(WAIT_MS);
         try {
@@ -54,7 +56,10 @@ public final class AuditSearch {
                 throw new KvException(StatusCode.FAILED_PRECONDITION,
                         "it writes its audit to " + file + "; read it where that is collected");
             }
-            search.readAll(file);
+            files.withPath(file, reached -> {
+                search.readAll(reached);
+                return null;
+            });
         } catch (IOException e) {
             throw new KvException(StatusCode.DATA_LOSS, "kvd: cannot read the audit file: " + e);
         }

@@ -3,6 +3,7 @@ package kv.member.offline.takeover;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
@@ -24,7 +25,7 @@ import kv.store.wal.WalDirectory;
 ///
 /// 1. Read and check etcd's files, and the free space ([TakeoverPlan]).
 /// 2. Load the database into a new storage engine.
-/// 3. Keep etcd's log ([OriginalFiles]).
+/// 3. Keep etcd's log ([OriginalFiles]). What an earlier takeover has kept gets another name.
 ///
 /// [#commit()] converts it. Every other directory only gets the guard.
 ///
@@ -49,6 +50,8 @@ public final class EtcdTakeover implements AutoCloseable {
     private boolean pending;
     /// Whether the places of the storage engine and of the kept files are this takeover's.
     private boolean loading;
+    /// The new name of the files that an earlier takeover has kept.
+    private Optional<Path> earlierFiles = Optional.empty();
     private boolean closed;
 
     private EtcdTakeover(FileAccess files, DataDirectory directory, StorageProvider provider,
@@ -110,6 +113,7 @@ public final class EtcdTakeover implements AutoCloseable {
 
     private void load(WalDirectory log) throws IOException {
         TakeoverPlan plan = TakeoverPlan.read(files, directory.root(), log, provider, false);
+        earlierFiles = original.retireIfFinished();
         loading = true;
         deleteLoaded();
         plan.requireSpace(files, directory.root());
@@ -157,6 +161,8 @@ public final class EtcdTakeover implements AutoCloseable {
                 LOG.info("took over the data directory of an etcd member",
                         "kept-files", DataDirectory.etcdOriginal(directory.root()));
             }
+            earlierFiles.ifPresent(path ->
+                    LOG.info("renamed the files that an earlier takeover has kept", "path", path));
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot make this a data directory of kvd", failed);
         }
@@ -173,8 +179,8 @@ public final class EtcdTakeover implements AutoCloseable {
                 original.restoreDatabase();
                 deleteLoaded();
             }
-            if (abandoned) {
-                directory.deleteLock();
+            if (abandoned && earlierFiles.isPresent()) {
+                original.reinstate(earlierFiles.get());
             }
         } catch (IOException failed) {
             LOG.warn("cannot remove the files of an abandoned takeover", "error", failed);

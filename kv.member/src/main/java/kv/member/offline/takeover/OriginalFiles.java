@@ -50,12 +50,12 @@ final class OriginalFiles {
         return original.resolve(MEMBER).resolve("snap").resolve(DATABASE);
     }
 
-    /// Checks that `etcd-original` has at most what an interrupted takeover has left.
+    /// Checks that `etcd-original` is missing, or from a finished or an interrupted takeover.
     ///
-    /// @throws StoreRefusal if it has the files of a completed takeover, or those of the operator
+    /// @throws StoreRefusal if it has other files, such as the operator's
     void requireRoom() throws IOException {
-        if (!hasOnly(original, MEMBER) || !hasOnly(kept, "wal", "snap")
-                || !hasOnly(part.getParent(), PART)) {
+        if (!finished() && (!hasOnly(original, MEMBER) || !hasOnly(kept, "wal", "snap")
+                || !hasOnly(part.getParent(), PART))) {
             throw new StoreRefusal(original, "contains the files of an earlier etcd"
                     + " directory", "move or delete them.");
         }
@@ -72,7 +72,11 @@ final class OriginalFiles {
 
     /// Whether a takeover has kept the log, but not yet the database.
     private boolean incomplete() {
-        return files.exists(kept) && !files.exists(database(original));
+        return files.exists(kept) && !finished();
+    }
+
+    private boolean finished() {
+        return files.exists(database(original));
     }
 
     /// Whether a takeover is incomplete, and no program has continued the log since.
@@ -185,14 +189,27 @@ final class OriginalFiles {
     /// @return the new path; empty if there is no such directory
     Optional<Path> retire() throws IOException {
         complete();
-        if (!files.exists(original)) {
-            return Optional.empty();
-        }
+        return files.exists(original) ? Optional.of(renameToFreeNumber()) : Optional.empty();
+    }
+
+    /// Like [#retire()], but only for the files of a finished takeover. They are in the way of the
+    /// next one, after a restore with etcd's tools has replaced `member`.
+    Optional<Path> retireIfFinished() throws IOException {
+        return finished() ? Optional.of(renameToFreeNumber()) : Optional.empty();
+    }
+
+    /// Reverts [#retireIfFinished()].
+    void reinstate(Path retired) throws IOException {
+        files.rename(retired, original);
+        files.syncDirectory(root);
+    }
+
+    private Path renameToFreeNumber() throws IOException {
         Path free = IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> root.resolve(original.getFileName() + "." + number))
                 .filter(path -> !files.exists(path)).findFirst().orElseThrow();
         files.rename(original, free);
         files.syncDirectory(root);
-        return Optional.of(free);
+        return free;
     }
 }

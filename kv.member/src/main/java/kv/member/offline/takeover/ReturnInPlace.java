@@ -124,7 +124,6 @@ public final class ReturnInPlace {
             replaceGuard();
         }
         deleteStaged();
-        directory.deleteLock();
         return renamed;
     }
 

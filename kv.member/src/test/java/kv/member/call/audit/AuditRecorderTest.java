@@ -37,11 +37,14 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.OutputQueue;
 import kv.member.log.RotatingFile;
 import kv.member.loop.Clock;
+import kv.store.file.DiskFiles;
+import kv.store.file.FileAccess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditRecorderTest implements Clock {
+    private static final FileAccess DISK = DiskFiles.INSTANCE;
     private static final AuditRecorder.Caller ALICE =
             new AuditRecorder.Caller("alice", "10.0.0.7:1", "");
 
@@ -145,14 +148,14 @@ class AuditRecorderTest implements Clock {
     }
 
     private List<Long> search(OutputQueue<AuditRecord> queue, String request) {
-        return AuditSearch.answer(directory.resolve("audit.log"), queue,
+        return AuditSearch.answer(DISK, directory.resolve("audit.log"), queue,
                 JsonParser.parseString(request).getAsJsonObject())
                 .records().stream().map(AuditReport.Line::revision).toList();
     }
 
     private OutputQueue<AuditRecord> toFile(long maxBytes) {
         var ticks = new AtomicLong();
-        return audit.addSink("file", new AuditFile(directory.resolve("audit.log"), maxBytes,
+        return audit.addSink("file", new AuditFile(DISK, directory.resolve("audit.log"), maxBytes,
                 () -> Instant.ofEpochMilli(ticks.incrementAndGet())), Runnable::run);
     }
 
@@ -196,7 +199,7 @@ class AuditRecorderTest implements Clock {
         Path link = Files.createSymbolicLink(directory.resolve("audit.log"), Path.of("/dev/null"));
         var tasks = new ArrayDeque<Runnable>();
         OutputQueue<AuditRecord> queue = audit.addSink(
-                "file", new AuditFile(link, 5, () -> Instant.EPOCH), tasks::add);
+                "file", new AuditFile(DISK, link, 5, () -> Instant.EPOCH), tasks::add);
         LongStream.rangeClosed(1, 300).forEach(this::put);
         tasks.remove().run();
         assertTrue(Files.isSymbolicLink(link));
@@ -211,7 +214,8 @@ class AuditRecorderTest implements Clock {
         Path pipe = directory.resolve("audit.log");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
         OutputQueue<AuditRecord> queue = audit.addSink("file",
-                new AuditFile(pipe, 5, () -> Instant.EPOCH), Thread.ofPlatform().daemon()::start);
+                new AuditFile(DISK, pipe, 5, () -> Instant.EPOCH),
+                Thread.ofPlatform().daemon()::start);
         put(1);
         try (BufferedReader collector = Files.newBufferedReader(pipe)) {
             assertTrue(collector.readLine().contains("\"revision\":1,"));

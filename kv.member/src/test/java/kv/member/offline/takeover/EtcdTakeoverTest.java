@@ -210,6 +210,44 @@ class EtcdTakeoverTest {
         }
     }
 
+    /// Takes a directory over, and then replaces `member` as a restore with etcd's tools does.
+    private Path restoredAfterTakeover(String name) throws IOException {
+        Path path = temp.resolve(name);
+        GoldenMember.unpack("v3.4.23-restored", path);
+        takeOver(CrashingFiles.never(), path, HEAP);
+        DiskFiles.INSTANCE.deleteTree(path.resolve("member"));
+        GoldenMember.unpack("v3.7.1-restored", path);
+        return path;
+    }
+
+    @Test
+    void keepsTheFilesOfAnEarlierTakeoverThroughAnyCrash() throws IOException {
+        boolean crashed = true;
+        for (int operations = 1; crashed; operations++) {
+            Path path = restoredAfterTakeover("crash" + operations);
+            Map<String, Integer> earlier = GoldenMember.files(path.resolve("etcd-original/member"));
+            Map<String, Integer> restored = GoldenMember.files(path.resolve("member"));
+            try {
+                takeOver(new CrashingFiles(operations), path, HEAP);
+                crashed = false;
+            } catch (CrashingFiles.Crash expected) {
+                takeOver(CrashingFiles.never(), path, HEAP);
+            }
+            assertEquals(earlier, GoldenMember.files(path.resolve("etcd-original.1/member")));
+            assertEquals(restored, GoldenMember.files(path.resolve("etcd-original/member")));
+        }
+    }
+
+    @Test
+    void aRefusedStartLeavesTheFilesOfAnEarlierTakeoverInPlace() throws IOException {
+        Path path = restoredAfterTakeover("data");
+        Map<String, Integer> before = GoldenMember.tree(path);
+        StoreRefusal refusal = assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never().mount(path, 0), path, HEAP));
+        assertTrue(refusal.getMessage().contains("too little free space"), refusal::getMessage);
+        assertEquals(before, GoldenMember.tree(path));
+    }
+
     @Test
     void keepsFilesOfTheOperatorInThePlaceOfEtcdsFiles() throws IOException {
         Path path = temp.resolve("data");

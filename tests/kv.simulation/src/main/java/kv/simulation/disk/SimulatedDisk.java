@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import kv.store.file.BrokenStore;
+import kv.store.file.DirectoryLock;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreFile;
+import kv.store.file.StoreRefusal;
 
 /// An in-memory disk with all the failures that a real one may have, determined by a seed. Confined
 /// to one thread.
@@ -142,6 +144,15 @@ public final class SimulatedDisk implements FileAccess {
         }
         boolean lies = lostSyncs != null && path.toString().endsWith(lostSyncs);
         change(lies ? () -> { } : content::sync);
+    }
+
+    @Override
+    public DirectoryLock lock(Path directory) throws IOException {
+        StoreFile file = open(directory.resolve("lock"), OpenMode.CREATE);
+        if (!file.tryLock()) {
+            throw new StoreRefusal(directory, "is used by another process", "stop that process.");
+        }
+        return file::close;
     }
 
     @Override

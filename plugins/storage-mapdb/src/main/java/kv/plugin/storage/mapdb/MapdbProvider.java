@@ -36,6 +36,11 @@ public final class MapdbProvider implements StorageProvider {
     }
 
     @Override
+    public boolean acceptsDirectoryAlias() {
+        return true;
+    }
+
+    @Override
     public StorageEngine open(Path directory, StorageOptions given) {
         StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());

@@ -65,6 +65,11 @@ public final class RocksProvider implements StorageProvider {
     }
 
     @Override
+    public boolean acceptsDirectoryAlias() {
+        return true;
+    }
+
+    @Override
     public StorageEngine open(Path directory, StorageOptions given) {
         StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
