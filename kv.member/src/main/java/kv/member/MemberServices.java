@@ -172,9 +172,10 @@ public final class MemberServices {
     /// Adds locks and elections, which call the other services, and puts all behind the gate.
     private void guard(Services basic) {
         Services all = basic
-                .with(LockService.class, new MemberLock(gate.guard(basic, CallOrigin.LOCK)))
-                .with(ElectionService.class,
-                        new MemberElection(gate.guard(basic, CallOrigin.ELECTION)));
+                .with(LockService.class, new MemberLock(
+                        gate.guard(basic, CallOrigin.LOCK), context::checkPermissions))
+                .with(ElectionService.class, new MemberElection(
+                        gate.guard(basic, CallOrigin.ELECTION), context::checkPermissions));
         guarded.put(CallOrigin.CLIENT, gate.guard(all, CallOrigin.CLIENT));
         guarded.put(CallOrigin.PROCESS, gate.guard(all, CallOrigin.PROCESS));
     }

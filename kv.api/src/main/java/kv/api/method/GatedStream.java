@@ -126,4 +126,9 @@ record GatedStream<R extends MessageLite>(
     public boolean internal() {
         return call.internal();
     }
+
+    @Override
+    public <T> Optional<T> attachment(Class<T> type) {
+        return call.attachment(type);
+    }
 }

@@ -46,4 +46,9 @@ public interface CallContext {
     /// action. For a stream it runs when the call has ended for any reason, including when the
     /// service ended it.
     void onCancel(Runnable action);
+
+    /// An object that the server itself has attached to the call. No client can send one.
+    default <T> Optional<T> attachment(Class<T> type) {
+        return Optional.empty();
+    }
 }

@@ -61,8 +61,11 @@ public interface CallerIdentifier {
     /// The identity under which the member proposes its own commands.
     Identity memberIdentity();
 
-    /// The token in a call's metadata.
+    /// The token in a call's metadata; empty if a [KeptLogin] has taken its place.
     static Optional<String> token(CallContext call) {
+        if (KeptLogin.of(call).filter(KeptLogin::hasUser).isPresent()) {
+            return Optional.empty();
+        }
         String scheme = "Bearer ";
         return call.metadata("token").or(() -> call.metadata("authorization"))
                 .map(text -> text.startsWith(scheme) ? text.substring(scheme.length()) : text);

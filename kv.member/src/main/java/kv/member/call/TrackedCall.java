@@ -209,6 +209,11 @@ public class TrackedCall implements CallContext, ClientLimits.LimitedCall {
     }
 
     @Override
+    public final <T> Optional<T> attachment(Class<T> type) {
+        return context.attachment(type);
+    }
+
+    @Override
     public final int responseCost() {
         return context.responseCost();
     }

@@ -220,7 +220,7 @@ public final class ReplicatedKv implements KvService {
         context.pool().memory().read(call, lane, budget -> {
             TxnResponse response = context.viewFor(call, access -> access.txn(request))
                     .txn(request, context.headers(), budget);
-            context.viewFor(call, access -> access.txn(request));
+            context.checkPermissions(call, request);
             reply.complete(response);
             limits.meters().txn(request, response, startNs);
         }, reply::fail);

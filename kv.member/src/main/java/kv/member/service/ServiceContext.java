@@ -3,6 +3,7 @@ package kv.member.service;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.CallContext;
 import kv.member.call.CallerIdentifier;
 import kv.member.cluster.Cluster;
@@ -33,6 +34,13 @@ public record ServiceContext(Proposer proposer, CallerIdentifier callers, Reads 
             check.accept(now.access(callers.identify(call)));
         }
         return now;
+    }
+
+    /// Checks the caller's permissions for a transaction, in the newest published state.
+    ///
+    /// @throws kv.api.KvException if the caller lacks one
+    public void checkPermissions(CallContext call, TxnRequest request) {
+        viewFor(call, access -> access.txn(request));
     }
 
     /// Creates a response header with the current revision.

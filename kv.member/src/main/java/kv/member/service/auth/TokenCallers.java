@@ -7,6 +7,7 @@ import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.call.CallerIdentifier;
+import kv.member.call.KeptLogin;
 import kv.member.call.TrackedCall;
 import kv.member.service.auth.token.Tokens;
 import kv.store.auth.Account;
@@ -21,6 +22,10 @@ public final class TokenCallers implements CallerIdentifier {
     /// Name of the metadata entry that a JSON gateway in front of this member adds. The certificate
     /// of such a call belongs to the gateway and does not identify the gateway's client.
     private static final String GATEWAY = "grpcgateway-accept";
+
+    /// Root, at an auth revision that is never outdated. A clean-up has one attempt, which a change
+    /// of users just before its entry must not void. Like kvd, etcd refuses only lower revisions.
+    private static final Identity CLEAN_UP = new Identity(Account.ROOT, Long.MAX_VALUE);
 
     private final Tokens tokens;
     private final Supplier<ReadView> view;
@@ -46,12 +51,18 @@ public final class TokenCallers implements CallerIdentifier {
             return known;
         }
         if (call.internal()) {
-            return memberIdentity();
+            return TrackedCall.of(call).isCleanUp() ? CLEAN_UP : memberIdentity();
+        }
+        Optional<KeptLogin> login = KeptLogin.of(call);
+        if (login.filter(KeptLogin::hasUser).isPresent()) {
+            return login.get().identify(users);
         }
         Optional<String> token = CallerIdentifier.token(call);
         if (token.isPresent()) {
-            return tokens.find(token.get(), Tokens.Accounts.of(users))
+            Identity caller = tokens.find(token.get(), Tokens.Accounts.of(users))
                     .orElseThrow(() -> new KvException(ErrorCode.INVALID_AUTH_TOKEN));
+            login.ifPresent(kept -> kept.keep(caller, users));
+            return caller;
         }
         return byCertificate && call.metadata(GATEWAY).isEmpty()
                 ? call.commonName().map(name -> new Identity(name, users.revision()))

@@ -1,6 +1,7 @@
 package kv.member.service.concurrency;
 
 import com.google.protobuf.MessageLite;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
@@ -23,6 +24,7 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.member.call.KeptLogin;
 
 /// Calls this member's KV, lease and watch services on behalf of a client's call. Confined to the
 /// call's event loop: each response is delivered there as a new task. All errors go to one
@@ -33,6 +35,7 @@ final class LocalServices {
 
     private final Backend backend;
     private final CallContext call;
+    private final KeptLogin login;
     private final Consumer<KvException> refused;
 
     /// The services that locks and elections use.
@@ -40,12 +43,13 @@ final class LocalServices {
     /// @param kv stores the keys of the queue
     /// @param lease deletes a client's key when the client stops renewing its lease
     /// @param watch reports deleted keys
-    record Backend(KvService kv, LeaseService lease, WatchService watch) {
+    record Backend(KvService kv, LeaseService lease, WatchService watch,
+            PermissionCheck permissions) {
 
-        static Backend of(Services services) {
+        static Backend of(Services services, PermissionCheck permissions) {
             return new Backend(services.find(KvService.class).orElseThrow(),
                     services.find(LeaseService.class).orElseThrow(),
-                    services.find(WatchService.class).orElseThrow());
+                    services.find(WatchService.class).orElseThrow(), permissions);
         }
     }
 
@@ -75,32 +79,50 @@ final class LocalServices {
 
     /// @param refused called when a service rejects a request or ends a watch
     LocalServices(Backend backend, CallContext call, Consumer<KvException> refused) {
+        this(backend, call, new KeptLogin(), refused);
+    }
+
+    private LocalServices(
+            Backend backend, CallContext call, KeptLogin login, Consumer<KvException> refused) {
         this.backend = backend;
         this.call = call;
+        this.login = login;
         this.refused = refused;
     }
 
     /// The same services with another callback for errors.
     LocalServices onError(Consumer<KvException> other) {
-        return new LocalServices(backend, call, other);
+        return new LocalServices(backend, call, login, other);
     }
 
-    /// Cleans up after a call that has ended: with the client's rights, without its deadline, and
-    /// in one attempt whose result is ignored.
+    /// Why the client may not make a request now; empty if it may.
+    Optional<KvException> denial(TxnRequest request) {
+        try {
+            backend.permissions().check(step(), request);
+            return Optional.empty();
+        } catch (KvException denied) {
+            return Optional.of(forClient(denied));
+        }
+    }
+
+    /// Cleans up after a call that has ended, without its deadline, and in one attempt whose result
+    /// is ignored. The client may have lost its rights, so they are not checked.
+    ///
+    /// @param request must change only what the call itself has written
     void cleanUp(TxnRequest request) {
         start(() -> backend.kv().txn(NestedCall.cleanUp(call), request, reply(_ -> { })));
     }
 
     void range(RangeRequest request, Consumer<RangeResponse> answered) {
-        start(() -> backend.kv().range(NestedCall.within(call), request, reply(answered)));
+        start(() -> backend.kv().range(step(), request, reply(answered)));
     }
 
     void txn(TxnRequest request, Consumer<TxnResponse> answered) {
-        start(() -> backend.kv().txn(NestedCall.within(call), request, reply(answered)));
+        start(() -> backend.kv().txn(step(), request, reply(answered)));
     }
 
     void delete(DeleteRangeRequest request, Consumer<DeleteRangeResponse> answered) {
-        start(() -> backend.kv().deleteRange(NestedCall.within(call), request, reply(answered)));
+        start(() -> backend.kv().deleteRange(step(), request, reply(answered)));
     }
 
     /// Passes the lease that the client's request names to `opened`. If it names none, grants a
@@ -112,7 +134,7 @@ final class LocalServices {
         }
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(SESSION_SECONDS).build();
-        start(() -> backend.lease().leaseGrant(NestedCall.within(call), request,
+        start(() -> backend.lease().leaseGrant(step(), request,
                 reply(granted -> opened.accept(granted.getID()))));
     }
 
@@ -122,10 +144,14 @@ final class LocalServices {
     /// @param flow pauses the watch while the client cannot accept more
     NestedCall watch(
             WatchCreateRequest request, Consumer<WatchResponse> events, Flow flow) {
-        NestedCall part = NestedCall.detached(call);
+        NestedCall part = NestedCall.detached(call, login);
         start(() -> backend.watch().watch(part, new Events(part, events, flow))
                 .next(WatchRequest.newBuilder().setCreateRequest(request).build()));
         return part;
+    }
+
+    private NestedCall step() {
+        return NestedCall.within(call, login);
     }
 
     private void start(Runnable request) {
@@ -137,7 +163,11 @@ final class LocalServices {
     }
 
     private void refuse(KvException refusal) {
-        refused.accept(new KvException(StatusCode.UNKNOWN, refusal.getMessage()));
+        refused.accept(forClient(refusal));
+    }
+
+    private static KvException forClient(KvException refusal) {
+        return new KvException(StatusCode.UNKNOWN, refusal.getMessage());
     }
 
     private <M extends MessageLite> Reply<M> reply(Consumer<M> answered) {

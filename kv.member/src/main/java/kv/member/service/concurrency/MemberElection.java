@@ -22,8 +22,8 @@ public final class MemberElection implements ElectionService {
     private final LocalServices.Backend backend;
 
     /// @param services this member's services, of which KV, lease and watch are used
-    public MemberElection(Services services) {
-        backend = LocalServices.Backend.of(services);
+    public MemberElection(Services services, PermissionCheck permissions) {
+        backend = LocalServices.Backend.of(services, permissions);
     }
 
     @Override

@@ -16,8 +16,8 @@ public final class MemberLock implements LockService {
     private final LocalServices.Backend backend;
 
     /// @param services this member's services, of which KV, lease and watch are used
-    public MemberLock(Services services) {
-        backend = LocalServices.Backend.of(services);
+    public MemberLock(Services services, PermissionCheck permissions) {
+        backend = LocalServices.Backend.of(services, permissions);
     }
 
     @Override

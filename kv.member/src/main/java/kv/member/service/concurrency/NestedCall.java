@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import kv.api.service.CallContext;
 import kv.member.call.CleanUpCall;
+import kv.member.call.KeptLogin;
 
 /// A call to one of this member's services, made on behalf of a client's call. It has the same
 /// caller and event loop, and can be cancelled separately. Confined to that event loop, except
@@ -11,6 +12,7 @@ import kv.member.call.CleanUpCall;
 sealed class NestedCall implements CallContext {
 
     private final CallContext whole;
+    private final KeptLogin login;
     /// Whether it continues when the client gives up.
     private final boolean detached;
     private Runnable onCancel;
@@ -19,26 +21,32 @@ sealed class NestedCall implements CallContext {
     private static final class CleanUp extends NestedCall implements CleanUpCall {
 
         CleanUp(CallContext whole) {
-            super(whole, true);
+            super(whole, new KeptLogin(), true);
+        }
+
+        @Override
+        public boolean internal() {
+            return true;
         }
     }
 
-    private NestedCall(CallContext whole, boolean detached) {
+    private NestedCall(CallContext whole, KeptLogin login, boolean detached) {
         this.whole = whole;
+        this.login = login;
         this.detached = detached;
     }
 
     /// Creates a call that is given up with the client's call.
-    static NestedCall within(CallContext whole) {
-        return new NestedCall(whole, false);
+    static NestedCall within(CallContext whole, KeptLogin login) {
+        return new NestedCall(whole, login, false);
     }
 
     /// Creates a call without a deadline, which only [#end] cancels.
-    static NestedCall detached(CallContext whole) {
-        return new NestedCall(whole, true);
+    static NestedCall detached(CallContext whole, KeptLogin login) {
+        return new NestedCall(whole, login, true);
     }
 
-    /// Creates a detached call whose write is not proposed again.
+    /// Creates a detached call with the member's own rights, whose write is not proposed again.
     static NestedCall cleanUp(CallContext whole) {
         return new CleanUp(whole);
     }
@@ -51,6 +59,11 @@ sealed class NestedCall implements CallContext {
                 onCancel.run();
             }
         }
+    }
+
+    @Override
+    public <T> Optional<T> attachment(Class<T> type) {
+        return Optional.of(login).filter(type::isInstance).map(type::cast);
     }
 
     @Override

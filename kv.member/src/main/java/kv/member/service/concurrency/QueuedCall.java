@@ -2,6 +2,7 @@ package kv.member.service.concurrency;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import java.util.Optional;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -12,7 +13,8 @@ import kv.api.service.Reply;
 
 /// One `Lock` or `Campaign` call. It puts the client's key into the queue, or adopts the key that
 /// an earlier call with the same lease has left there. It responds when the key is first, and
-/// removes the key if the client gives up before that. Confined to the call's event loop.
+/// removes the key if the client gives up or loses its access before that. Confined to the call's
+/// event loop.
 ///
 /// The client may meanwhile have called again, at any member. "Locks and elections" in
 /// `docs/consensus.md` shows why the removal never takes a key that such a call was granted.
@@ -24,6 +26,8 @@ abstract class QueuedCall<R extends MessageLite> {
     private final KeyQueue queue;
     private final Reply<R> reply;
     private boolean clientGaveLease;
+    /// The request that enters the queue. Its permissions are needed until the grant.
+    private TxnRequest entry;
     /// Removes the key as this call has written it; null if the key must stay.
     private TxnRequest removal;
     private boolean ended;
@@ -51,7 +55,8 @@ abstract class QueuedCall<R extends MessageLite> {
     /// The error for a call whose key was deleted while it waited.
     abstract KvException keyLostError();
 
-    /// Whether a call that fails while it waits removes its key.
+    /// Whether a call that fails while it waits removes its key, although its client still has
+    /// access.
     abstract boolean removesKeyAfterError();
 
     /// Begins the call.
@@ -66,7 +71,8 @@ abstract class QueuedCall<R extends MessageLite> {
     /// writes nothing once the client has cancelled the call.
     private void enterQueue(long lease) {
         ByteString key = queue.key(lease);
-        services.txn(queue.enter(key, value(ByteString.EMPTY), lease), response -> {
+        entry = queue.enter(key, value(ByteString.EMPTY), lease);
+        services.txn(entry, response -> {
             ResponseHeader header = response.getHeader();
             long firstRevision = row(response, 1).getCreateRevision();
             if (response.getSucceeded()) {
@@ -137,8 +143,13 @@ abstract class QueuedCall<R extends MessageLite> {
             complete(place, place.header());
         } else {
             queue.awaitFirst(place.key(), place.createRevision(),
-                    header -> complete(place, header), this::onKeyLost);
+                    header -> onTurn(place, header), this::onKeyLost);
         }
+    }
+
+    /// The reads of the queue have not shown that the client may still write its key.
+    private void onTurn(QueuePosition place, ResponseHeader header) {
+        services.denial(entry).ifPresentOrElse(this::onRefused, () -> complete(place, header));
     }
 
     private void complete(QueuePosition place, ResponseHeader header) {
@@ -154,7 +165,8 @@ abstract class QueuedCall<R extends MessageLite> {
     }
 
     private void onRefused(KvException refusal) {
-        if (end(removesKeyAfterError())) {
+        boolean accessLost = Optional.ofNullable(entry).flatMap(services::denial).isPresent();
+        if (end(accessLost || removesKeyAfterError())) {
             reply.fail(refusal);
         }
     }

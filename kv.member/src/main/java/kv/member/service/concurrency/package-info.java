@@ -7,7 +7,7 @@
 /// first key holds the lock or is the leader. [MemberLock] and [MemberElection] are the services;
 /// [QueuedCall] handles one `Lock` or `Campaign` call, and [LeaderFeed] one `Observe` call. They
 /// call this member's KV, lease and watch services through [LocalServices], with the caller's
-/// identity.
+/// identity, which a [kv.member.call.KeptLogin] keeps while they wait.
 ///
 /// Errors reach the client with code `UNKNOWN` and only their text, as with etcd.
 package kv.member.service.concurrency;

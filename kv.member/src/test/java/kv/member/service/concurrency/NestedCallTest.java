@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import kv.api.service.ClientCall;
 import kv.member.call.InternalCall;
+import kv.member.call.KeptLogin;
 import org.junit.jupiter.api.Test;
 
 class NestedCallTest {
 
     private final ClientCall client = ClientCall.until(42);
+    private final KeptLogin login = new KeptLogin();
 
     @Test
     void aStepIsGivenUpWithItsClientsCallAndACleanUpIsNot() {
-        NestedCall step = NestedCall.within(client);
+        NestedCall step = NestedCall.within(client, login);
         NestedCall cleanUp = NestedCall.cleanUp(client);
 
         client.cancel();
@@ -28,17 +31,24 @@ class NestedCallTest {
     }
 
     @Test
-    void itHasTheRightsOfRootOnlyIfItsCallerHas() {
-        assertFalse(NestedCall.cleanUp(client).internal());
-        assertTrue(NestedCall.cleanUp(new InternalCall()).internal());
+    void onlyACleanUpHasMoreRightsThanItsCaller() {
+        assertFalse(NestedCall.within(client, login).internal());
+        assertTrue(NestedCall.within(new InternalCall(), login).internal());
+        assertTrue(NestedCall.cleanUp(client).internal());
+    }
+
+    @Test
+    void itsOnlyAttachmentIsTheLogin() {
+        assertEquals(Optional.of(login), KeptLogin.of(NestedCall.within(client, login)));
+        assertEquals(Optional.empty(), NestedCall.within(client, login).attachment(String.class));
     }
 
     /// Otherwise a watch would stay open, or be closed twice.
     @Test
     void itsServiceLearnsOnceOfItsEndAlsoIfItAsksLate() {
         List<String> told = new ArrayList<>();
-        NestedCall early = NestedCall.detached(client);
-        NestedCall late = NestedCall.detached(client);
+        NestedCall early = NestedCall.detached(client, login);
+        NestedCall late = NestedCall.detached(client, login);
 
         early.onCancel(() -> told.add("early"));
         early.end();

@@ -56,7 +56,7 @@ public final class Rights {
             return true;
         }
         String user = caller.getUsername();
-        boolean allowed = caller.getAuthRevision() == revision && usersWithRole.contains(user)
+        boolean allowed = caller.getAuthRevision() >= revision && usersWithRole.contains(user)
                 && (user.equals(ROOT) || roles.get(user).containsAll(keys));
         counts = new Counts(counts.switches(), counts.allowed() + (allowed ? 1 : 0),
                 counts.refused() + (allowed ? 0 : 1));

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import kv.api.service.Services;
+import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -86,6 +87,16 @@ final class SimulatedMember {
 
     /// Opens the member from its disk, with other members that respond to its requests.
     void start(MemberMemory memory, Network network) throws Exception {
+        start(memory, network, Map.of());
+    }
+
+    /// Opens the member from its disk, with plugins that check credentials.
+    void start(Map<String, Authenticator> plugins) throws Exception {
+        start(memory(), Network.NONE, plugins);
+    }
+
+    private void start(MemberMemory memory, Network network, Map<String, Authenticator> plugins)
+            throws Exception {
         eventLoop.clear();
         disk.createDirectories(config.member().memberDirectory());
         disk.syncDirectory(config.member().dataDirectory().toAbsolutePath().getParent());
@@ -94,7 +105,7 @@ final class SimulatedMember {
                 heap.open(config.member().dataDirectory(), StorageOptions.small());
         member = Member.open(config,
                 ClusterBootstrap.of(config.member().name(), config.cluster()), engine,
-                environment(memory, network), MemberLoops.Wakeups.NONE, Runnable::run);
+                environment(memory, network, plugins), MemberLoops.Wakeups.NONE, Runnable::run);
         MemberLoops parts = member.loops();
         loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases()));
@@ -111,7 +122,8 @@ final class SimulatedMember {
                         && (task instanceof AutoCompactor || task instanceof PeriodicLoop);
     }
 
-    private MemberEnvironment environment(MemberMemory memory, Network network) {
+    private MemberEnvironment environment(
+            MemberMemory memory, Network network, Map<String, Authenticator> plugins) {
         RandomGenerator elections = new SplittableRandom(random.nextLong());
         InternalLimits usual = InternalLimits.of(memory.plan());
         return new MemberEnvironment(disk, clock, elections::nextInt, MetricRegistry.none(),
@@ -119,7 +131,7 @@ final class SimulatedMember {
                 new InternalLimits(segmentBytes, usual.tailBytes(), usual.backlogBytes(),
                         usual.valueCacheBytes(), usual.batchBytes(), unsavedBytes,
                         usual.consensus()),
-                memory, Map.of(), CallTrace.Starter.NONE);
+                memory, plugins, CallTrace.Starter.NONE);
     }
 
     /// Replaces the flags for the next start.

@@ -59,7 +59,8 @@ final class BuggyServices {
             }
             return call(kv, method, args);
         });
-        return real.with(LockService.class, new MemberLock(real.with(KvService.class, blind)));
+        return real.with(LockService.class,
+                new MemberLock(real.with(KvService.class, blind), (_, _) -> { }));
     }
 
     /// Creates services that restart a watcher after a compacted range without informing the

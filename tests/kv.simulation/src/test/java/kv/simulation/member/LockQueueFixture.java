@@ -96,11 +96,11 @@ final class LockQueueFixture {
     }
 
     MemberLock locks() {
-        return new MemberLock(services);
+        return new MemberLock(services, world.member().services().context()::checkPermissions);
     }
 
     MemberElection elections() {
-        return new MemberElection(services);
+        return new MemberElection(services, world.member().services().context()::checkPermissions);
     }
 
     ServedCall newCall() {

@@ -1,6 +1,8 @@
 package kv.simulation.member;
 
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import kv.api.KvException;
@@ -19,7 +21,8 @@ final class ServedCall implements StreamCall {
     private final SimulatedMember world;
     private final String token;
     private final String commonName;
-    private MessageLite message;
+    private final List<MessageLite> messages = new ArrayList<>();
+    private boolean takesAllMessages;
     private String refusal;
     private boolean left;
     private Runnable onCancel = () -> { };
@@ -54,7 +57,7 @@ final class ServedCall implements StreamCall {
     }
 
     private void answer(MessageLite answer) {
-        message = message == null ? answer : message;
+        messages.add(answer);
         end(answer instanceof WatchResponse watch ? watch.getCancelReason() : "");
     }
 
@@ -67,7 +70,17 @@ final class ServedCall implements StreamCall {
     }
 
     MessageLite message() {
-        return message;
+        return messages.isEmpty() ? null : messages.getFirst();
+    }
+
+    List<MessageLite> messages() {
+        return messages;
+    }
+
+    /// Keeps the stream ready after its first message.
+    ServedCall takingAllMessages() {
+        takesAllMessages = true;
+        return this;
     }
 
     /// Called when the client disconnects.
@@ -95,7 +108,7 @@ final class ServedCall implements StreamCall {
         return new ReplyStream<>() {
             @Override
             public boolean ready() {
-                return !ended();
+                return takesAllMessages || !ended();
             }
 
             @Override
