@@ -31,6 +31,7 @@ public final class TestPort implements AutoCloseable {
     private ConnectionLimits limits = ConnectionLimits.standard();
     private URI url = URI.create("http://127.0.0.1:0");
     private EventLoops loops = LOOPS;
+    private String name = "client";
     private boolean preface = true;
     private Optional<TlsPort> tls = Optional.empty();
     private HttpProtocol protocol;
@@ -63,6 +64,11 @@ public final class TestPort implements AutoCloseable {
 
     public TestPort with(TlsPort certificates) {
         tls = Optional.of(certificates);
+        return this;
+    }
+
+    public TestPort forPeers() {
+        name = "peer";
         return this;
     }
 
@@ -100,7 +106,7 @@ public final class TestPort implements AutoCloseable {
     public TestPort open() throws IOException {
         protocol = new HttpProtocol(http, handlers, metrics);
         listener = Listener.bind(
-                new ListenerConfig("client", url, new TcpTransport(), limits, tls),
+                new ListenerConfig(name, url, new TcpTransport(), limits, tls),
                 loops, metrics);
         List<NettyProtocol> protocols = preface
                 ? List.of(protocol, new PrefaceProtocol()) : List.of(protocol);

@@ -109,7 +109,8 @@ final class SecurityReader {
                 || file(others + "key-file").isPresent();
         String prefix = apart ? others : own;
         return new TlsSettings(file(prefix + "cert-file"), file(prefix + "key-file"),
-                file(own + "trusted-ca-file"), Optional.empty(),
+                file(own + "trusted-ca-file"),
+                own.isEmpty() ? Optional.empty() : file("peer-crl-file"),
                 own.isEmpty() ? Set.of() : words("peer-cert-allowed-cn"),
                 own.isEmpty() ? Set.of() : words("peer-cert-allowed-hostname"),
                 false, protocols);

@@ -107,10 +107,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /// As in etcd, the revocation list applies only to clients.
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType)
-            throws CertificateRefusal {
+    void checkNotRevoked(X509Certificate... chain) throws CertificateRefusal {
         for (X509Certificate certificate : chain) {
             if (content.revokedSerials().contains(certificate.getSerialNumber())) {
                 throw new CertificateRefusal(chain[0], "certificate serial "
@@ -118,6 +115,13 @@ final class CheckedTrust extends X509ExtendedTrustManager {
                         + settings.revoked().orElseThrow());
             }
         }
+    }
+
+    /// As in etcd, a handshake applies the revocation list only to clients.
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+            throws CertificateRefusal {
+        checkNotRevoked(chain);
         check(CertificatePurpose.CLIENT, chain);
     }
 

@@ -22,18 +22,19 @@ import kv.net.RefusalLog;
 final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
     static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
+    private static final String PEER_ENDPOINT = "peer";
 
     private final String endpoint;
     private final boolean checksAddress;
-    private final RefusalLog log;
+    private final TlsContext context;
     private final Runnable refused;
     /// Data that has arrived while the client's address is being checked.
     private final Queue<Object> held = new ArrayDeque<>();
 
-    HandshakeCheck(String endpoint, boolean checksAddress, RefusalLog log, Runnable refused) {
+    HandshakeCheck(String endpoint, boolean checksAddress, TlsContext context, Runnable refused) {
         this.endpoint = endpoint;
         this.checksAddress = checksAddress;
-        this.log = log;
+        this.context = context;
         this.refused = refused;
     }
 
@@ -45,6 +46,9 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             refuse(ctx, handshake.cause());
         } else {
             JavaTls.disableRenegotiation(ctx.pipeline().get(SslHandler.class).engine());
+            if (endpoint.equals(PEER_ENDPOINT)) {
+                context.closeWhenRevoked(ctx.channel());
+            }
             Optional<X509Certificate> certificate = checksAddress
                     ? TlsConnections.certificate(ctx.channel()) : Optional.empty();
             if (certificate.isPresent()
@@ -84,7 +88,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             return;
         }
         refused.run();
-        if (log.isNew(line(RefusalLog.host(address), reason))) {
+        if (context.refusals().isNew(line(RefusalLog.host(address), reason))) {
             LOG.log(System.Logger.Level.WARNING, line(address, reason));
         }
     }

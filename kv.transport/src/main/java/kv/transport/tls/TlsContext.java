@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -176,6 +177,9 @@ public final class TlsContext {
 
     /// Returns a test of whether the present files distrust the server of a connection that has
     /// just been opened. A certificate that has only expired since then is not distrusted.
+    ///
+    /// @deprecated kvd keeps such a connection until a successor works; see [#closeWhenRevoked]
+    @Deprecated
     public BooleanSupplier distrusted(Channel connection) {
         X509Certificate[] chain = TlsConnections.chain(connection);
         Instant opened = clock.instant();
@@ -184,6 +188,20 @@ public final class TlsContext {
             return !settings.trustsAnybody()
                     && !trustsServer(chain, opened) && !trustsServer(chain, clock.instant());
         };
+    }
+
+    /// Closes a connection within a second after the revocation list has come to name a certificate
+    /// of its other side. Call it after the handshake.
+    ///
+    /// @return the connection; fails if the list names such a certificate already
+    public CompletableFuture<Channel> closeWhenRevoked(Channel connection) {
+        return settings.revoked().isEmpty() ? CompletableFuture.completedFuture(connection)
+                : new RevocationWatch(connection, this::currentTrust).start();
+    }
+
+    private synchronized CheckedTrust currentTrust() {
+        current();
+        return trust;
     }
 
     private boolean trustsServer(X509Certificate[] chain, Instant time) {

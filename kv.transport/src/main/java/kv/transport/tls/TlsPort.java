@@ -30,11 +30,12 @@ public record TlsPort(
 
     /// Like [#secure(Channel, List, Runnable)], for any kind of port.
     ///
-    /// @param endpoint the port in the log, such as `client` or `peer`
+    /// @param endpoint the port in the log, such as `client` or `peer`. A connection of a
+    ///     `peer` is [closed when its certificate is revoked][TlsContext#closeWhenRevoked]
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
         channel.pipeline().addLast(new FirstTlsRecordDecoder(takesPlain,
                 hello -> context.accept(asksClients, applicationProtocols, new ClientHello(hello)),
-                new HandshakeCheck(endpoint, checksAddresses, context.refusals(), refused)));
+                new HandshakeCheck(endpoint, checksAddresses, context, refused)));
     }
 }

@@ -13,7 +13,7 @@ import kv.transport.tls.file.TlsFile;
 /// @param key file with the certificate's private key; empty exactly if `certificate` is
 /// @param authorities CA certificates that the peer's certificate must lead to; empty for the
 ///     system's default authorities
-/// @param revoked revocation list (CRL) for client certificates
+/// @param revoked revocation list (CRL) for the certificates of clients and of other members
 /// @param names allowed common names of the peer; empty allows any
 /// @param hosts host names of which the peer's certificate must contain one; empty allows any
 /// @param trustsAnybody whether to accept any peer certificate without a check

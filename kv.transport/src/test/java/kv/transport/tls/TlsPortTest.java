@@ -335,6 +335,34 @@ class TlsPortTest {
     }
 
     @Test
+    void aRevocationEndsTheOpenConnectionsOfThatPeerAlone() throws IOException {
+        var revoked = authority.issue("alice", "alice");
+        authority.issue("bob", "bob");
+        var tls = new TlsPort(server(authority.settings("server")), true, false, false);
+        try (TestPort port = unopened(tls).forPeers().open();
+                SSLSocket bob = socket(port, authority.settings("bob"));
+                SSLSocket alice = socket(port, authority.settings("alice"))) {
+            askAndStay(bob);
+            askAndStay(alice);
+            authority.revoke(revoked);
+
+            assertEquals(-1, alice.getInputStream().read());
+            askAndStay(bob);
+        }
+    }
+
+    private static void askAndStay(SSLSocket socket) throws IOException {
+        socket.getOutputStream().write(
+                GET.replace("close", "keep-alive").getBytes(StandardCharsets.US_ASCII));
+        var response = new StringBuilder();
+        while (response.indexOf("hello") < 0) {
+            int next = socket.getInputStream().read();
+            assertTrue(next >= 0, "the connection is closed");
+            response.append((char) next);
+        }
+    }
+
+    @Test
     void aCutListAdmitsNobodyWhoIsRevoked() throws IOException {
         authority.revoke(authority.issue("alice", "alice"));
         TlsContext context = server(authority.settings("server"));

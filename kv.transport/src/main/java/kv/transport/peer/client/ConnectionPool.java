@@ -150,13 +150,12 @@ final class ConnectionPool {
         reviewLater(connection);
     }
 
-    /// Schedules a periodic review that closes the connection once it is unused, or its
-    /// certificates no longer allow it.
+    /// Schedules a periodic review that closes the connection once it is unused. An outdated one is
+    /// closed too, unless [PeerClient#renew] looks for its successor.
     private void reviewLater(PeerConnection connection) {
         setup.reviewScheduler().execute(() -> setup.homeLoop().execute(() -> {
             boolean needed = usedSinceReview.remove(connection) || !idle.contains(connection);
-            boolean ends =
-                    renewal == Renewal.NOT_TRIED ? connection.outdated() : connection.distrusted();
+            boolean ends = renewal == Renewal.NOT_TRIED && connection.outdated();
             if (needed && reusable.contains(connection) && !ends) {
                 reviewLater(connection);
             } else {

@@ -169,7 +169,8 @@ public final class Dialer {
                 all.add(new ProxyRequestRewriter(proxy.get(), hostHeader(uri)));
             }
             connected.thenCompose(channel -> context.isEmpty() ? connected
-                            : ClientTlsHandshake.run(channel, handler(url, context.get(), first)))
+                            : ClientTlsHandshake.run(channel, handler(url, context.get(), first))
+                                    .thenCompose(context.get()::closeWhenRevoked))
                     .thenApply(channel -> attach(channel, all))
                     .whenComplete((channel, failure) -> {
                         if (failure == null) {
@@ -207,11 +208,6 @@ public final class Dialer {
     /// The dialer must be [#ready].
     BooleanSupplier outdated(URI url) {
         return Url.of(url).secure() ? tls.get().outdated() : () -> false;
-    }
-
-    /// Returns a test of whether the present files distrust the peer of a new connection.
-    BooleanSupplier distrusted(URI url, Channel connection) {
-        return Url.of(url).secure() ? tls.get().distrusted(connection) : () -> false;
     }
 
     /// Describes the certificate that connections to a URL present, if they have one.

@@ -65,8 +65,8 @@ public final class PeerClient {
     /// Sends a request on a new connection. If a response arrives, that connection replaces those
     /// to the same URL whose certificates have been replaced or have expired.
     ///
-    /// Call it regularly. Such connections then stay until a successor works, unless this side's
-    /// new files distrust the peer.
+    /// Call it regularly. Such connections then stay until a successor works, as Raft's streams
+    /// stay. Only the revocation of the peer's certificate ends them sooner.
     ///
     /// @return fails with the reason if the new connection does not work
     public CompletableFuture<Void> renew(PeerRequest request) {

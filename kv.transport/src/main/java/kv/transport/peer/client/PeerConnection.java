@@ -36,7 +36,6 @@ public final class PeerConnection {
     private final Answers answers = new Answers();
     private final String host;
     private final BooleanSupplier outdated;
-    private BooleanSupplier distrusted;
     private Channel channel;
 
     private PeerConnection(URI url, BooleanSupplier outdated) {
@@ -55,7 +54,6 @@ public final class PeerConnection {
                     new HttpObjectAggregator(MAX_ANSWER_BYTES), connection.answers)
                     .thenApply(channel -> {
                         connection.channel = channel;
-                        connection.distrusted = dialer.distrusted(url, channel);
                         return connection;
                     });
         });
@@ -74,11 +72,6 @@ public final class PeerConnection {
     /// Whether its certificates have been replaced or have expired.
     boolean outdated() {
         return outdated.getAsBoolean();
-    }
-
-    /// Whether this side's files have been replaced by ones that do not trust the peer.
-    boolean distrusted() {
-        return outdated() && distrusted.getAsBoolean();
     }
 
     /// Whether a response has arrived. With TLS 1.3, only that shows that the peer has accepted

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -429,7 +430,7 @@ class PeerClientTest {
     }
 
     @Test
-    void aConnectionEndsIfNewFilesDistrustThePeer(@TempDir Path directory, @TempDir Path other)
+    void aConnectionOutlastsANewAuthority(@TempDir Path directory, @TempDir Path other)
             throws IOException {
         TestAuthority authority = new TestAuthority(directory);
         TlsContext tls = switchToTls(authority);
@@ -440,7 +441,25 @@ class PeerClientTest {
             ReloadWaiter.await(changed);
             failRenewal();
             review();
+            var next = get("/next");
+            echo(before);
+            assertEquals("/next", next.join().text());
+        }
+    }
+
+    @Test
+    void aRevokedPeerLosesItsConnectionAndGetsNoNewOne(@TempDir Path directory) throws IOException {
+        TestAuthority authority = new TestAuthority(directory);
+        switchToTls(authority);
+        try (SSLSocket before = (SSLSocket) acceptUsedConnection()) {
+            authority.revoke((X509Certificate) before.getSession().getLocalCertificates()[0]);
             assertClosed(before);
+        }
+        var refused = client.open(url);
+        try (SSLSocket after = (SSLSocket) server.accept()) {
+            after.getSession(); // runs the handshake, however it ends
+            String reason = assertThrows(CompletionException.class, refused::join).getMessage();
+            assertTrue(reason.contains("revoked in"), reason);
         }
     }
 
