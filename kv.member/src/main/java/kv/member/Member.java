@@ -150,7 +150,7 @@ public final class Member {
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
                 (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
         return new IntegrityChecks(config.corruption(), quarantine,
-                () -> loops.leadingTerm() != 0, files, loops.engine()::garbage, world.metrics());
+                () -> loops.leadingTerm() != 0, files, loops.engine(), world.metrics());
     }
 
     /// @param thread wakes the thread of the engine, which runs the tasks

@@ -254,7 +254,9 @@ public final class MemberServices {
         long configured = config.limits().quotaBytes();
         Quota made = new Quota(configured == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : configured,
                 new Quota.Usage(() -> loops.engine().sizes().inUseBytes(),
-                        () -> state.store().tombstones().storedBytes(), room()::isOverfull),
+                        () -> state.store().tombstones()
+                                .storedBytes(loops.engine().releasedRevision()),
+                        room()::isOverfull),
                 state.alarms(), context.proposer(), state.id());
         state.alarms().onGrowth(costBytes -> {
             if (growth.isReplayAndCompactionDone()) {

@@ -37,7 +37,7 @@ public final class Quota {
     ///
     /// @param storedBytes returns the size of the live data in the storage engine. Free space does
     ///     not count, because the engine reuses it
-    /// @param tombstoneBytes returns the weight of the [kv.store.engine.KeptTombstones]
+    /// @param tombstoneBytes returns the space of the [kv.store.engine.KeptTombstones]
     /// @param overfull whether the data needs more heap than this member can give it
     public record Usage(
             LongSupplier storedBytes, LongSupplier tombstoneBytes, BooleanSupplier overfull) {
@@ -64,8 +64,8 @@ public final class Quota {
         return new ReportedProgram.Capacity(quotaBytes, storedBytes.getAsLong());
     }
 
-    /// The space in use that does not count. The weight of tombstones may be far more than they
-    /// take, so it is limited: the space in use stays below twice the quota.
+    /// The space in use that does not count. An engine may overstate the space of tombstones, so it
+    /// is limited: the space in use stays below twice the quota.
     public long exemptBytes() {
         return Math.clamp(tombstoneBytes.getAsLong(), 0, Math.max(0, quotaBytes));
     }
@@ -93,8 +93,9 @@ public final class Quota {
     }
 
     private boolean exceeds(long costBytes) {
+        // The exemption is read first: once it has ended, the size shows the released space.
         return costBytes > 0 && quotaBytes > 0
-                && storedBytes.getAsLong() - exemptBytes() + costBytes >= quotaBytes;
+                && costBytes - exemptBytes() + storedBytes.getAsLong() >= quotaBytes;
     }
 
     /// Whether this member has raised the alarm since the last call.

@@ -84,6 +84,11 @@ final class ReopenableEngine implements StorageEngine {
     }
 
     @Override
+    public OptionalLong inUseBytes(Table table, byte[] from, byte[] to) {
+        return engine.inUseBytes(table, from, to);
+    }
+
+    @Override
     public OptionalLong releasedSequence() {
         return engine.releasedSequence();
     }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import kv.api.report.IntegrityReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageEngine.Garbage;
 import kv.member.config.CorruptionConfig;
+import kv.member.consensus.apply.EngineLoop;
 import kv.member.loop.Loop;
 import kv.member.loop.PeriodicLoop;
 import kv.store.engine.CompactionHashes;
@@ -24,17 +24,16 @@ public final class IntegrityChecks {
     private final DataQuarantine quarantine;
     private final DigestMonitor digestMonitor;
     private final Optional<FileVerification> fileVerification;
-    private final Supplier<Garbage> garbage;
+    private final EngineLoop engine;
     private final List<Loop> loops = new ArrayList<>();
 
     /// @param leads whether this member leads, and has applied an entry of its term
     /// @param verified what the verification of the member's files needs
-    /// @param garbage returns the storage engine's deleted but unreclaimed bytes, which the report
-    ///     includes
+    /// @param engine knows the deleted but unreclaimed bytes, which the report includes
     public IntegrityChecks(CorruptionConfig config, DataQuarantine quarantine,
             BooleanSupplier leads, FileVerification.Dependencies verified,
-            Supplier<Garbage> garbage, MetricRegistry metrics) {
-        this.garbage = garbage;
+            EngineLoop engine, MetricRegistry metrics) {
+        this.engine = engine;
         this.quarantine = quarantine;
         store = quarantine.dependencies().store();
         peers = quarantine.dependencies().peers();
@@ -88,10 +87,10 @@ public final class IntegrityChecks {
     /// The answer to `/kvd/integrity`.
     public IntegrityReport report() {
         DigestMonitor.ComparisonResult result = digestMonitor.result();
-        Garbage waiting = garbage.get();
+        Garbage waiting = engine.garbage();
         return new IntegrityReport(result.revision(), List.copyOf(result.differingMembers()),
                 result.hasMajority(), quarantine.isContradicted(), quarantine.isTrusted(),
                 fileVerification.flatMap(FileVerification::logDamage).isPresent(), waiting.bytes(),
-                waiting.missingBytes(), store.tombstones().storedBytes());
+                waiting.missingBytes(), store.tombstones().storedBytes(engine.releasedRevision()));
     }
 }

@@ -42,7 +42,8 @@ public final class CompactionPass {
     private long deletedRows;
     private OptionalLong pauseEndNs = OptionalLong.empty();
     private volatile boolean hurries;
-    private volatile boolean finished;
+    /// The result of the pass; empty until it is finished.
+    private volatile OptionalLong keptTombstoneBytes = OptionalLong.empty();
 
     /// A compaction to run.
     ///
@@ -88,11 +89,12 @@ public final class CompactionPass {
                 hash == null ? OptionalInt.empty() : OptionalInt.of(hash.result().hash()));
     }
 
-    /// The weight of the tombstones that the finished pass has kept. Empty if it was resumed after
+    /// Reports the tombstones that the finished pass has kept. It does not if it was resumed after
     /// a start, because the index may then lack them.
-    public OptionalLong keptTombstoneBytes() {
-        return order.acceptedAt().isPresent()
-                ? OptionalLong.of(walk.keptTombstoneBytes()) : OptionalLong.empty();
+    public void reportTo(KeptTombstones tombstones) {
+        if (order.acceptedAt().isPresent()) {
+            tombstones.onCompaction(order.revision(), keptTombstoneBytes.orElseThrow());
+        }
     }
 
     long batchSequence() {
@@ -123,9 +125,9 @@ public final class CompactionPass {
             deleteTombstones(engine, batchRows);
         }
         if (nextTombstone == null && walk.step(tree) && deleteDead(engine, batchRows)) {
-            finish(hashes);
+            finish(engine, hashes);
         }
-        return finished;
+        return finished();
     }
 
     private void deleteTombstones(StorageEngine engine, int batchRows) {
@@ -162,19 +164,26 @@ public final class CompactionPass {
         deletedRows += keys.size();
     }
 
-    private void finish(CompactionHashes hashes) {
+    private long measureTombstones(StorageEngine engine) {
+        if (walk.keptTombstoneBytes() > 0) {
+            engine.sync(); // one follows each compaction anyway
+        }
+        return KeptTombstones.measure(engine, order.revision(), walk.keptTombstoneBytes());
+    }
+
+    private void finish(StorageEngine engine, CompactionHashes hashes) {
         if (hash != null) {
             hashes.add(hash.result(), walk.foundKeys());
         }
         if (order.acceptedAt().isPresent()) {
             hashes.add(walk.digest());
         }
-        finished = true;
+        keptTombstoneBytes = OptionalLong.of(measureTombstones(engine));
     }
 
     /// Whether the last deletion is committed. Any thread.
     public boolean finished() {
-        return finished;
+        return keptTombstoneBytes.isPresent();
     }
 
     /// Sets whether the pass omits its pauses, because writes wait for its end. Any thread.

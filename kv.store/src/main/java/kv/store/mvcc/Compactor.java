@@ -140,7 +140,7 @@ final class Compactor {
             return false;
         }
         if (pass != null) {
-            pass.keptTombstoneBytes().ifPresent(tombstones::onCompaction);
+            pass.reportTo(tombstones);
             pass = null;
         }
         if (next == null) {

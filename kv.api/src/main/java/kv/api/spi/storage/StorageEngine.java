@@ -53,6 +53,15 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// four times the size of values that cannot be compressed.
     Sizes sizes();
 
+    /// Estimates how much of the size in use belongs to the rows with `from <= key < to`, which are
+    /// synced. An engine that compresses should override it, because the quota exempts some rows.
+    /// Called like [#commit], also on a read-only engine; it may read the rows.
+    ///
+    /// @return empty if the engine cannot tell, as by default. The server then takes their length
+    default OptionalLong inUseBytes(Table table, byte[] from, byte[] to) {
+        return OptionalLong.empty();
+    }
+
     /// The sequence of the newest commit whose deletions have had their whole effect on the size in
     /// use; negative if there is none yet. It must reach a synced commit without further calls,
     /// once no older snapshot is open. Automatic compaction waits for it before it judges what it

@@ -158,7 +158,7 @@ class SpaceModeTest {
     }
 
     @Test
-    void theQuotaLeavesOutKeptTombstonesAlsoAfterARestartButNotForEver() throws Exception {
+    void theQuotaLeavesOutKeptTombstonesAlsoAfterARestartUntilTheyAreFreed() throws Exception {
         restartWith(PERIODIC, 100);
         fillWithLongKeys();
         deleteLargeKeys();
@@ -168,8 +168,6 @@ class SpaceModeTest {
         restartWith(PERIODIC, 100);
         assertNull(put("more", 50 * PERCENT_BYTES));
         compactAll();
-        assertTrue(store().tombstones().storedBytes() > 90 * PERCENT_BYTES);
-        runFor(70);
         assertEquals(ErrorCode.NO_SPACE.text(), put("most", 60 * PERCENT_BYTES));
     }
 

@@ -169,6 +169,17 @@ final class RocksEngine implements StorageEngine {
     }
 
     @Override
+    public OptionalLong inUseBytes(Table table, byte[] from, byte[] to) {
+        Lock passage = enter();
+        try {
+            return OptionalLong.of(
+                    reads.tableBytes(table, from, to) + reads.blobBytes(table, from, to));
+        } finally {
+            passage.unlock();
+        }
+    }
+
+    @Override
     public OptionalLong releasedSequence() {
         return OptionalLong.of(upkeep.releasedSequence());
     }

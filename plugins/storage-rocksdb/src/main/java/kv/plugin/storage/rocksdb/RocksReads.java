@@ -10,10 +10,14 @@ import kv.api.spi.storage.StorageReads.SizeVisitor;
 import kv.api.spi.storage.Table;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Holder;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
 /// Reads from an open database, on behalf of the engine and its snapshots. Any thread; the caller
@@ -113,6 +117,29 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
             rows.status();
         } catch (RocksDBException e) {
             throw broken(e);
+        }
+    }
+
+    /// The space that a range of rows takes in table files, give or take a block for each file.
+    long tableBytes(Table table, byte[] from, byte[] to) {
+        try (Slice start = new Slice(from); Slice end = new Slice(to)) {
+            return db.getApproximateSizes(family(table), List.of(new Range(start, end)),
+                    SizeApproximationFlag.INCLUDE_FILES)[0];
+        }
+    }
+
+    /// The space that a range of rows takes in blob files. RocksDB has no such figure, but it can
+    /// count the compressed bytes that a thread reads from them, and does not cache them.
+    long blobBytes(Table table, byte[] from, byte[] to) {
+        PerfLevel before = db.getPerfLevel();
+        db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+        try (ReadOptions options = new ReadOptions().setFillCache(false)) {
+            PerfContext counts = db.getPerfContext();
+            counts.reset();
+            scanBriefly(table, from, to, options, (_, _, _, _) -> true);
+            return counts.getBlobReadByte();
+        } finally {
+            db.setPerfLevel(before);
         }
     }
 
