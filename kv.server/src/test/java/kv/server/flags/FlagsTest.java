@@ -115,6 +115,13 @@ class FlagsTest {
     }
 
     @Test
+    void onlyTheRevocationListOfPeersAppliesToOutgoingConnections() {
+        var security = config("--peer-crl-file=peers", "--client-crl-file=clients").security();
+        assertEquals(security.peer().server().revoked(), security.peer().caller().revoked());
+        assertTrue(security.client().caller().revoked().isEmpty());
+    }
+
+    @Test
     void theLocalAddressIsTheFirstAdvertisedOneThatOthersReach() {
         String urls = "--initial-advertise-peer-urls=http://127.0.0.1:1,http://192.0.2.1:1";
         assertEquals(Optional.of(InetAddress.ofLiteral("192.0.2.1")),
