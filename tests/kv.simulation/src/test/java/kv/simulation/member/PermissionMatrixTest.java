@@ -200,6 +200,10 @@ class PermissionMatrixTest {
     void everyMethodIsServedToThoseWhoMayCallItAlone() throws Exception {
         assertEquals(Methods.ALL.stream().map(Method::fullName).collect(Collectors.toSet()),
                 rows.keySet());
+        assertEquals(rows.keySet().stream()
+                .filter(method -> rows.get(method).need() == Need.ACCESS_TO_KEYS).sorted().toList(),
+                Arrays.stream(JudgedRequests.Kind.values()).map(kind -> kind.method).sorted()
+                        .toList(), "the methods that are compared with the model");
         users.add();
         String expired = users.logIn("bob");
         world.rest(TOKEN_LIFE_NS);

@@ -205,7 +205,8 @@ class QueueAccessTest {
     private ServedCall start(Proof proof) throws Exception {
         String tokens = proof != Proof.SIGNED_TOKEN ? "simple" : "jwt,sign-method=HS256,priv-key="
                 + Files.writeString(directory.resolve("key"), "secret".repeat(8));
-        world = new SimulatedMember(2, "--client-cert-auth", "--auth-token", tokens);
+        world = new SimulatedMember(2, "--client-cert-auth", "--auth-token", tokens,
+                "--warning-unary-request-duration=1h");
         world.start(Map.of("issuer", new Issuer()));
         users = new MemberUsers(world);
         users.connect();
