@@ -332,6 +332,17 @@ class RaftPaperTest {
         }
 
         @Test
+        void aLeaderWithoutACommittedEntryIsABrokenInvariant() {
+            member.step(append(1, EntryId.ZERO, 1, entry(1, 1)));
+            member.take();
+            // etcd sends the term 0 for an entry that it has compacted.
+            member.step(append(2, new EntryId(0, 1), 0));
+            member.take();
+            assertThrows(InvariantError.class,
+                    () -> member.node().step(append(2, new EntryId(2, 1), 0)));
+        }
+
+        @Test
         void twoLeadersInOneTermAreABrokenInvariant() {
             member.elect();
             member.take();

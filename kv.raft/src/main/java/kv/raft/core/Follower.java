@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.raft.model.Context;
 import kv.raft.model.EntryId;
+import kv.raft.model.InvariantError;
 import kv.raft.model.Message.Answer;
 import kv.raft.model.Message.Append;
 import kv.raft.model.Message.AppendResponse;
@@ -59,6 +60,12 @@ final class Follower implements Role {
             if (!commits || !message.entries().isEmpty() || prevIndex != acknowledged) {
                 acknowledge(message.from(), message.lastIndex());
             }
+        } else if (prevIndex == log.commit() && message.prev().term() != 0) {
+            // Every leader has all committed entries. A rejection would only repeat this append.
+            throw new InvariantError("the leader's entry " + prevIndex + " has the term "
+                    + message.prev().term() + ", but this member has committed another one. The"
+                    + " others have lost acknowledged writes, or were restored: keep this member's"
+                    + " data directory, and replace the member");
         } else {
             EntryId hint = log.newestUpTo(prevIndex, message.prev().term());
             raft.output().sendAfterPersist(AppendResponse.reject(
