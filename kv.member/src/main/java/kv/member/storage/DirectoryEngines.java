@@ -144,6 +144,8 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
             return;
         }
         writing = true;
+        // These names have selected the engine, and a killed process may not have synced them.
+        files.syncDirectory(directory.snapDirectory());
         if (current instanceof ReopenableEngine starting) {
             files.createDurably(first);
             starting.reopen(() -> provider.open(first, options));
@@ -190,6 +192,8 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         for (String name : files.list(directory.memberDirectory())) {
             if (found.isEngine(name) && !name.equals(first.getFileName().toString())) {
                 files.deleteTree(directory.memberDirectory().resolve(name));
+                // Without its snapshot's file, a remainder of the engine would count as complete.
+                files.syncDirectory(directory.memberDirectory());
             }
         }
     }

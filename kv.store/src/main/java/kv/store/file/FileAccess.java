@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,16 +36,24 @@ public interface FileAccess {
     /// ones are unchanged. The names are durable after [#syncDirectory(Path)] of each parent.
     void createDirectories(Path directory) throws IOException;
 
-    /// Like [#createDirectories(Path)], and makes the names of the new directories durable.
+    /// Like [#createDirectories(Path)], and makes the names of the new directories durable. An
+    /// empty directory counts as new, because its creator may have been killed before the sync.
     default void createDurably(Path directory) throws IOException {
-        List<Path> changed = new ArrayList<>();
-        Path missing = directory.toAbsolutePath();
-        while (!exists(missing)) {
-            missing = missing.getParent();
-            changed.add(missing);
+        Path parent = directory.toAbsolutePath().getParent();
+        if (!exists(directory)) {
+            createDurably(parent);
+            createDirectories(directory);
+            syncDirectory(parent);
+            return;
         }
-        createDirectories(directory);
-        changed.forEach(this::syncDirectory);
+        createDirectories(directory); // refuses a file of this name
+        try {
+            if (parent != null && list(directory).isEmpty()) {
+                syncDirectory(parent);
+            }
+        } catch (BrokenStore _) {
+            // The parent of an operator's directory may be unreadable, or on a read-only image.
+        }
     }
 
     /// Renames atomically; an existing target file is replaced.

@@ -120,6 +120,9 @@ public final class Wal implements AutoCloseable {
     /// Opens an existing log and reads the entries after a position. Changes nothing until
     /// [#repair] is called or a record is added.
     ///
+    /// What it has read is durable on return. A killed process may have left entries, a vote or the
+    /// name of a segment unsynced, and the member is about to act on them.
+    ///
     /// @param from position that the storage engine has durably applied; entries after it are
     ///        returned
     /// @param floor the engine's consistent index, which must be in the log; no entry at or below
@@ -150,6 +153,8 @@ public final class Wal implements AutoCloseable {
         requireUnused(tail, tail.tryLock());
         final Optional<TornTail> torn = LogRepair.judge(scan, tail, floor);
         scan.requirePosition();
+        tail.sync(); // earlier segments were synced before their successors were created
+        directory.files().syncDirectory(directory.path());
 
         RecordWriter writer = new RecordWriter(scan.checksum(), tail, scan.endOffset());
         // Includes the segments that were not read, so that they can be deleted later.

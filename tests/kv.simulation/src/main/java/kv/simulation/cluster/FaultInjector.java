@@ -7,14 +7,17 @@ import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.service.MaintenanceService;
+import kv.member.consensus.RaftEvent;
+import kv.raft.model.Message;
 import kv.simulation.world.NetworkConditions;
 import kv.simulation.world.World;
 
 /// Injects faults: power loss of one machine, of all, or during a write; pauses; slow disks and
 /// threads; network partitions (symmetric, one-way, into parts or a ring); lost, duplicated and
 /// delayed messages; leader transfers; crashes of new leaders; clock jumps; log corruption;
-/// refused connections, after the end of a process or without one. Each seed selects its own faults
-/// and rate, and whether some members behave like an earlier program.
+/// refused connections, after the end of a process or without one; a kill before a sync, followed
+/// by a power loss; leaders that lose their term alive. Each seed selects its own faults and rate,
+/// and whether some members behave like an earlier program.
 final class FaultInjector {
 
     private static final int ONE_OF = 3;
@@ -40,7 +43,8 @@ final class FaultInjector {
     enum Kind {
         CRASH, CRASH_IN_WRITE, CRASH_OF_LEADER, CRASH_OF_NEW_LEADERS, POWER_CUT, ISOLATION, SPLIT,
         ONE_WAY, RING, PAUSE, SLOW_DISK, SLOW_THREAD, BAD_NETWORK, MOVE_LEADER, SET_DATE,
-        LOG_CORRUPTION, SLOW_APPLY, SLOW_SYNCS, END_OF_LEADERS_PROCESS, FALSE_REFUSAL
+        LOG_CORRUPTION, SLOW_APPLY, SLOW_SYNCS, END_OF_LEADERS_PROCESS, FALSE_REFUSAL,
+        KILL_THEN_POWER_LOSS, DEPOSED_LEADER
     }
 
     /// @param corruptsLogs whether logs may be corrupted, which needs an administrator that
@@ -112,6 +116,8 @@ final class FaultInjector {
         switch (kind) {
             case CRASH -> crash(victim);
             case CRASH_IN_WRITE -> victim.crashAfter(random.nextLong(20));
+            case KILL_THEN_POWER_LOSS -> victim.disk().killAtSync(random.nextInt(4));
+            case DEPOSED_LEADER -> leaders().forEach(leader -> depose(leader, victim));
             case CRASH_OF_LEADER -> leaders().forEach(leader -> leader.crash("loses power"));
             case END_OF_LEADERS_PROCESS -> leaders().forEach(this::endProcess);
             case FALSE_REFUSAL -> refuseFalsely();
@@ -139,6 +145,17 @@ final class FaultInjector {
         victim.crash("loses power");
         if (random.nextInt(3) == 0) {
             world.timeline().after(random.nextLong(QUICK_NS), () -> startIfDown(victim));
+        }
+    }
+
+    /// A follower campaigns at once, as after a late message of a transfer. The leader does not
+    /// expect that, so it loses its term amid its proposals.
+    private void depose(Machine leader, Machine follower) {
+        if (follower != leader) {
+            world.trace().add("m" + follower.number() + " campaigns against the leader");
+            long term = leader.running().member().loops().raft().view().term();
+            follower.running().member().loops().raft().tell(new RaftEvent.Received(
+                    new Message.TimeoutNow(follower.id(), leader.id(), term), () -> { }));
         }
     }
 

@@ -36,6 +36,7 @@ import kv.simulation.backup.ClusterGeneration;
 import kv.simulation.backup.RestoreOperator;
 import kv.simulation.checker.MemberObserver;
 import kv.simulation.disk.PowerLoss;
+import kv.simulation.disk.ProcessKill;
 import kv.simulation.disk.SimulatedDisk;
 import kv.simulation.engine.CrashingHeaps;
 import kv.simulation.plant.PlantedBug;
@@ -254,6 +255,8 @@ final class Machine implements NetworkHost, Clock {
             shared.network().changed(number);
         } catch (PowerLoss lost) {
             crash("loses power at its start");
+        } catch (ProcessKill _) {
+            onKill();
         } catch (Exception | Error broken) {
             fail("cannot start", broken);
         }
@@ -261,7 +264,6 @@ final class Machine implements NetworkHost, Clock {
 
     private void open() throws Exception {
         DataDirectory directory = DataDirectory.open(disk, config.member().dataDirectory());
-        disk.syncDirectory(config.member().dataDirectory().getParent());
         directory.claimEngine(heap.name());
         Engines engines =
                 DirectoryEngines.check(disk, directory, heap, StorageOptions.small(), log());
@@ -366,6 +368,8 @@ final class Machine implements NetworkHost, Clock {
             }
         } catch (PowerLoss lost) {
             crash("loses power in the midst of a write");
+        } catch (ProcessKill _) {
+            onKill();
         } catch (Exception | Error broken) {
             world.invariants().rethrow();
             fail("breaks", broken);
@@ -391,6 +395,23 @@ final class Machine implements NetworkHost, Clock {
         disk.restart();
         heap.crash();
         shared.network().changed(number);
+    }
+
+    /// Starts a killed member again. Its next sync of the log hangs until the power fails, so all
+    /// that it tells the others meanwhile rests on what the start has read.
+    private void onKill() {
+        world.trace().add("m" + number + " is killed before a sync");
+        running = null;
+        long killed = ++life;
+        shared.network().changed(number);
+        long hangNs = random.nextLong(TimeUnit.SECONDS.toNanos(1));
+        world.timeline().after(1, () -> {
+            if (life == killed && provisioned()) {
+                start();
+                alive().ifPresent(started -> started.wal().stall(hangNs + 1));
+                world.timeline().after(hangNs, mine(() -> crash("loses power after its kill")));
+            }
+        });
     }
 
     /// Crashes the machine during a change of the disk, after `changes` complete ones.

@@ -26,6 +26,8 @@ import kv.store.file.StoreRefusal;
 ///   within a directory is atomic; between two directories, each has its own prefix.
 /// - [#crashAfter(long)] loses power during a later change. From then on, every call throws
 ///   [PowerLoss] until [#restart()].
+/// - [#killAtSync(int)] ends only the process. Its unsynced changes stay visible to the next
+///   process, and a later crash can still lose them.
 /// - [#capacityBytes(long)] limits the space. [#failSyncAfter(long)] makes a sync fail, after which
 ///   earlier unsynced changes may be lost for good.
 ///
@@ -44,6 +46,7 @@ public final class SimulatedDisk implements FileAccess {
     private String lostSyncs;
     private int life;
     private boolean powered = true;
+    private long syncsUntilKill = NEVER;
 
     /// Creates a disk. The same seed and calls give the same behaviour.
     public SimulatedDisk(long seed) {
@@ -63,6 +66,28 @@ public final class SimulatedDisk implements FileAccess {
     /// Makes the disk lose power during a change, after `more` complete changes.
     public void crashAfter(long more) {
         crashAt = changes + more;
+    }
+
+    /// Kills the process just before a sync of a file or directory, after `more` complete ones.
+    /// That call throws [ProcessKill], and the process's open files cannot be used any more.
+    public void killAtSync(int more) {
+        syncsUntilKill = more;
+    }
+
+    private void killIfDue() {
+        if (syncsUntilKill-- == 0) {
+            syncsUntilKill = NEVER;
+            life++;
+            unlock(root);
+            throw new ProcessKill();
+        }
+    }
+
+    private static void unlock(Node node) {
+        switch (node) {
+            case Node.File file -> file.lock = null;
+            case Node.Directory directory -> directory.seen.values().forEach(SimulatedDisk::unlock);
+        }
     }
 
     /// Makes a sync of a file fail, after `more` successful ones.
@@ -93,6 +118,7 @@ public final class SimulatedDisk implements FileAccess {
         powered = true;
         crashAt = NEVER;
         failingSync = NEVER;
+        syncsUntilKill = NEVER;
         crash(root);
     }
 
@@ -138,6 +164,7 @@ public final class SimulatedDisk implements FileAccess {
     }
 
     void sync(Path path, Content content) {
+        killIfDue();
         if (syncs++ >= failingSync) {
             content.syncPartly(random);
             throw BrokenStore.syncing(path, new IOException("Input/output error"));
@@ -247,6 +274,7 @@ public final class SimulatedDisk implements FileAccess {
     public void syncDirectory(Path directory) {
         requirePower(life);
         if (find(directory) instanceof Node.Directory found) {
+            killIfDue();
             change(found::sync);
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import kv.simulation.checker.Report;
@@ -45,6 +46,16 @@ class ClusterSimulationTest {
                 List.of(FaultInjector.Kind.SLOW_APPLY, FaultInjector.Kind.SLOW_SYNCS));
 
         assertTrue(Simulation.run(seed, settings).expired() > 0);
+    }
+
+    /// Fails if a start trusts the part of its log that the killed process has not synced.
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {2, 4})
+    void aPowerLossAfterAKillLosesNothingAcknowledged(long seed) {
+        Settings settings = Settings.of(seed).withSeconds(20).withFaults(
+                Collections.nCopies(10, FaultInjector.Kind.KILL_THEN_POWER_LOSS));
+
+        assertTrue(Simulation.run(seed, settings).answers() > 0);
     }
 
     /// A tenth as many as without replicas. Seed 3 comes first, because its run is short.

@@ -112,6 +112,17 @@ final class Journal implements AutoCloseable {
         return !holdsRecords(path);
     }
 
+    /// Makes the records and the names in the directory durable. A killed process may have left
+    /// them unsynced, and no page may be overwritten before its record is durable.
+    void force() {
+        try {
+            channel.force(false);
+            PageFiles.forceNames(path.getParent());
+        } catch (IOException e) {
+            throw Damage.failed(path, e);
+        }
+    }
+
     /// Writes a record and makes it durable.
     void append(Flush flush, int[] numbers, PageSource source) {
         try {

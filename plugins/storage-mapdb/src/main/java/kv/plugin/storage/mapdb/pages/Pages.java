@@ -52,6 +52,7 @@ public final class Pages implements AutoCloseable {
         Pages pages = new Pages(files, PageFile.open(files.pages()), journalBytes);
         try {
             pages.journal = Journal.open(files.journal());
+            pages.journal.force();
             pages.replay();
             files.removeOthers();
             files.deleteOldPages();
