@@ -16,8 +16,8 @@
 /// - [kv.api.meter] counts calls, [kv.api.text] formats durations and sizes, and [kv.api.events]
 ///   names the events of a cluster. Only kvd's own modules can use these three.
 ///
-/// Not here: implementations of the services, sockets, files, and gRPC stubs, which would split
-/// this module's packages and tie every module to one gRPC library.
+/// Not here: implementations of the services, sockets, and gRPC stubs, which would split this
+/// module's packages and tie every module to one gRPC library.
 module kv.api {
     // Not `requires transitive`, so that a plugin can bring its own version of protobuf.
     requires com.google.protobuf;
@@ -52,8 +52,9 @@ module kv.api {
     exports kv.api.spi.transport;
     exports kv.api.events to kv.client, kv.member;
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
-    exports kv.api.process to kv.admin, kv.daemon, kv.server, kv.store, kv.transport,
-            kv.plugin.proxy.tcp, kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
+    exports kv.api.process to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
+            kv.store, kv.transport, kv.plugin.proxy.tcp, kv.plugin.storage.mapdb,
+            kv.plugin.storage.rocksdb;
     exports kv.api.report to kv.client, kv.member, kv.server;
     exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell, kv.transport,
             kv.plugin.auth.oidc, kv.plugin.protocol.http2;

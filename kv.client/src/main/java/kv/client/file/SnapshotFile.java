@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import kv.api.pb.etcdserverpb.SnapshotRequest;
 import kv.api.pb.etcdserverpb.SnapshotResponse;
+import kv.api.process.DurableFile;
 import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.client.call.AwaitedStream;
@@ -62,7 +63,7 @@ public final class SnapshotFile {
     public static String save(MaintenanceService member, ClientCall call, Path target,
             Progress progress) throws IOException {
         try {
-            return PrivateFile.replace(target,
+            return DurableFile.write(target, DurableFile.PRIVATE,
                     file -> new SnapshotFile(file, progress).download(member, call));
         } catch (NoSuchFileException missing) {
             throw new NotSaved("could not open " + missing.getFile() + " (open "

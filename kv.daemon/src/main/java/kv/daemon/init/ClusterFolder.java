@@ -1,11 +1,9 @@
 package kv.daemon.init;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import kv.api.process.DurableFile;
 import kv.transport.tls.file.CertificateAuthority;
 import kv.transport.tls.file.Certificates;
 import kv.transport.tls.file.TlsFile;
@@ -67,7 +66,7 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
             throw new InitRefusal(root + " is not empty. kvd init member, user and renew add to a"
                     + " cluster; --dir names another folder");
         }
-        createPrivateFolder(authoritiesFolder());
+        DurableFile.createFolder(authoritiesFolder());
         for (String name : List.of(CLIENT_CA, PEER_CA)) {
             var authority = CertificateAuthority.create(
                     new X500Principal("CN=" + name + " " + cluster.token() + ",O=kvd"),
@@ -101,7 +100,7 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
         Path folder = memberFolder(member.name());
         issueAll(folder, memberCertificates(member, joins));
         for (String authority : List.of(CLIENT_CA + ".pem", PEER_CA + ".pem")) {
-            Files.copy(authoritiesFolder().resolve(authority), folder.resolve(authority));
+            copyAuthority(authority, folder);
         }
         create(folder.resolve("kvd.yml"), config, PUBLIC_MODE);
     }
@@ -137,8 +136,7 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
         ClusterSettings cluster = settings();
         LeafCertificate leaf = userCertificate(name);
         issueAll(userFolder(name), List.of(leaf));
-        Files.copy(authoritiesFolder().resolve(CLIENT_CA + ".pem"),
-                userFolder(name).resolve("ca.pem"));
+        copyAuthority(CLIENT_CA + ".pem", userFolder(name));
         writeScript(name, cluster);
     }
 
@@ -152,7 +150,7 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
         if (Files.exists(folder)) {
             throw new InitRefusal(folder + " exists; kvd init renew renews its certificates");
         }
-        createPrivateFolder(folder);
+        DurableFile.createFolder(folder);
         for (LeafCertificate leaf : leaves) {
             KeyPair keys = CertificateAuthority.newKeys();
             create(keyOf(leaf.file()), CertificateAuthority.pem(keys.getPrivate()), SECRET_MODE);
@@ -239,21 +237,19 @@ record ClusterFolder(Path root, Instant certificateExpiry) {
                 certificate.getFileName().toString().replace(".pem", ".key"));
     }
 
-    private static void createPrivateFolder(Path folder) throws IOException {
-        Files.createDirectories(folder,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    private void copyAuthority(String name, Path folder) throws IOException {
+        create(folder.resolve(name), Files.readString(authoritiesFolder().resolve(name)),
+                PUBLIC_MODE);
     }
 
     private static void create(Path file, String text, String mode) throws IOException {
-        Files.createFile(
-                file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
-        Files.writeString(file, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        replace(file, text, mode);
     }
 
     private static void replace(Path file, String text, String mode) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        create(next, text, mode);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.write(file, mode, text);
     }
 }

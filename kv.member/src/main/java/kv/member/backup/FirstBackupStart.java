@@ -30,10 +30,7 @@ final class FirstBackupStart {
             if (text.matches("\\d{1,18}\n")) {
                 return Long.parseLong(text.strip());
             }
-            file.truncate(0);
-            file.write(StandardCharsets.US_ASCII.encode(nowMs + "\n"), 0);
-            file.syncAll();
-            files.syncDirectory(path.getParent());
+            files.replaceText(path, nowMs + "\n");
         } catch (IOException _) {
             // The member runs without the file, as after its loss.
         }

@@ -5,9 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import kv.api.events.EventKind;
+import kv.api.process.DurableFile;
 import kv.api.report.EventRecord;
 import kv.api.report.ReportJson;
 import kv.member.log.Log;
@@ -136,25 +135,19 @@ final class EventLog implements AutoCloseable {
                     && Files.isRegularFile(file)) {
                 // Sync each append: if a power failure erased a start event, the next start would
                 // report an orderly stop instead of the crash.
-                Files.write(
-                        file, bytes(lines), StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
+                Files.write(file, text(lines).getBytes(StandardCharsets.UTF_8),
+                        StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
                 appendedLineCount = appendedLineCount + lines.size();
                 return;
             }
             appendedLineCount = MAX_APPENDED_LINES; // until the new file is in place
-            Path next = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(next);
-            Files.createFile(next, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rw-------")));
-            // Without a sync, a power failure could leave an empty file in place of the old one.
-            Files.write(next, bytes(all().stream().map(ReportJson::text).toList()),
-                    Files.exists(file) ? StandardOpenOption.DSYNC : StandardOpenOption.WRITE);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.write(file, DurableFile.PRIVATE,
+                    text(all().stream().map(ReportJson::text).toList()));
             appendedLineCount = 0;
         }
 
-        private static byte[] bytes(List<String> lines) {
-            return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+        private static String text(List<String> lines) {
+            return String.join("\n", lines) + "\n";
         }
 
         /// Writes no note about lost lines: their events are still in memory, so the file is

@@ -59,17 +59,9 @@ public final class EtcdGuard {
     /// must have kept if it has data. Durable on return.
     public static void write(FileAccess files, Path dataDirectory) throws IOException {
         Path guard = path(dataDirectory);
-        if (isGuard(files, guard)) {
-            return;
+        if (!isGuard(files, guard)) {
+            files.replaceText(guard, TEXT);
         }
-        Path unfinished = dataDirectory.resolve("member").resolve("guard.tmp");
-        files.delete(unfinished);
-        try (StoreFile file = files.open(unfinished, OpenMode.CREATE_NEW)) {
-            file.write(bytes(TEXT), 0);
-            file.syncAll();
-        }
-        files.rename(unfinished, guard);
-        files.syncDirectory(guard.getParent());
     }
 
     private static ByteBuffer bytes(String text) {

@@ -15,6 +15,8 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
     private static final String URLS = "finds no host in a name with an underscore: use kv.net.Url";
     private static final String NAMES = "uses Java's resolver: use kv.net.dns.Resolver";
     private static final String HTTP = "uses Java's resolver and parser of URLs: use a Dialer";
+    private static final String UNSYNCED = "a power failure can undo it: use DurableFile, or"
+            + " FileAccess for a member's state";
 
     static final List<Ban> ALL = List.of(
             ban("java.lang.Thread", "sleep", "a fixed delay is unreliable: wait for a condition"
@@ -77,6 +79,14 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("javax.naming.directory.InitialDirContext", "*", NAMES),
             ban("java.net.URL", "openConnection", HTTP),
             ban("java.net.http.HttpClient", "*", HTTP, "kv.bench.*"),
+            ban("java.nio.file.Files", "write*", UNSYNCED, "kv.bench.*", "kv.harness.*", "kv.tck.*",
+                    "kv.client.manual.ManualCommands", "kv.shell.command.interactive.EditCommand",
+                    "kv.member.events.EventLog$*"),
+            ban("java.nio.file.Files", "copy", UNSYNCED, "kv.tck.*",
+                    "kv.member.storage.ReadOnlyEngine"),
+            ban("java.nio.file.Files", "move", UNSYNCED, "kv.api.process.DurableFile",
+                    "kv.store.file.DiskFiles", "kv.member.log.RotatingFile", "kv.plugin.storage.*",
+                    "kv.plugin.backup.file.*"),
             ban("java.util.Timer", "*", "creates a thread: use the deadlines of a loop"),
             ban("java.lang.Object", "finalize", "finalization is deprecated: close resources"
                     + " explicitly"),

@@ -37,11 +37,6 @@ public record RestoreMark(String historyId, long index) {
 
     /// Creates the file in a restored data directory.
     public void write(FileAccess files, Path dataDirectory) throws IOException {
-        Path path = DataDirectory.restoreMark(dataDirectory);
-        try (StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
-            file.write(StandardCharsets.UTF_8.encode(historyId + " " + index + "\n"), 0);
-            file.syncAll();
-        }
-        files.syncDirectory(path.getParent());
+        files.replaceText(DataDirectory.restoreMark(dataDirectory), historyId + " " + index + "\n");
     }
 }

@@ -4,7 +4,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import kv.api.report.LimitRecord;
@@ -49,27 +48,17 @@ record LimitFile(FileAccess files, Path path) {
     ///
     /// @throws IOException if the file may still have the former limits
     void write(List<RateLimit> limits) throws IOException {
-        Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            files.delete(unfinished);
             if (limits.isEmpty()) {
                 files.delete(path);
+                files.syncDirectory(path.getParent());
             } else {
-                create(unfinished, limits);
-                files.rename(unfinished, path);
+                JsonArray all = new JsonArray();
+                limits.forEach(limit -> all.add(ReportJson.tree(limit.toRecord())));
+                files.replaceText(path, all + "\n");
             }
-            files.syncDirectory(path.getParent());
         } catch (BrokenStore failed) {
             throw new IOException(failed.getMessage(), failed);
-        }
-    }
-
-    private void create(Path target, List<RateLimit> limits) throws IOException {
-        JsonArray all = new JsonArray();
-        limits.forEach(limit -> all.add(ReportJson.tree(limit.toRecord())));
-        try (StoreFile file = files.open(target, OpenMode.CREATE_NEW)) {
-            file.write(StandardCharsets.UTF_8.encode(all + "\n"), 0);
-            file.syncAll();
         }
     }
 }

@@ -9,9 +9,9 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import kv.api.process.DurableFile;
 import kv.member.config.RefusedStart;
 
 /// The file `proxy/cluster` in the data directory, in the format of etcd 3.4: the peer URLs of the
@@ -47,12 +47,10 @@ final class ClusterFile {
 
     /// Replaces the file.
     void write(List<URI> peerUrls) throws IOException {
-        Path next = file.resolveSibling("cluster.bak");
         var urls = new JsonArray();
         peerUrls.forEach(url -> urls.add(url.toString()));
         var content = new JsonObject();
         content.add(URLS, urls);
-        Files.writeString(next, content.toString());
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.write(file, DurableFile.PUBLIC, content.toString());
     }
 }

@@ -3,8 +3,6 @@ package kv.transport.tls.file;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -12,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import kv.api.process.DurableFile;
 
 /// The self-signed certificate of a member (`--auto-tls`, `--peer-auto-tls`), in the files
 /// `cert.pem` and `key.pem` as in etcd. It protects against eavesdropping but not against
@@ -37,17 +36,17 @@ public final class OwnCertificate {
         Path certificate = directory.resolve("cert.pem").toAbsolutePath();
         Path key = directory.resolve("key.pem").toAbsolutePath();
         if (!exists(directory)) {
-            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rwx------")));
+            DurableFile.createFolder(directory);
             write(certificate, key, hosts, years);
         }
         return List.of(new TlsFile(option, certificate), new TlsFile(option, key));
     }
 
-    /// Whether a directory has both files.
+    /// Whether a directory has both files. Empty ones do not count: a power failure can leave them
+    /// if etcd or an earlier release has written them.
     public static boolean exists(Path directory) {
-        return Files.exists(directory.resolve("cert.pem"))
-                && Files.exists(directory.resolve("key.pem"));
+        return directory.resolve("cert.pem").toFile().length() > 0
+                && directory.resolve("key.pem").toFile().length() > 0;
     }
 
     private static void write(Path certificate, Path key, List<String> hosts, int years)
@@ -59,12 +58,10 @@ public final class OwnCertificate {
             X509Certificate signed = new NewCertificate(
                     self, hosts, now, now.plus(YEAR.multipliedBy(years)))
                     .sign(pair.getPublic(), self, pair.getPrivate());
-            Files.deleteIfExists(key);
-            Files.createFile(key, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(key, CertificateAuthority.pem(pair.getPrivate()),
-                    StandardOpenOption.WRITE);
-            Files.writeString(certificate, CertificateAuthority.pem(signed));
+            Files.deleteIfExists(certificate); // a crash must not leave it beside the new key
+            DurableFile.write(
+                    key, DurableFile.PRIVATE, CertificateAuthority.pem(pair.getPrivate()));
+            DurableFile.write(certificate, DurableFile.PUBLIC, CertificateAuthority.pem(signed));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime cannot create certificates", e);
         }
