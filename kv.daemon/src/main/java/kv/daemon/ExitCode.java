@@ -5,6 +5,7 @@ import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.StorageException;
 import kv.daemon.process.ThreadShortage;
 import kv.member.cluster.RemovedMember;
+import kv.member.config.RefusedStart;
 import kv.store.file.BrokenStore;
 import kv.store.range.InconsistentStore;
 
@@ -57,6 +58,7 @@ enum ExitCode {
             case StorageException engine -> ofShortage(engine).orElse(ENGINE_FAILED);
             case OutOfMemoryError memory -> OUT_OF_MEMORY;
             case RemovedMember removed -> STOPPED;
+            case RefusedStart late -> REFUSED;
             default -> ofShortage(broken).orElse(BROKEN_INVARIANT);
         };
     }

@@ -23,6 +23,7 @@ import kv.daemon.process.SystemdWatchdog;
 import kv.daemon.process.ThreadShortage;
 import kv.member.cluster.RemovedMember;
 import kv.member.config.LogConfig;
+import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.log.Logging;
@@ -150,6 +151,11 @@ final class ServerProcess implements Host {
         if (failure instanceof RemovedMember) {
             LOG.warn("server error", "error", failure.getMessage());
             LOG.warn("data-dir used by this member must be removed");
+            return;
+        }
+        if (failure instanceof RefusedStart late) {
+            LOG.fatal(late.getMessage(), "error", late.reason(),
+                    "next-step", late.nextStep().orElse(""));
             return;
         }
         if (code == ExitCode.BROKEN_INVARIANT) {

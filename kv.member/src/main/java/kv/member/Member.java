@@ -24,6 +24,7 @@ import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.Membership;
+import kv.member.cluster.SoleFounding;
 import kv.member.cluster.peer.TickAdvance;
 import kv.member.cluster.version.ClusterVersionMetric;
 import kv.member.config.BackupConfig;
@@ -77,6 +78,7 @@ public final class Member {
     private final IntegrityChecks integrity;
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
+    private final CompletableFuture<Throwable> duplicateCluster;
     private volatile boolean writing;
     private volatile Optional<BackupMetrics> backupState = Optional.empty();
 
@@ -97,6 +99,10 @@ public final class Member {
                 world.clock(), wakeups.engine()), world.files(), config.member().dataDirectory());
         loops = new MemberLoops(state, config, world, wakeups, quarantine);
         connect(bootstrap);
+        duplicateCluster = loops.peers().otherLeader().thenAcceptAsync(
+                SoleFounding.of(world.files(), config.member().dataDirectory())::noteOtherLeader,
+                reads).handle((_, failed) ->
+                        failed == null ? SoleFounding.duplicateCluster() : failed.getCause());
         services = new MemberServices(config, world, state, loops, pool, wakeups.leases());
         context = services.context();
         corruption = new CorruptionChecks(state.id(), state.store(), peers);
@@ -299,6 +305,12 @@ public final class Member {
         } else if (writing) {
             indexFile.save(state.store());
         }
+    }
+
+    /// Completes with the reason to stop if this member turns out to have founded a second cluster
+    /// with the id of another, see [SoleFounding].
+    public CompletableFuture<Throwable> duplicateCluster() {
+        return duplicateCluster;
     }
 
     /// Whether this member compares etcd's hashes of compactions when it leads.

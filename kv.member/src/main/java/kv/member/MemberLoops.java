@@ -7,7 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
+import kv.member.cluster.SoleFounding;
 import kv.member.cluster.peer.Peers;
+import kv.member.cluster.peer.StrangerFilter;
 import kv.member.cluster.peer.TimeoutReason;
 import kv.member.config.ServerConfig;
 import kv.member.config.TimingConfig;
@@ -127,7 +129,7 @@ public final class MemberLoops {
         outputs.wal = wal;
         outputs.apply = apply;
         peers = new Peers(recoveredLog.memberId(), raft::tell, state.cluster()::membership,
-                world.metrics());
+                strangers(state, config, world), world.metrics());
         outputs.peers = peers;
         outputs.consensus = raft.state();
         List<String> urls = config.cluster().advertisePeer().stream().map(URI::toString).toList();
@@ -140,6 +142,13 @@ public final class MemberLoops {
         cutOff = () -> config.cluster().replica()
                 && state.cluster().membership().isLearner(state.id())
                 && world.clock().nowNs() - raft.state().contact().latest().atNs() > 2 * electionNs;
+    }
+
+    private static StrangerFilter strangers(
+            MemberState state, ServerConfig config, MemberEnvironment world) {
+        return new StrangerFilter(state.recoveredLog(),
+                SoleFounding.of(world.files(), config.member().dataDirectory()).isProven(),
+                state.cluster()::membership, () -> state.store().view().appliedIndex());
     }
 
     private static LogTail tail(MemberState state, MemberEnvironment world) {

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.SoleFounding;
 import kv.member.config.ClusterState;
 import kv.member.config.ServerConfig;
 import kv.member.consensus.RaftView;
@@ -51,6 +52,10 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
         WalDirectory directory = new WalDirectory(world.files(),
                 config.member().walDirectory(), world.limits().segmentBytes());
         boolean forced = config.cluster().state() == ClusterState.FORCED && directory.holdsLog();
+        var founding = SoleFounding.of(world.files(), config.member().dataDirectory());
+        if (!directory.holdsLog() && RecoveredLog.appliedTo(engines.current()).index() == 0) {
+            founding.begin(bootstrap, config.cluster().state());
+        }
         RecoveredLog found = RecoveredLog.open(
                 directory, engines.current(), bootstrap, world.limits().tailBytes());
         try {
@@ -61,6 +66,10 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
                         .stopReloading();
             }
+            if (forced || found.looksRestored()) {
+                founding.withdraw();
+            }
+            founding.requireNoOtherLeader();
             return of(config, world, forced ? found.forced(bootstrap) : found, engines, store,
                     headers);
         } catch (RuntimeException | Error refused) {

@@ -101,6 +101,7 @@ public final class ThreadedMember implements RunningMember {
         state.store().awaitEngineBy(engineThread::await);
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
+        member.duplicateCluster().thenAccept(failure::complete);
         loops.peers().expulsion().thenRunAsync(
                 () -> failure.complete(new RemovedMember()),
                 CompletableFuture.delayedExecutor(REMOVAL_DELAY_MS, TimeUnit.MILLISECONDS));

@@ -3,8 +3,12 @@ package kv.member.consensus;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
@@ -116,19 +120,37 @@ public record RecoveredLog(
     /// Whether this member is the only voter. This is false if a log entry that the engine has not
     /// applied adds another voter.
     public boolean soleVoter() {
-        NodeIds voters = confState.voters();
-        for (EncodedEntry entry : found.entries()) {
-            if (entry.type() == EntryKind.CONF_CHANGE.ordinal()) {
-                voters = voters.union(added(entry));
-            }
-        }
-        return voters.equals(NodeIds.of(memberId));
+        return memberChanges().filter(step -> step.kind() == ConfChange.Kind.ADD_VOTER)
+                .map(step -> NodeIds.of(step.nodeId())).reduce(confState.voters(), NodeIds::union)
+                .equals(NodeIds.of(memberId));
     }
 
-    private static NodeIds added(EncodedEntry entry) {
-        ConfChange.Step step = ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content())
-                .change().steps().getFirst();
-        return step.kind() == ConfChange.Kind.ADD_VOTER ? NodeIds.of(step.nodeId()) : NodeIds.of();
+    /// Whether this member is the only voter once all entries of its log are applied.
+    public boolean endsAlone() {
+        Set<Long> voters = new HashSet<>();
+        Arrays.stream(confState.voters().toArray()).forEach(voters::add);
+        memberChanges().forEachOrdered(step -> {
+            if (step.kind() == ConfChange.Kind.ADD_VOTER) {
+                voters.add(step.nodeId());
+            } else if (step.kind() == ConfChange.Kind.REMOVE) {
+                voters.remove(step.nodeId());
+            }
+        });
+        return voters.equals(Set.of(memberId));
+    }
+
+    /// The changes of members in the entries that the engine has not applied, in their order.
+    public Stream<ConfChange.Step> memberChanges() {
+        return found.entries().stream()
+                .filter(entry -> entry.type() == EntryKind.CONF_CHANGE.ordinal())
+                .map(entry -> ConfChanges.decode(EntryKind.CONF_CHANGE, entry.content())
+                        .change().steps().getFirst());
+    }
+
+    /// Whether the engine has data although no leader was ever elected, as after a restore by any
+    /// tool.
+    public boolean looksRestored() {
+        return applied.index() > 0 && found.state().term() <= FOUNDING_TERM;
     }
 
     /// Position of the newest entry in an engine.

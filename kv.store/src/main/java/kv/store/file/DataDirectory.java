@@ -27,6 +27,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/nospace.raised    that the member itself has raised the alarm NOSPACE
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
 ///   <data-dir>/member/join.intent       the next step of an unfinished join
+///   <data-dir>/member/founded-alone     that the member has founded an empty store alone
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
 ///   <data-dir>/member/restored.txt      the history and index from which it was restored
 ///   <data-dir>/member/wal/              the log, kv.store.wal
@@ -190,6 +191,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file with the limits that an operator has set for clients.
     public static Path clientLimits(Path directory) {
         return directory.resolve("member").resolve("limits.json");
+    }
+
+    /// The file which says that the member has founded an empty store alone.
+    public static Path soleFounding(Path directory) {
+        return directory.resolve("member").resolve("founded-alone");
     }
 
     /// The file with the next step of an unfinished join.

@@ -31,6 +31,7 @@ public final class Peers implements PeerEvents, AutoCloseable {
 
     private final Consumer<RaftEvent> raft;
     private final Supplier<Membership> membership;
+    private final StrangerFilter strangers;
     private final long self;
     private final CompletableFuture<Void> expelled = new CompletableFuture<>();
     private final MetricRegistry.Counter refused;
@@ -58,7 +59,8 @@ public final class Peers implements PeerEvents, AutoCloseable {
     /// @param raft receives messages and events
     /// @param membership returns the membership after the newest applied entry
     public Peers(long self, Consumer<RaftEvent> raft, Supplier<Membership> membership,
-            MetricRegistry metrics) {
+            StrangerFilter strangers, MetricRegistry metrics) {
+        this.strangers = strangers;
         this.self = self;
         this.raft = raft;
         this.membership = membership;
@@ -100,6 +102,11 @@ public final class Peers implements PeerEvents, AutoCloseable {
     /// removal, so that they no longer need its vote.
     public CompletableFuture<Void> expulsion() {
         return expelled;
+    }
+
+    /// See [StrangerFilter#otherLeader()].
+    public CompletableFuture<Long> otherLeader() {
+        return strangers.otherLeader();
     }
 
     /// Connects to members. They need not be in the applied membership yet.
@@ -149,7 +156,7 @@ public final class Peers implements PeerEvents, AutoCloseable {
     }
 
     private SnapshotSink receive(kv.api.pb.raftpb.Message header, boolean rows) throws IOException {
-        if (header.getTo() != self || removed(header.getFrom())) {
+        if (header.getTo() != self || removed(header.getFrom()) || strangers.refuses(header)) {
             throw new IOException("refused a snapshot from member "
                     + Long.toHexString(header.getFrom()) + " to "
                     + Long.toHexString(header.getTo()));
@@ -168,7 +175,7 @@ public final class Peers implements PeerEvents, AutoCloseable {
 
     @Override
     public void received(kv.api.pb.raftpb.Message message, Runnable taken) {
-        if (removed(message.getFrom())) {
+        if (removed(message.getFrom()) || strangers.refuses(message)) {
             taken.run();
             return;
         }

@@ -32,6 +32,7 @@ final class KvdOnlyFiles {
         parts.add(DataDirectory.verification(directory.root()));
         parts.add(DataDirectory.verdict(directory.root()));
         parts.add(DataDirectory.ownAlarm(directory.root()));
+        parts.add(DataDirectory.soleFounding(directory.root()));
         return parts.stream().filter(files::exists).toList();
     }
 
