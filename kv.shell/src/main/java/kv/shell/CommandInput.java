@@ -54,7 +54,7 @@ final class CommandInput implements UserInput {
 
     @Override
     public Optional<String> answer(String question) {
-        return current.answer(question);
+        return usual.answer(question); // a file has data, not answers
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kv.api.spi.client.ClientOptions;
+import kv.shell.command.Kvsh;
 import kv.shell.line.Command;
 import kv.shell.line.QuotingLoss;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,13 @@ class GuidanceTest {
             put a {"a":yes}               | its quotes were dropped
             put a {"a":"\\"","b":None}    | its quotes were dropped
             get /f                        | /f is a folder
+            del /f/                       | del --prefix deletes them.
+            del /f                        | deletes them if you add the last /
+            del web-*                     | A * is no pattern
+            role grant-permission r read /svc/*          | A * is no pattern
+            role grant-permission r read /svc/* --prefix | A * is no pattern
+            role grant-permission r read /svc/           | add --prefix
+            user add a --no-password --new-user-password b | so no password works
             get /g                        | There is no key /g.
             get web-*                     | use --prefix or find
             get /g --prefix               | no keys in this range
@@ -61,6 +69,13 @@ class GuidanceTest {
     void saysWhatHasHappened(String command, String hint) {
         shell.run(command);
         shell.assertPrinted(hint);
+    }
+
+    @Test
+    void aScriptGetsNoHints() {
+        shell.source = Kvsh.Source.SCRIPT;
+        shell.run("del /f/; role grant-permission r read /svc/*");
+        assertEquals("0\nRole r updated\n", shell.printed());
     }
 
     @Test

@@ -6,24 +6,26 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kv.api.KvException;
-import kv.api.pb.etcdserverpb.CompactionRequest;
-import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.AuthService;
+import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
+import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
@@ -45,10 +47,17 @@ final class TestShell {
     /// What the shell has asked the user.
     final List<String> questions = new ArrayList<>();
     final Session session = new Session(new Connection(_ -> fake(ClientSession.class,
-            (_, method, _) -> method.getName().equals("page") ? "etcd_server_has_leader 0\n"
-                    : services())), new HashMap<>());
+            (_, method, _) -> switch (method.getName()) {
+                case "page" -> "etcd_server_has_leader 0\n";
+                case "certificateUser" -> this.certificateUser;
+                default -> services();
+            })), new HashMap<>());
     /// If not null, the error with which the server responds to every request.
     KvException failure;
+    /// Responses or errors in place of the fixed ones, by the class of the request.
+    final Map<Class<?>, Object> responses = new HashMap<>();
+    Optional<String> certificateUser = Optional.empty();
+    Kvsh.Source source = Kvsh.Source.TERMINAL;
     /// The user's answer to every question.
     String answer = "no";
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
@@ -59,10 +68,12 @@ final class TestShell {
     }
 
     private Services services() {
-        InvocationHandler server = (_, _, arguments) -> respond(arguments);
+        InvocationHandler server = (_, method, arguments) -> respond(method, arguments);
         return Services.none().with(KvService.class, fake(KvService.class, server))
                 .with(LeaseService.class, fake(LeaseService.class, server))
                 .with(AuthService.class, fake(AuthService.class, server))
+                .with(ClusterService.class, fake(ClusterService.class, server))
+                .with(MaintenanceService.class, fake(MaintenanceService.class, server))
                 .with(WatchService.class, fake(WatchService.class, (_, _, arguments) -> {
                     ((ReplyStream<?>) arguments[1]).fail(failure);
                     return fake(RequestSink.class, (_, _, _) -> null);
@@ -70,21 +81,32 @@ final class TestShell {
     }
 
     @SuppressWarnings("unchecked") // the response matches the request
-    private Object respond(Object[] arguments) {
+    private Object respond(Method method, Object[] arguments) throws ReflectiveOperationException {
         Reply<MessageLite> reply = (Reply<MessageLite>) arguments[2];
         sentRequests.add((MessageLite) arguments[1]);
-        if (failure != null) {
-            reply.fail(failure);
+        Object chosen = failure != null ? failure : responses.get(arguments[1].getClass());
+        if (chosen instanceof KvException refusal) {
+            reply.fail(refusal);
             return null;
         }
-        reply.complete(switch (arguments[1]) {
+        reply.complete(chosen != null ? (MessageLite) chosen : switch (arguments[1]) {
             case RangeRequest range -> range(range);
             case LeaseTimeToLiveRequest _ ->
                     LeaseTimeToLiveResponse.newBuilder().addKeys(BINARY_KEY).build();
-            case CompactionRequest _ -> CompactionResponse.getDefaultInstance();
-            default -> PutResponse.getDefaultInstance();
+            default -> emptyResponse(method);
         });
         return null;
+    }
+
+    private static MessageLite emptyResponse(Method method) throws ReflectiveOperationException {
+        var reply = (ParameterizedType) method.getGenericParameterTypes()[2];
+        return (MessageLite) ((Class<?>) reply.getActualTypeArguments()[0])
+                .getMethod("getDefaultInstance").invoke(null);
+    }
+
+    /// The requests of one class that the server has received.
+    <T> List<T> sent(Class<T> type) {
+        return sentRequests.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /// The folder `/f/` has a text key and a binary one.
@@ -102,7 +124,7 @@ final class TestShell {
             questions.add((String) arguments[0]);
             return Optional.of(answer);
         }), session.variables());
-        var streams = new Kvsh.Streams(Kvsh.Source.TERMINAL, input, output.out(), output.err());
+        var streams = new Kvsh.Streams(source, input, output.out(), output.err());
         return new Interpreter(session.commands(streams), session, input, output,
                 Optional.of(new Jobs(_ -> { }, session))).run(line, false);
     }

@@ -144,7 +144,9 @@ public final class InitCommand implements Callable<Integer> {
         folder.addUser(name);
         out.print("""
                 Wrote %s. The cluster must know the user too, and give it roles:
-                  %s kvsh user add %s --no-password
+                  %s kvsh user add %s
+                That asks for a password, which the console and the JSON gateway need. For a
+                program that uses only the certificate, add --no-password: it can never get one.
                 """.formatted(quoteForShell(folder.userFolder(name)),
                         quoteForShell(folder.userFolder("root").resolve("run")), name));
     }

@@ -8,6 +8,7 @@ import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
+import kv.client.safety.GraveAction;
 import kv.shell.command.history.MomentArguments;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
@@ -32,7 +33,7 @@ final class CompactionCommand implements Callable<Integer> {
     @Option(names = "--physical", description = "wait until it is removed from storage")
     private boolean physical;
 
-    @Option(names = "--yes", description = "do not ask in the interactive shell")
+    @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
     private boolean meant;
 
     CompactionCommand(Kvsh kvsh) {
@@ -49,12 +50,7 @@ final class CompactionCommand implements Callable<Integer> {
                 .setRevision(revision(arguments.getFirst()))
                 .setPhysical(physical)
                 .build();
-        if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
-            ConfirmationPrompt.require(kvsh.streams().input(),
-                    "Remove the history of all keys before"
-                    + " revision " + request.getRevision() + "? Earlier changes can then no longer"
-                    + " be undone.", "nothing was removed");
-        }
+        kvsh.confirm(meant, GraveAction.COMPACT, request.getRevision());
         kvsh.connection().<KvService, CompactionResponse>call(KvService.class,
                 (service, call, reply) -> service.compact(call, request, reply));
         kvsh.streams().out().println("compacted revision " + request.getRevision());

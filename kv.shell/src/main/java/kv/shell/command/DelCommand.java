@@ -4,16 +4,17 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.client.history.RevisionPeriod;
+import kv.client.safety.GraveAction;
 import kv.shell.command.history.RevertCommandLine;
-import kv.shell.render.GoText;
+import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
 final class DelCommand implements Callable<Integer> {
 
     private static final int WARNING_SECONDS = 2;
-    private static final int SAMPLE = 3;
+    static final int SAMPLE = 3;
 
     private final Kvsh kvsh;
 
@@ -64,6 +65,10 @@ final class DelCommand implements Callable<Integer> {
         DeleteRangeResponse deleted = kvsh.connection().call(KvService.class,
                 (service, call, reply) -> service.deleteRange(call, request, reply));
         kvsh.format().delete(deleted);
+        if (deleted.getDeleted() == 0 && request.getRangeEnd().isEmpty() && kvsh.onTerminal()
+                && kvsh.formatName().equals("simple")) {
+            new KeyHints(kvsh, 0).afterDel(request.getKey());
+        }
         if (kvsh.interactive() && !request.getRangeEnd().isEmpty() && deleted.getDeleted() > 0) {
             long revision = deleted.getHeader().getRevision();
             kvsh.err().println("To undo: " + RevertCommandLine.of(
@@ -91,16 +96,18 @@ final class DelCommand implements Callable<Integer> {
     private void confirm(DeleteRangeRequest request) {
         RangeRequest sample = RangeRequest.newBuilder().setKey(request.getKey())
                 .setRangeEnd(request.getRangeEnd()).setKeysOnly(true).setLimit(SAMPLE).build();
-        RangeResponse found = kvsh.connection().call(KvService.class,
-                (service, call, reply) -> service.range(call, sample, reply));
-        if (found.getCount() == 0) {
-            return;
+        confirm(kvsh, kvsh.connection().call(KvService.class,
+                (service, call, reply) -> service.range(call, sample, reply)));
+    }
+
+    /// Asks whether to delete the keys of a range, if it has any.
+    static void confirm(Kvsh kvsh, RangeResponse found) {
+        if (found.getCount() > 0) {
+            String keys = Counted.keys(
+                    found.getCount(), found.getKvsList().stream().map(KeyValue::getKey).toList());
+            ConfirmationPrompt.require(
+                    kvsh.input(), GraveAction.DELETE_KEYS.question(keys), "nothing was deleted");
         }
-        String names = found.getKvsList().stream()
-                .map(pair -> GoText.quoted(pair.getKey())).collect(Collectors.joining(", "));
-        String question = "Delete " + found.getCount()
-                + (found.getCount() == 1 ? " key: " : " keys, such as ") + names + "?";
-        ConfirmationPrompt.require(kvsh.streams().input(), question, "nothing was deleted");
     }
 
     private void warn() {

@@ -5,7 +5,10 @@ import kv.api.pb.etcdserverpb.DowngradeRequest;
 import kv.api.pb.etcdserverpb.DowngradeRequest.DowngradeAction;
 import kv.api.pb.etcdserverpb.DowngradeResponse;
 import kv.api.service.MaintenanceService;
+import kv.client.safety.GraveAction;
+import kv.shell.session.ConfirmationPrompt;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command `downgrade validate | enable | cancel`, which prepares a cluster for members of the
@@ -26,7 +29,9 @@ final class DowngradeCommand {
     }
 
     @Command(name = "enable", description = "Allows members of that version to join.")
-    int enable(@Parameters(arity = "0..*", paramLabel = "VERSION") List<String> arguments) {
+    int enable(@Parameters(arity = "0..*", paramLabel = "VERSION") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
+        kvsh.confirm(meant, GraveAction.ENABLE_DOWNGRADE, version(arguments));
         return call(DowngradeAction.ENABLE, "enable", version(arguments));
     }
 

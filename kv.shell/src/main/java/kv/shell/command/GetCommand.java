@@ -147,7 +147,7 @@ final class GetCommand implements Callable<Integer> {
         RangeResponse response = read(request);
         format.range(response);
         if (forPerson) {
-            new GetHints(kvsh, request).print(response);
+            new KeyHints(kvsh, request.getRevision()).afterGet(request, response);
         }
         return 0;
     }

@@ -181,8 +181,8 @@ public final class Kvsh implements Invocation {
                 .to(streams.out(), streams.err(), streams.columns().getAsInt());
     }
 
-    /// Whether a person reads the results, in the shell or from a single command.
-    boolean onTerminal() {
+    @Override
+    public boolean onTerminal() {
         return interactive()
                 || streams.source() == Source.COMMAND_LINE && TerminalDetector.isStdoutTerminal();
     }

@@ -9,7 +9,8 @@ import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.LeaseService;
-import kv.shell.render.GoText;
+import kv.client.safety.GraveAction;
+import kv.shell.flags.LeaseTime;
 import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
@@ -31,7 +32,8 @@ final class LeaseCommand {
         this.kvsh = kvsh;
     }
 
-    @Command(name = "grant", description = "Creates a lease that expires after TTL seconds.")
+    @Command(name = "grant", description = "Creates a lease that expires after TTL: seconds, or a"
+            + " time such as 5m or 1h30m.")
     int grant(@Parameters(arity = "0..*", paramLabel = "TTL") List<String> arguments) {
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
                 .setTTL(ttl(only(arguments, "lease grant command needs TTL argument")))
@@ -47,7 +49,7 @@ final class LeaseCommand {
 
     @Command(name = "revoke", description = "Revokes a lease and deletes its keys.")
     int revoke(@Parameters(arity = "0..*", paramLabel = "LEASE") List<String> arguments,
-            @Option(names = "--yes", description = "do not ask in the interactive shell")
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
             boolean meant) {
         long id = id(arguments, "lease revoke command needs 1 argument");
         if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
@@ -76,10 +78,8 @@ final class LeaseCommand {
         LeaseTimeToLiveResponse lease = kvsh.connection().call(LeaseService.class,
                 (service, call, reply) -> service.leaseTimeToLive(call, request, reply));
         if (lease.getKeysCount() > 0) {
-            ConfirmationPrompt.require(kvsh.streams().input(), "Revoke the lease and delete "
-                    + Counted.keys(lease.getKeysCount())
-                    + (lease.getKeysCount() == 1 ? ": " : ", such as ")
-                    + GoText.quoted(lease.getKeys(0)) + "?", "nothing was revoked");
+            kvsh.confirm(false, GraveAction.REVOKE_LEASE,
+                    Counted.keys(lease.getKeysCount(), List.of(lease.getKeys(0))));
         }
     }
 
@@ -136,13 +136,10 @@ final class LeaseCommand {
     }
 
     private static long ttl(String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            String reason = text.matches("[+-]?\\d+") ? "value out of range" : "invalid syntax";
-            throw Kvsh.badArguments(
-                    "bad TTL (strconv.ParseInt: parsing \"" + text + "\": " + reason + ")");
-        }
+        String reason = text.matches("[+-]?\\d+") ? "value out of range" : "invalid syntax";
+        return LeaseTime.parseSeconds(text).orElseThrow(() -> Kvsh.badArguments(
+                "bad TTL (strconv.ParseInt: parsing \"" + text + "\": " + reason + ")\n"
+                        + LeaseTime.ADVICE));
     }
 
     private static CommandFailure failed(String what, KvException cause) {

@@ -34,8 +34,10 @@ import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
 import kv.client.safety.BackupStatus;
 import kv.client.safety.DataSafety;
+import kv.client.safety.GraveAction;
 import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
 import picocli.CommandLine.Command;
@@ -123,14 +125,19 @@ final class MaintenanceCommands {
         @Option(names = "--cluster", description = "on all members of the cluster")
         private boolean cluster;
 
+        @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
+        private boolean meant;
+
         Defrag(Kvsh kvsh) {
             this.kvsh = kvsh;
         }
 
         @Override
         public Integer call() {
+            List<String> endpoints = MemberUrls.of(kvsh, cluster);
+            kvsh.confirm(meant, GraveAction.DEFRAGMENT, String.join(", ", endpoints));
             int failures = 0;
-            for (String endpoint : MemberUrls.of(kvsh, cluster)) {
+            for (String endpoint : endpoints) {
                 failures += defragment(endpoint) ? 0 : 1;
             }
             return failures == 0 ? 0 : ExitCode.ERROR.number();
@@ -175,8 +182,12 @@ final class MaintenanceCommands {
         }
 
         @Command(name = "disarm", description = "Clears all alarms.")
-        int disarm() {
+        int disarm(@Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
+                boolean meant) {
             AlarmResponse set = call(AlarmRequest.newBuilder().setAction(AlarmAction.GET).build());
+            if (set.getAlarmsCount() > 0) {
+                kvsh.confirm(meant, GraveAction.DISARM_ALARMS);
+            }
             AlarmResponse.Builder cleared = AlarmResponse.newBuilder();
             for (AlarmMember alarm : set.getAlarmsList()) {
                 cleared.mergeFrom(call(AlarmRequest.newBuilder()
@@ -294,7 +305,7 @@ final class MaintenanceCommands {
             if (arguments.size() != 1) {
                 throw Kvsh.badArguments("move-leader command needs 1 argument");
             }
-            long target = MemberCommand.parse(kvsh, arguments.getFirst(), "", "");
+            long target = MemberArgument.resolve(kvsh, arguments.getFirst(), "%s").id();
             KvException failure = null;
             for (String endpoint : kvsh.endpoints()) {
                 StatusResponse status;

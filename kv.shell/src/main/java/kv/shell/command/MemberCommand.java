@@ -1,15 +1,13 @@
 package kv.shell.command;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import kv.api.KvException;
-import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
-import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
@@ -18,8 +16,9 @@ import kv.api.pb.etcdserverpb.MemberUpdateRequest;
 import kv.api.pb.etcdserverpb.MemberUpdateResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClusterService;
+import kv.client.safety.GraveAction;
 import kv.shell.flags.ConsistencyOption;
-import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 final class MemberCommand {
 
-    private static final int RADIX = 16;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     private final Kvsh kvsh;
 
@@ -54,9 +53,14 @@ final class MemberCommand {
     int add(@Parameters(arity = "0..*", paramLabel = "NAME") List<String> arguments,
             @Option(names = "--peer-urls", paramLabel = "URL,...",
                     description = "peer URLs of the member") String peerUrls,
-            @Option(names = "--learner", description = "add it without a vote") boolean learner) {
+            @Option(names = "--learner", description = "add it without a vote") boolean learner,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         String name = name(arguments);
         List<String> urls = urls(peerUrls);
+        if (!meant && kvsh.interactive()) {
+            kvsh.confirm(false, learner ? GraveAction.ADD_LEARNER
+                    : GraveAction.addingVoterTo(kvsh.connection().cluster(STATUS_TIMEOUT)), name);
+        }
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addAllPeerURLs(urls).setIsLearner(learner).build();
         MemberAddResponse answer = kvsh.connection().call(ClusterService.class,
@@ -86,9 +90,11 @@ final class MemberCommand {
     }
 
     @Command(name = "remove", description = "Removes a member permanently.")
-    int remove(@Parameters(arity = "0..*", paramLabel = "MEMBER") List<String> arguments) {
-        MemberRemoveRequest request =
-                MemberRemoveRequest.newBuilder().setID(only(arguments)).build();
+    int remove(@Parameters(arity = "0..*", paramLabel = "MEMBER") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
+        MemberArgument member = only(arguments);
+        kvsh.confirm(meant, GraveAction.REMOVE_MEMBER, member);
+        MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(member.id()).build();
         MemberRemoveResponse answer = kvsh.connection().call(ClusterService.class,
                 (service, call, reply) -> service.memberRemove(call, request, reply));
         kvsh.format().changed(
@@ -99,9 +105,12 @@ final class MemberCommand {
     @Command(name = "update", description = "Changes the peer URLs of a member.")
     int update(@Parameters(arity = "0..*", paramLabel = "MEMBER") List<String> arguments,
             @Option(names = "--peer-urls", paramLabel = "URL,...",
-                    description = "peer URLs of the member") String peerUrls) {
+                    description = "peer URLs of the member") String peerUrls,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
+        MemberArgument member = only(arguments);
         MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
-                .setID(only(arguments)).addAllPeerURLs(urls(peerUrls)).build();
+                .setID(member.id()).addAllPeerURLs(urls(peerUrls)).build();
+        kvsh.confirm(meant, GraveAction.CHANGE_PEER_URLS, member, peerUrls);
         MemberUpdateResponse answer = kvsh.connection().call(ClusterService.class,
                 (service, call, reply) -> service.memberUpdate(call, request, reply));
         kvsh.format().changed(
@@ -112,7 +121,7 @@ final class MemberCommand {
     @Command(name = "promote", description = "Promotes a learner to a voting member.")
     int promote(@Parameters(arity = "0..*", paramLabel = "MEMBER") List<String> arguments) {
         MemberPromoteRequest request =
-                MemberPromoteRequest.newBuilder().setID(only(arguments)).build();
+                MemberPromoteRequest.newBuilder().setID(only(arguments).id()).build();
         MemberPromoteResponse answer = kvsh.connection().call(ClusterService.class,
                 (service, call, reply) -> service.memberPromote(call, request, reply));
         kvsh.format().changed(
@@ -144,44 +153,12 @@ final class MemberCommand {
         return String.format("Member %16x %s cluster %16x", id, what, header.getClusterId());
     }
 
-    /// Parses the member id, which must be the only argument.
-    private long only(List<String> arguments) {
+    /// Finds the member, which must be the only argument.
+    private MemberArgument only(List<String> arguments) {
         if (arguments == null || arguments.size() != 1) {
             throw Kvsh.badArguments("member ID is not provided");
         }
-        return parse(kvsh, arguments.getFirst(), "bad member ID arg (", "), expecting ID in Hex");
-    }
-
-    /// Parses a member id. Also accepts the name of a member, unless it is a hexadecimal number.
-    ///
-    /// @param before start of the error message, before the reason
-    /// @param after end of the error message
-    static long parse(Kvsh kvsh, String text, String before, String after) {
-        try {
-            return Long.parseUnsignedLong(text, RADIX);
-        } catch (NumberFormatException e) {
-            String invalid =
-                    before + "strconv.ParseUint: parsing \"" + text + "\": invalid syntax" + after;
-            List<Long> ids = named(kvsh, text, invalid);
-            if (ids.size() > 1) {
-                // This happens while a member is replaced by one with the same name.
-                throw Kvsh.badArguments("several members have the name " + text + ": give an id of"
-                        + " member list");
-            }
-            return ids.stream().findFirst().orElseThrow(() -> Kvsh.badArguments(invalid));
-        }
-    }
-
-    private static List<Long> named(Kvsh kvsh, String name, String invalid) {
-        try {
-            return kvsh.connection().<ClusterService, MemberListResponse>call(ClusterService.class,
-                    (service, call, reply) -> service.memberList(
-                            call, MemberListRequest.getDefaultInstance(), reply))
-                    .getMembersList().stream().filter(member -> member.getName().equals(name))
-                    .map(Member::getID).toList();
-        } catch (KvException | CommandFailure e) {
-            throw Kvsh.badArguments(
-                    invalid + "; the names of the members could not be read: " + e.getMessage());
-        }
+        return MemberArgument.resolve(
+                kvsh, arguments.getFirst(), "bad member ID arg (%s), expecting ID in Hex");
     }
 }

@@ -4,8 +4,14 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.KvService;
+import kv.api.service.LeaseService;
+import kv.shell.command.txn.TxnText;
+import kv.shell.flags.LeaseTime;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ExitCode;
@@ -29,6 +35,10 @@ final class PutCommand implements Callable<Integer> {
             description = "attach the key to this lease (hexadecimal)")
     private String lease = "0";
 
+    @Option(names = "--ttl", paramLabel = "TTL", converter = LeaseTime.class,
+            description = "attach the key to a new lease of this time: seconds, or such as 5m")
+    private Long ttlSeconds;
+
     @Option(names = "--prev-kv", description = "print the previous value")
     private boolean prevKv;
 
@@ -46,13 +56,40 @@ final class PutCommand implements Callable<Integer> {
     public Integer call() {
         PutRequest request = request();
         kvsh.checkSize(request);
-        kvsh.format().put(kvsh.connection().call(KvService.class,
-                (service, call, reply) -> service.put(call, request, reply)));
+        kvsh.format().put(ttlSeconds == null ? put(request) : putWithNewLease(request));
         return 0;
     }
 
-    /// Builds the request from arguments and flags.
-    PutRequest request() {
+    private PutResponse put(PutRequest request) {
+        return kvsh.connection().call(KvService.class,
+                (service, call, reply) -> service.put(call, request, reply));
+    }
+
+    /// If the put fails, the lease is left to expire: the put may have been made, and a revocation
+    /// would then delete the key.
+    private PutResponse putWithNewLease(PutRequest request) {
+        if (request.getLease() != 0 || ignoreLease) {
+            throw Kvsh.badArguments("--ttl grants a new lease: omit --lease and --ignore-lease");
+        }
+        if (ttlSeconds <= 0) {
+            throw Kvsh.badArguments("--ttl must be above 0: omit it for a key that stays");
+        }
+        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
+        LeaseGrantResponse granted = kvsh.connection().call(LeaseService.class,
+                (service, call, reply) -> service.leaseGrant(call, grant, reply));
+        return put(request.toBuilder().setLease(granted.getID()).build());
+    }
+
+    /// Builds the request for an operation of a transaction.
+    PutRequest txnRequest() {
+        if (ttlSeconds != null) {
+            throw TxnText.invalid("a transaction cannot grant a lease: use lease grant, and --lease"
+                    + " in place of --ttl");
+        }
+        return request();
+    }
+
+    private PutRequest request() {
         if (arguments.isEmpty()) {
             throw Kvsh.badArguments(ARGUMENTS);
         }

@@ -20,7 +20,7 @@ final class ReclaimCommand implements Callable<Integer> {
 
     private final Kvsh kvsh;
 
-    @Option(names = "--yes", description = "do not ask in the interactive shell")
+    @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
     private boolean meant;
 
     ReclaimCommand(Kvsh kvsh) {
@@ -31,10 +31,7 @@ final class ReclaimCommand implements Callable<Integer> {
     public Integer call() {
         Connection connection = kvsh.connection();
         ClusterView view = connection.cluster(STATUS_TIMEOUT);
-        if (!meant && kvsh.streams().source() == Kvsh.Source.TERMINAL) {
-            ConfirmationPrompt.require(kvsh.streams().input(), GraveAction.RECLAIM.question(),
-                    "nothing was removed");
-        }
+        kvsh.confirm(meant, GraveAction.RECLAIM);
         return connection.read(false, cluster -> {
             new NoSpaceRecovery(cluster, connection::servicesOf,
                     id -> connection.atMembers(calls ->

@@ -14,11 +14,13 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.KvService;
+import kv.client.keys.TxnPreview;
 import kv.shell.command.txn.DryRun;
 import kv.shell.command.txn.TxnDraft;
 import kv.shell.command.txn.TxnText;
 import kv.shell.flags.Arguments;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.UserInput;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,6 +48,9 @@ final class TxnCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "show what would happen, without changing anything")
     private boolean dryRun;
 
+    @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP)
+    private boolean meant;
+
     /// Each is made when it is first needed, and kept, because picocli takes long to create one.
     private final Map<String, CommandLine> parsers = new HashMap<>();
 
@@ -72,9 +77,28 @@ final class TxnCommand implements Callable<Integer> {
         if (dryRun) {
             new DryRun(request.build(), comparisons).print(this::call, kvsh.out());
         } else {
+            confirmRangeDeletions(request.build());
             kvsh.format().txn(call(request.build()));
         }
         return 0;
+    }
+
+    /// Asks as `del` does, about the ranges that the transaction would delete now.
+    private void confirmRangeDeletions(TxnRequest request) {
+        TxnRequest deletions = TxnRequest.newBuilder().addAllCompare(request.getCompareList())
+                .addAllSuccess(rangeDeletions(request.getSuccessList()))
+                .addAllFailure(rangeDeletions(request.getFailureList())).build();
+        if (!meant && kvsh.interactive()
+                && deletions.getSuccessCount() + deletions.getFailureCount() > 0) {
+            var detail = new TxnPreview.Detail(DelCommand.SAMPLE, false, false);
+            TxnPreview.of(deletions, detail, this::call).steps()
+                    .forEach(step -> DelCommand.confirm(kvsh, step.currentKeys()));
+        }
+    }
+
+    private static List<RequestOp> rangeDeletions(List<RequestOp> operations) {
+        return operations.stream()
+                .filter(one -> !one.getRequestDeleteRange().getRangeEnd().isEmpty()).toList();
     }
 
     private TxnResponse call(TxnRequest request) {
@@ -127,7 +151,7 @@ final class TxnCommand implements Callable<Integer> {
         String name = words.removeFirst();
         return switch (name) {
             case "put" -> RequestOp.newBuilder()
-                    .setRequestPut(parsed(name, PutCommand::new, words).request()).build();
+                    .setRequestPut(parsed(name, PutCommand::new, words).txnRequest()).build();
             case "get" -> RequestOp.newBuilder()
                     .setRequestRange(parsed(name, GetCommand::new, words).request()).build();
             case "del" -> RequestOp.newBuilder()

@@ -28,6 +28,7 @@ public final class Advice {
                     + " shows the rights.",
             ErrorCode.COMPACTED, "This part of the key history was removed: choose a later"
                     + " revision, or see After a compaction in docs/recovery.md.",
+            ErrorCode.MEMBER_NOT_FOUND, "No member has this name or id: member list shows them.",
             ErrorCode.NOT_SUPPORTED_FOR_LEARNER,
             "This member is a learner: choose another endpoint.");
     /// Time limit for the query. It is short, because the user waits for the advice.

@@ -28,7 +28,6 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
-import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
@@ -176,13 +175,6 @@ class CommandTreeTest {
         assertEquals("Error: several members have the name twin: give an id of member list\n",
                 printed());
         assertEquals(List.of("memberList"), methods);
-    }
-
-    @Test
-    void aHexadecimalNameIsAnId() {
-        answers.put("memberRemove", MemberRemoveResponse.getDefaultInstance());
-        assertEquals(0, run(Kvsh.Source.COMMAND_LINE, "member remove db1"));
-        assertEquals(List.of("memberRemove"), methods);
     }
 
     /// The answer would be the next line of the script.

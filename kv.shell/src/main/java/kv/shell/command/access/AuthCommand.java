@@ -14,8 +14,11 @@ import kv.api.pb.etcdserverpb.AuthStatusRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleResponse;
 import kv.api.service.AuthService;
+import kv.client.safety.GraveAction;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command `auth enable | disable | status`, which turns authentication on and off.
@@ -33,8 +36,10 @@ public final class AuthCommand {
     }
 
     @Command(name = "enable", description = "Turns authentication on. Requires a user root.")
-    int enable(@Parameters(arity = "0..*", hidden = true) List<String> arguments) {
+    int enable(@Parameters(arity = "0..*", hidden = true) List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         checkNone(arguments, "enable");
+        kvsh.confirm(meant, GraveAction.ENABLE_AUTH);
         Connection connection = kvsh.connection();
         try {
             enable(connection);
@@ -65,8 +70,10 @@ public final class AuthCommand {
     }
 
     @Command(name = "disable", description = "Turns authentication off.")
-    int disable(@Parameters(arity = "0..*", hidden = true) List<String> arguments) {
+    int disable(@Parameters(arity = "0..*", hidden = true) List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         checkNone(arguments, "disable");
+        kvsh.confirm(meant, GraveAction.DISABLE_AUTH);
         kvsh.connection().<AuthService, AuthDisableResponse>call(AuthService.class,
                 (service, call, reply) -> service.authDisable(
                         call, AuthDisableRequest.getDefaultInstance(), reply));

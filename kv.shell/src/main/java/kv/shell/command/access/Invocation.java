@@ -2,8 +2,10 @@ package kv.shell.command.access;
 
 import java.io.PrintStream;
 import java.util.Optional;
+import kv.client.safety.GraveAction;
 import kv.shell.render.Format;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Place;
@@ -36,8 +38,20 @@ public interface Invocation {
     /// Whether a user types the commands into the shell.
     boolean interactive();
 
+    /// Whether a person reads the results, in the shell or from a single command.
+    boolean onTerminal();
+
     /// Reads the answers to questions.
     UserInput input();
+
+    /// In the interactive shell, asks about an action, and returns only if the user agrees.
+    ///
+    /// @param meant whether the user has agreed already, with `--yes`
+    default void confirm(boolean meant, GraveAction action, Object... details) {
+        if (!meant && interactive()) {
+            ConfirmationPrompt.require(input(), action.question(details), "nothing was changed");
+        }
+    }
 
     /// Prompts for a password without showing the input; empty at the end of the input.
     Optional<String> secret(String prompt);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.shell.flags.LeaseTime;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
@@ -28,10 +29,10 @@ public final class LockCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "NAME [PROGRAM ARGUMENT...]")
     private List<String> arguments = List.of();
 
-    @Option(names = "--ttl", paramLabel = "SECONDS", defaultValue = "10",
+    @Option(names = "--ttl", paramLabel = "TTL", defaultValue = "10", converter = LeaseTime.class,
             description = "time until the lock is released if the shell crashes"
-                    + " (default: ${DEFAULT-VALUE})")
-    private int ttl;
+                    + ": seconds, or such as 5m (default: ${DEFAULT-VALUE})")
+    private long ttl;
 
     /// @param kvsh the shared flags, connection and streams
     public LockCommand(Invocation kvsh) {

@@ -16,7 +16,11 @@ import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
 import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
 import kv.api.service.AuthService;
 import kv.client.keys.KeyPrefix;
+import kv.client.keys.KeyRange;
+import kv.client.safety.GraveAction;
 import kv.shell.line.TypedBytes;
+import kv.shell.report.KeyText;
+import kv.shell.session.ConfirmationPrompt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,12 +35,6 @@ public final class RoleCommand {
     private static final ByteString ENDLESS = ByteString.copyFrom(new byte[1]);
 
     private final Invocation kvsh;
-
-    /// The key range of a permission.
-    ///
-    /// @param end the exclusive end; empty for a single key
-    private record Keys(ByteString key, ByteString end) {
-    }
 
     /// @param kvsh the shared flags, connection and streams
     public RoleCommand(Invocation kvsh) {
@@ -54,8 +52,10 @@ public final class RoleCommand {
     }
 
     @Command(name = "delete", description = "Deletes a role.")
-    int delete(@Parameters(arity = "0..*", paramLabel = "ROLE") List<String> arguments) {
+    int delete(@Parameters(arity = "0..*", paramLabel = "ROLE") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         String role = UserCommand.only(arguments, 1, "role delete" + NEEDS_NAME).getFirst();
+        kvsh.confirm(meant, GraveAction.DELETE_ROLE, role);
         AuthRoleDeleteResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleDelete(
                         call, AuthRoleDeleteRequest.newBuilder().setRole(role).build(), reply));
@@ -88,22 +88,41 @@ public final class RoleCommand {
             @Option(names = "--prefix",
                     description = "all keys that start with KEY") boolean prefix,
             @Option(names = "--from-key",
-                    description = "all keys from KEY on") boolean fromKey) {
+                    description = "all keys from KEY on") boolean fromKey,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         if (arguments == null || arguments.size() < 3) {
             throw Invocation.badArguments("role grant command requires role name, permission type,"
                     + " and key [endkey] as its argument");
         }
         Permission.Type type = type(arguments.get(1));
-        Keys keys = keys(
+        KeyRange keys = keys(
                 kvsh.place().keys(arguments.subList(2, arguments.size())), prefix, fromKey);
+        if (keys.equals(new KeyRange(ENDLESS, ENDLESS))) {
+            kvsh.confirm(meant, GraveAction.GRANT_ALL_KEYS, arguments.getFirst(), arguments.get(1));
+        }
         AuthRoleGrantPermissionRequest request = AuthRoleGrantPermissionRequest.newBuilder()
                 .setName(arguments.getFirst()).setPerm(Permission.newBuilder()
-                        .setPermType(type).setKey(keys.key()).setRangeEnd(keys.end())).build();
+                        .setPermType(type).setKey(keys.start()).setRangeEnd(keys.end())).build();
         AuthRoleGrantPermissionResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleGrantPermission(call, request, reply));
         kvsh.format().acknowledged(
                 "Role " + request.getName() + " updated", answer.getHeader(), answer);
+        if (kvsh.onTerminal()) {
+            printHint(keys);
+        }
         return 0;
+    }
+
+    /// Tells a person if a permission covers less than it seems to.
+    private void printHint(KeyRange keys) {
+        String key = KeyText.of(keys.start());
+        if (key.contains("*")) {
+            kvsh.err().println("A * is no pattern, but a character of the key " + key
+                    + ". For all keys with a beginning, give it without * and with --prefix.");
+        } else if (key.endsWith("/") && keys.end().isEmpty()) {
+            kvsh.err().println("This permission is only for the key " + key
+                    + " itself. For the keys in that folder, add --prefix.");
+        }
     }
 
     private static Permission.Type type(String text) {
@@ -121,15 +140,18 @@ public final class RoleCommand {
             @Option(names = "--prefix",
                     description = "all keys that start with KEY") boolean prefix,
             @Option(names = "--from-key",
-                    description = "all keys from KEY on") boolean fromKey) {
+                    description = "all keys from KEY on") boolean fromKey,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         if (arguments == null || arguments.size() < 2) {
             throw Invocation.badArguments("role revoke-permission command requires role name and"
                     + " key [endkey] as its argument");
         }
         List<String> range = kvsh.place().keys(arguments.subList(1, arguments.size()));
-        Keys keys = keys(range, prefix, fromKey);
+        KeyRange keys = keys(range, prefix, fromKey);
+        kvsh.confirm(meant, GraveAction.REVOKE_PERMISSION, keys.inWords(), arguments.getFirst());
         AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
-                .setRole(arguments.getFirst()).setKey(keys.key()).setRangeEnd(keys.end()).build();
+                .setRole(arguments.getFirst())
+                .setKey(keys.start()).setRangeEnd(keys.end()).build();
         AuthRoleRevokePermissionResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.roleRevokePermission(call, request, reply));
         kvsh.format().acknowledged("Permission of " + text(range.getFirst(), keys.end())
@@ -147,22 +169,22 @@ public final class RoleCommand {
 
     /// Creates the range of a permission from the arguments. A permission cannot contain the empty
     /// key, so the lowest other key replaces it.
-    private static Keys keys(List<String> arguments, boolean prefix, boolean fromKey) {
+    private static KeyRange keys(List<String> arguments, boolean prefix, boolean fromKey) {
         if (prefix && fromKey && (arguments.size() == 1 || arguments.getFirst().isEmpty())) {
             throw Invocation.badArguments("--from-key and --prefix flags are mutually exclusive");
         }
         ByteString key = TypedBytes.of(arguments.getFirst());
         if (key.isEmpty()) {
-            return new Keys(ENDLESS, prefix || fromKey ? ENDLESS : ByteString.EMPTY);
+            return new KeyRange(ENDLESS, prefix || fromKey ? ENDLESS : ByteString.EMPTY);
         }
         if (arguments.size() == 1) {
-            return new Keys(key, prefix ? KeyPrefix.end(key)
+            return new KeyRange(key, prefix ? KeyPrefix.end(key)
                     : fromKey ? ENDLESS : ByteString.EMPTY);
         }
         if (prefix || fromKey) {
             throw Invocation.badArguments("unexpected endkey argument with --"
                     + (prefix ? "prefix" : "from-key") + " flag");
         }
-        return new Keys(key, TypedBytes.of(arguments.get(1)));
+        return new KeyRange(key, TypedBytes.of(arguments.get(1)));
     }
 }

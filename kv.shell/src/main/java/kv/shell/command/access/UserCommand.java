@@ -17,6 +17,12 @@ import kv.api.pb.etcdserverpb.AuthUserListRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import kv.api.service.AuthService;
+import kv.client.access.AccessReader;
+import kv.client.access.Logins;
+import kv.client.access.Rights;
+import kv.client.call.Caller;
+import kv.client.safety.GraveAction;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,7 +53,8 @@ public final class UserCommand {
             @Option(names = "--new-user-password", paramLabel = "PASSWORD", defaultValue = "",
                     description = "the password") String given,
             @Option(names = "--no-password",
-                    description = "allow only login by certificate") boolean withoutPassword) {
+                    description = "allow only login by certificate, for good")
+            boolean withoutPassword) {
         String name = only(arguments, 1, "user add" + NEEDS_NAME).getFirst();
         AuthUserAddRequest.Builder user = AuthUserAddRequest.newBuilder().setName(name)
                 .setOptions(UserAddOptions.newBuilder().setNoPassword(withoutPassword));
@@ -66,12 +73,18 @@ public final class UserCommand {
                 (service, call, reply) -> service.userAdd(call, user.build(), reply));
         kvsh.format().acknowledged(
                 "User " + user.getName() + " created", answer.getHeader(), answer);
+        // etcdctl is silent here, and so is kvsh towards programs.
+        if (withoutPassword && !given.isEmpty() && kvsh.onTerminal()) {
+            warnOfUnusedPassword(name);
+        }
         return 0;
     }
 
     @Command(name = "delete", description = "Deletes a user.")
-    int delete(@Parameters(arity = "0..*", paramLabel = "USER") List<String> arguments) {
+    int delete(@Parameters(arity = "0..*", paramLabel = "USER") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         String name = only(arguments, 1, "user delete" + NEEDS_NAME).getFirst();
+        kvsh.confirm(meant, GraveAction.DELETE_USER, name);
         AuthUserDeleteResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userDelete(
                         call, AuthUserDeleteRequest.newBuilder().setName(name).build(), reply));
@@ -122,13 +135,31 @@ public final class UserCommand {
         AuthUserChangePasswordResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userChangePassword(call, request, reply));
         kvsh.format().acknowledged("Password updated", answer.getHeader(), answer);
+        if (isPasswordless(name)) {
+            warnOfUnusedPassword(name);
+        }
         return 0;
     }
 
+    /// Asks without the caller's token, which a new password may have ended.
+    private boolean isPasswordless(String name) {
+        Connection connection = kvsh.connection();
+        return connection.read(true, signed -> new AccessReader(
+                new Caller(signed.services(), connection.timeout()::call)).isPasswordless(name));
+    }
+
+    private void warnOfUnusedPassword(String name) {
+        kvsh.err().println("Warning: " + Logins.passwordlessAdvice(name));
+    }
+
     @Command(name = "grant-role", description = "Adds a role to a user.")
-    int grantRole(@Parameters(arity = "0..*", paramLabel = "USER ROLE") List<String> arguments) {
+    int grantRole(@Parameters(arity = "0..*", paramLabel = "USER ROLE") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         List<String> names = only(arguments, 2,
                 "user grant command requires user name and role name as its argument");
+        if (names.getLast().equals(Rights.ROOT)) {
+            kvsh.confirm(meant, GraveAction.GRANT_ROOT, names.getFirst());
+        }
         AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
                 .setUser(names.getFirst()).setRole(names.getLast()).build();
         AuthUserGrantRoleResponse answer = kvsh.connection().call(AuthService.class,
@@ -139,9 +170,11 @@ public final class UserCommand {
     }
 
     @Command(name = "revoke-role", description = "Removes a role from a user.")
-    int revokeRole(@Parameters(arity = "0..*", paramLabel = "USER ROLE") List<String> arguments) {
+    int revokeRole(@Parameters(arity = "0..*", paramLabel = "USER ROLE") List<String> arguments,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         List<String> names = only(arguments, 2,
                 "user revoke-role requires user name and role name as its argument");
+        kvsh.confirm(meant, GraveAction.REVOKE_ROLE, names.getLast(), names.getFirst());
         AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.newBuilder()
                 .setName(names.getFirst()).setRole(names.getLast()).build();
         AuthUserRevokeRoleResponse answer = kvsh.connection().call(AuthService.class,

@@ -17,10 +17,11 @@ import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.leases.LeaseReader;
+import kv.client.safety.GraveAction;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.RevertReport.Detail;
+import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
-import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
@@ -138,8 +139,8 @@ public final class RevertCommand implements Callable<Integer> {
             throw failure("nothing was changed, because current values would be lost. To go on: "
                     + again);
         }
-        ConfirmationPrompt.require(kvsh.input(),
-                "Revert to revision " + revert.period().from() + "?", "nothing was changed");
+        kvsh.confirm(false, GraveAction.REVERT_KEYS, Counted.keys(preview.writeCount()),
+                revert.period().from());
     }
 
     private int run(RangeRevert revert, String again) {

@@ -92,7 +92,7 @@ class UndoIT {
         assertMatches("(?s).*no alarms.\n", ok("status"));
 
         ok("del /lost/ --prefix");
-        assertTrue(run(shell, "reclaim", "no").err().contains("nothing was removed"));
+        assertTrue(run(shell, "reclaim", "no").err().contains("nothing was changed"));
         assertMatches("(?s).*deleted 10 keys.*", ok("status"));
         assertMatches("The history begins .*\ndefault has released .*\n", ok("reclaim"));
         assertMatches("(?s).*no alarms.\n", ok("status"));

@@ -11,14 +11,19 @@ import kv.shell.report.KeyText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
 
-/// Tells a person why `get` has printed nothing, or nothing readable.
+/// Tells a person why `get` has printed nothing or nothing readable, or `del` has deleted nothing.
 ///
-/// @param request what `get` has asked for
-record GetHints(Kvsh kvsh, RangeRequest request) {
+/// @param revision the revision that the command has seen; 0 for the newest
+record KeyHints(Kvsh kvsh, long revision) {
 
-    void print(RangeResponse response) {
+    void afterDel(ByteString key) {
+        kvsh.err().println(missingKeyHint(key, "del", "deletes"));
+    }
+
+    void afterGet(RangeRequest request, RangeResponse response) {
         if (response.getCount() == 0 && response.getKvsCount() == 0) {
-            kvsh.err().println(request.getRangeEnd().isEmpty() ? missingKeyHint()
+            kvsh.err().println(request.getRangeEnd().isEmpty()
+                    ? missingKeyHint(request.getKey(), "get", "reads")
                     : "There are no keys in this range.");
         } else if (kvsh.formatName().equals("simple") && response.getKvsList().stream()
                 .anyMatch(pair -> ValueForms.kubernetesTitle(pair.getValue()).isPresent())) {
@@ -26,21 +31,23 @@ record GetHints(Kvsh kvsh, RangeRequest request) {
         }
     }
 
-    private String missingKeyHint() {
-        ByteString key = request.getKey();
+    private String missingKeyHint(ByteString key, String command, String verb) {
         ByteString slash = Separator.SLASH.text();
         String name = KeyText.of(key);
-        if (hasKeys(key.endsWith(slash) ? key : key.concat(slash))) {
-            return name + " is a folder: ls lists its keys, and get --prefix reads them.";
+        ByteString folder = key.endsWith(slash) ? key : key.concat(slash);
+        if (hasKeys(folder)) {
+            // Without the slash, the prefix would also match the folder's neighbours.
+            return name + " is a folder: ls lists its keys, and " + command + " --prefix " + verb
+                    + (key.equals(folder) ? " them." : " them if you add the last /.");
         }
         return "There is no key " + name + (name.contains("*")
                 ? ". A * is no pattern: use --prefix or find."
-                : hasKeys(key) ? ", but --prefix reads keys that begin so." : ".");
+                : hasKeys(key) ? ", but --prefix " + verb + " keys that begin so." : ".");
     }
 
     private boolean hasKeys(ByteString prefix) {
         RangeRequest any = KeyRange.prefix(prefix).request().setKeysOnly(true).setLimit(1)
-                .setRevision(request.getRevision()).setSerializable(true).build();
+                .setRevision(revision).setSerializable(true).build();
         try (ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
             return keys.range(any).getKvsCount() > 0;
         } catch (KvException | CommandFailure refusal) {
