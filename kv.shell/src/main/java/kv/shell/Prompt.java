@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.service.MaintenanceService;
 import kv.api.text.TerminalEscaper;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.Login;
 import kv.shell.session.ServerState;
 
 /// The prompt of the shell, such as `127.0.0.1:2379 leader @12 /app/> `: the endpoint or the name
@@ -32,11 +33,12 @@ final class Prompt implements AutoCloseable {
     private volatile List<String> named;
     private final ExecutorService background = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kvsh-prompt").factory());
-    private volatile State state = new State("", "");
+    private volatile State state = new State(Optional.empty(), "", "");
 
+    /// @param certificateUser the user while there is no login
     /// @param details the role and the revision
     /// @param warning why commands would fail; may be empty
-    private record State(String details, String warning) {
+    private record State(Optional<String> certificateUser, String details, String warning) {
     }
 
     /// @param environment the name of the environment; may be empty
@@ -52,7 +54,8 @@ final class Prompt implements AutoCloseable {
     String text(int width) {
         State now = state;
         String place = TerminalEscaper.of(session.place().prefix());
-        String user = session.connection().login().map(login -> login.user() + "@").orElse("");
+        String user = session.connection().login().map(Login::user).or(now::certificateUser)
+                .map(name -> TerminalEscaper.of(name) + "@").orElse("");
         return Stream.of(joined(user + where(), now.details(), now.warning(), place),
                         joined(where(), now.warning(), place))
                 .filter(text -> width == 0 || text.length() <= width - ROOM).findFirst()
@@ -91,17 +94,19 @@ final class Prompt implements AutoCloseable {
     }
 
     private State read() {
+        Optional<String> user = Optional.empty();
         try {
+            user = session.connection().certificateUser();
             ServerState server = ServerState.of(session.connection().callAside(
                     MaintenanceService.class, LIMIT, (service, call, reply) ->
                             service.status(call, StatusRequest.getDefaultInstance(), reply)));
-            return new State(server.role() + " @" + server.revision(),
+            return new State(user, server.role() + " @" + server.revision(),
                     server.readOnly() ? "read-only" : "");
         } catch (KvException refusal) {
             // Without the right to read the status, the member is still there.
-            return new State("", refusal.code().isPresent() ? "" : "offline");
+            return new State(user, "", refusal.code().isPresent() ? "" : "offline");
         } catch (CommandFailure refused) {
-            return new State("", "not logged in");
+            return new State(Optional.empty(), "", "not logged in");
         }
     }
 

@@ -53,6 +53,16 @@ class FailedCallsTest {
     }
 
     @Test
+    void aConnectionThatFailsKeepsItsReason() {
+        shell.failure = new KvException(StatusCode.UNAVAILABLE, "connection error: no route");
+        assertEquals(1, shell.run("put a 1"));
+        shell.assertPrinted("(no route): check the network");
+        shell.failure = new KvException(StatusCode.UNAVAILABLE, "handshake failed: closed");
+        assertEquals(1, shell.run("put a 1 --user root:secret --endpoints a:1"));
+        shell.assertPrinted("cannot connect to a:1: handshake failed: closed");
+    }
+
+    @Test
     void foldersCanBeReadFromASurvivor() {
         assertEquals(0, shell.run("ls /f --consistency s; export /f/ --consistency s"));
         assertTrue(shell.sentRequests.stream()

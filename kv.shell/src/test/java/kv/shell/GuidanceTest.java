@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import kv.api.spi.client.ClientOptions;
 import kv.shell.command.Kvsh;
 import kv.shell.line.Command;
@@ -36,6 +38,18 @@ class GuidanceTest {
         shell.session.place().enter("/deep".repeat(10));
         try (Prompt prompt = new Prompt(shell.session, "production")) {
             assertTrue(prompt.text(80).startsWith("production /deep"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', app@a:1", "--user ann:secret, ann@a:1", "--auth-jwt-token t, a:1"})
+    void thePromptShowsTheUserOfACertificateUnlessAnotherCounts(String flags, String start) {
+        shell.certificateUser = Optional.of("app");
+        shell.run("get a --endpoints a:1 " + flags);
+        try (Prompt prompt = new Prompt(shell.session, "")) {
+            var text = new CompletableFuture<String>();
+            prompt.refresh(() -> text.complete(prompt.text(80)));
+            assertTrue(text.join().startsWith(start), text.join());
         }
     }
 

@@ -13,6 +13,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.client.access.Logins;
+import kv.client.call.Handshakes;
 
 /// Writes records and errors as JSON. Stateless.
 final class Answers {
@@ -82,7 +83,8 @@ final class Answers {
         String text = refusal.getMessage().replaceFirst("^etcdserver: ", "");
         return new Refusal(STATUS.getOrDefault(refusal.status(), 502), switch (refusal.status()) {
             case PERMISSION_DENIED -> "Your user may not do this (" + text + ").";
-            case UNAVAILABLE -> "The cluster does not respond: " + text;
+            case UNAVAILABLE -> (Handshakes.hasFailed(text)
+                    ? "The console cannot connect: " : "The cluster does not respond: ") + text;
             case DEADLINE_EXCEEDED -> "The cluster did not respond in time. Check its state on the"
                     + " overview page.";
             case UNIMPLEMENTED -> "This server does not offer that (" + text + ").";

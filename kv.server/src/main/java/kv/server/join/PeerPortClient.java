@@ -4,15 +4,19 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import kv.member.cluster.bootstrap.ClusterStart;
 import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.ReportedProgram;
 import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.client.PeerRequest;
+import kv.transport.tls.TlsFailures;
 
 /// Queries other members on their peer ports during a join, which needs no login. Calls block.
 ///
@@ -25,10 +29,25 @@ record PeerPortClient(Network network, long timeoutMs) {
         List<URI> urls = roster.voters().stream().flatMap(voter -> urls(voter).stream()).toList();
         if (remote.describe(urls).join().filter(cluster -> cluster.id() == roster.clusterId())
                 .isEmpty()) {
-            throw new JoinObstacle("no voter answers at its peer URL: " + urls,
+            throw new JoinObstacle("no voter answers at its peer URL: " + reasons(urls),
                     "check the network, and the peer certificates of this member");
         }
         remote.clusterVersion(urls).join().ifPresent(ClusterStart::requireSupported);
+    }
+
+    /// Asks each URL again, and says why its answer is of no use.
+    private List<String> reasons(List<URI> urls) {
+        return urls.stream().map(url -> network.ask(PeerRequest.get(url, "/members", timeoutMs))
+                .handle((answer, failure) -> url + ": " + (failure != null ? reason(failure)
+                        : "status " + answer.status() + " of cluster "
+                                + answer.header(PeerIdentity.CLUSTER_ID).orElse("unknown"))))
+                .toList().stream().map(CompletableFuture::join).toList();
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return TlsFailures.reason(cause)
+                .orElseGet(() -> Objects.toString(cause.getMessage(), "no response in time"));
     }
 
     /// Returns the given members that do not answer on their peer ports now.

@@ -204,7 +204,10 @@ final class RemoteMemberApi implements MemberApi {
     }
 
     private RuntimeException translateFailure(String what, KvException failure) {
-        String reason = what + ": " + failure.getMessage();
+        String reason = what + ": " + withJoinFlags(failure.getMessage());
+        if (reason.endsWith("no password user")) {
+            return switchEndpoint(reason, CREDENTIALS_ADVICE);
+        }
         if (hasCode(failure, ErrorCode.TOO_MANY_LEARNERS)) {
             return new JoinObstacle(reason, "wait for the member that joins; or promote or remove a"
                     + " learner, or raise --max-learners on all members");
@@ -228,6 +231,11 @@ final class RemoteMemberApi implements MemberApi {
         return !hasCode(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle
                 : JoinCoordinator.refusal(obstacle.getMessage(),
                         "correct --initial-advertise-peer-urls");
+    }
+
+    /// The client names its files by the flags of kvsh.
+    private static String withJoinFlags(String error) {
+        return error.replaceAll("(?<!\\S)--(cacert|cert|key)\\b", "--join-$1");
     }
 
     private static boolean hasCode(KvException failure, ErrorCode code) {
@@ -259,7 +267,7 @@ final class RemoteMemberApi implements MemberApi {
             }
             return session;
         } catch (IllegalArgumentException unusable) {
-            throw JoinCoordinator.refusal(unusable.getMessage(),
+            throw JoinCoordinator.refusal(withJoinFlags(unusable.getMessage()),
                     "correct --join or its certificates");
         }
     }

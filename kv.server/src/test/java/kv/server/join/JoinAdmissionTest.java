@@ -148,6 +148,7 @@ class JoinAdmissionTest {
         assertRefused("incompatible");
         cluster.versionFieldsByUrl.clear();
         assertWaits("no voter answers at its peer URL");
+        assertWaits(": connection refused");
     }
 
     @Test

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.AuthenticateResponse;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.AuthService;
@@ -85,6 +87,8 @@ class RemoteMemberApiTest {
                     .setVersion(url.contains("old") ? "3.4.23" : "3.5.0").build();
             case MemberListRequest list when list.getLinearizable() ->
                     MemberListResponse.getDefaultInstance();
+            case MemberRemoveRequest _ -> throw new KvException(StatusCode.UNKNOWN,
+                    "auth: authentication failed, password was given for no password user");
             case MemberAddRequest _ -> throw new KvException(ErrorCode.UNHEALTHY);
             default -> Optional.of(MemberPromoteResponse.getDefaultInstance())
                     .filter(_ -> url.contains("leader"))
@@ -112,6 +116,12 @@ class RemoteMemberApiTest {
                 assertThrows(JoinObstacle.class, () -> api.addLearner(List.of("http://m:2")));
 
         assertTrue(obstacle.nextStep().startsWith("start the voters"), obstacle.nextStep());
+    }
+
+    @Test
+    void aUserWithoutAPasswordIsToldOfTheOtherCredentials() {
+        var obstacle = assertThrows(JoinObstacle.class, () -> api.remove(1));
+        assertTrue(obstacle.nextStep().contains("--join-cert"), obstacle.nextStep());
     }
 
     @Test

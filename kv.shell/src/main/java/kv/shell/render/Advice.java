@@ -8,6 +8,7 @@ import java.util.Set;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.client.call.Handshakes;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 import kv.shell.session.CommandFailure;
@@ -65,7 +66,7 @@ public final class Advice {
     /// Prints what is wrong with the cluster, if that may be the reason for an error.
     public static void printState(
             KvException refusal, Connection connection, String program, PrintStream err) {
-        if (!STATE.contains(refusal.status())) {
+        if (!STATE.contains(refusal.status()) || Handshakes.hasFailed(refusal.getMessage())) {
             return;
         }
         try {

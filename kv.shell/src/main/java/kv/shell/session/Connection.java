@@ -27,7 +27,9 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.client.access.AccessReader;
+import kv.client.access.Logins;
 import kv.client.call.Caller;
+import kv.client.call.Handshakes;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.QuorumDiagnosis;
@@ -266,10 +268,17 @@ public final class Connection implements AutoCloseable {
         }
     }
 
+    /// The user that the client certificate names, unless a given token overrides it. From any
+    /// thread; it may wait for a login.
+    public Optional<String> certificateUser() {
+        return givenToken.isEmpty() ? session().certificateUser() : Optional.empty();
+    }
+
     /// The keys that the user may read; empty if that is unknown. From any thread.
     public List<KeyRange> readable() {
-        return login().map(user -> new AccessReader(new Caller(session().services(),
-                () -> signed(timeout.call()))).readable(user.user()))
+        return login().map(Login::user).or(this::certificateUser)
+                .map(user -> new AccessReader(new Caller(session().services(),
+                        () -> signed(timeout.call()))).readable(user))
                 .orElse(List.of());
     }
 
@@ -378,11 +387,11 @@ public final class Connection implements AutoCloseable {
                 return "";
             }
             if (refusal.status() == StatusCode.UNAVAILABLE && !isAnswer(refusal)) {
-                throw LOST.matcher(refusal.getMessage()).find()
+                throw wasLost(refusal)
                         ? new CommandFailure(ExitCode.ERROR, "the connection was lost during the"
                                 + " login (" + refusal.getMessage() + "): try again", refusal)
                                 .asOutage()
-                        : nobodyThere(refusal);
+                        : notConnected(refusal);
             }
             if (refusal.status() == StatusCode.UNAVAILABLE
                     || refusal.status() == StatusCode.DEADLINE_EXCEEDED
@@ -393,7 +402,8 @@ public final class Connection implements AutoCloseable {
             login = Optional.empty();
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
                     (refusal.status() == StatusCode.UNKNOWN ? "rpc error: code = Unknown desc = "
-                            : "") + refusal.getMessage());
+                            : "") + refusal.getMessage() + (Logins.isPasswordless(refusal)
+                                    ? "\n" + Logins.passwordlessAdvice(user.user()) : ""));
         }
     }
 
@@ -449,22 +459,33 @@ public final class Connection implements AutoCloseable {
 
     /// Explains a call whose connection has failed. The session has repeated it if it was a read.
     private CommandFailure unreachable(KvException failure) {
-        if (!LOST.matcher(failure.getMessage()).find()) {
-            return nobodyThere(failure);
+        if (!wasLost(failure)) {
+            return notConnected(failure);
         }
         return new CommandFailure(ExitCode.ERROR, "the connection was lost during the call ("
                 + failure.getMessage() + "). If it was a change, it may have been made: check"
-                + " that before you repeat it. If this happens every time, the server may expect"
-                + " TLS: use https://", failure).asOutage();
+                + " that before you repeat it", failure).asOutage();
     }
 
-    private CommandFailure nobodyThere(KvException failure) {
-        String lookUp =
-                failure.getMessage().startsWith("lookup ") ? " (" + failure.getMessage() + ")" : "";
-        return new CommandFailure(ExitCode.ERROR, "no server responds at "
-                + String.join(", ", options.endpoints()) + lookUp
-                + ": start one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS")
-                .asOutage();
+    private static boolean wasLost(KvException failure) {
+        return !Handshakes.hasFailed(failure.getMessage())
+                && LOST.matcher(failure.getMessage()).find();
+    }
+
+    private CommandFailure notConnected(KvException failure) {
+        String endpoints = String.join(", ", options.endpoints());
+        String reason = failure.getMessage().replaceFirst("^connection error: ", "");
+        String text;
+        if (Handshakes.hasFailed(reason)) {
+            text = "cannot connect to " + endpoints + ": " + reason;
+        } else if (reason.matches("(?i)connection refused.*")) {
+            text = "no server responds at " + endpoints
+                    + ": start one with kvd, or name one with --endpoints or ETCDCTL_ENDPOINTS";
+        } else {
+            text = "no server responds at " + endpoints + " (" + reason
+                    + "): check the network, and --endpoints or ETCDCTL_ENDPOINTS";
+        }
+        return new CommandFailure(ExitCode.ERROR, text).asOutage();
     }
 
     private static <S> S offered(Services services, Class<S> type) {

@@ -217,6 +217,12 @@ public final class TlsContext {
         }
     }
 
+    /// The common name of the certificate in use; empty if there is none.
+    public synchronized Optional<String> commonName() {
+        current();
+        return content.chain().stream().findFirst().flatMap(TlsNames::common);
+    }
+
     /// The file, subject and expiry of the certificate in use; empty if there is none.
     public synchronized Optional<String> describeCertificate() {
         current();

@@ -1,5 +1,6 @@
 package kv.api.spi.client;
 
+import java.util.Optional;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.ClientCall;
@@ -21,6 +22,12 @@ public interface ClientSession extends AutoCloseable {
     /// the session's endpoints have TLS and the URL has none; such a call then fails.
     default boolean takesLogin(String url) {
         return true;
+    }
+
+    /// The common name of the certificate that this session presents, if it has one. A server that
+    /// checks certificates takes it as the user of calls without a token.
+    default Optional<String> certificateUser() {
+        return Optional.empty();
     }
 
     /// Requests a page such as `/metrics` from an endpoint over HTTP and returns it. Blocks.

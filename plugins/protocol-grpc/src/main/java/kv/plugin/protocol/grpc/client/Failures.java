@@ -13,6 +13,10 @@ import kv.transport.tls.TlsFailures;
 /// Converts failed calls to exceptions with the texts of etcd's own client. Stateless.
 final class Failures {
 
+    /// The error at a port that serves something else, such as the console or the peers.
+    static final String NO_GRPC =
+            "this port serves no gRPC: use the client port, which is 2379 by default";
+
     /// Part of gRPC's error text if the server does not speak HTTP/2.
     private static final String NOT_GRPC = "http2 exception";
     /// Netty's error text for a failed connection: the reason is between the name of a function
@@ -39,8 +43,7 @@ final class Failures {
                     ? new KvException(StatusCode.UNAVAILABLE, "connection error: closed")
                     : Refusals.refusal(status);
             case INTERNAL -> NOT_GRPC.equals(status.getDescription())
-                    ? new KvException(StatusCode.UNAVAILABLE, "this port serves no gRPC: use the"
-                            + " client port, which is 2379 by default")
+                    ? new KvException(StatusCode.UNAVAILABLE, NO_GRPC)
                     : Refusals.refusal(status);
             default -> Refusals.refusal(status);
         };

@@ -89,6 +89,11 @@ public final class GrpcSession implements ClientSession {
         }
     }
 
+    @Override
+    public Optional<String> certificateUser() {
+        return secure ? certificates().files().commonName() : Optional.empty();
+    }
+
     /// Why a call must not go to a URL from the list of members, which the user has not chosen.
     private Optional<KvException> refusal(String url, CallContext call) {
         return call.metadata("token").or(() -> call.metadata("authorization"))
@@ -163,6 +168,8 @@ public final class GrpcSession implements ClientSession {
         return channel
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(options.dialTimeout().toMillis()))
+                .intercept(new HandshakeDiagnosis(
+                        route.secure() ? Optional.of(certificates().files()) : Optional.empty()))
                 .directExecutor()
                 .disableRetry()
                 .maxInboundMessageSize(options.maxReceiveBytes())

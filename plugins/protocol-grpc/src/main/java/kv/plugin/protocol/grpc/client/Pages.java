@@ -20,6 +20,7 @@ import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerClient;
 import kv.transport.peer.client.PeerRequest;
 import kv.transport.tls.TlsContext;
+import kv.transport.tls.TlsFailures;
 
 /// Plain HTTP requests to endpoints. Thread-safe.
 final class Pages {
@@ -81,7 +82,8 @@ final class Pages {
             return client.ask(request).join();
         } catch (CompletionException e) {
             throw new KvException(StatusCode.UNAVAILABLE, endpoint.url() + request.path() + ": "
-                    + Objects.toString(e.getCause().getMessage(), "no response in time"));
+                    + TlsFailures.reason(e.getCause()).orElseGet(() ->
+                            Objects.toString(e.getCause().getMessage(), "no response in time")));
         }
     }
 }

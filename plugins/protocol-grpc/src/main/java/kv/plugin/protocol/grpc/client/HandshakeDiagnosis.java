@@ -1,0 +1,107 @@
+package kv.plugin.protocol.grpc.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import kv.transport.tls.TlsContext;
+
+/// Explains why a server that is there has not taken a connection. kvsh, the console and `--join`
+/// all get their reasons from here. A server says little about a refusal, or just closes the
+/// connection, so this adds what the client has offered, and the next step. Thread-safe.
+///
+/// @param tls the client's certificates; empty for a channel without TLS
+record HandshakeDiagnosis(Optional<TlsContext> tls) implements ClientInterceptor {
+
+    private static final Pattern CLOSED =
+            Pattern.compile("(?i)(connection error: |network ).*(closed|reset|broken pipe).*");
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+            @Override
+            public void start(Listener<R> listener, Metadata headers) {
+                super.start(explaining(listener, this), headers);
+            }
+        };
+    }
+
+    private <R> ClientCall.Listener<R> explaining(
+            ClientCall.Listener<R> listener, ClientCall<?, R> call) {
+        return new SimpleForwardingClientCallListener<>(listener) {
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                super.onClose(status.isOk() || hadConnection(call) ? status
+                        : explain(status).map(Status.UNAVAILABLE::withDescription).orElse(status),
+                        trailers);
+            }
+        };
+    }
+
+    /// Only a call that has got a connection has an address. Any other was certainly not sent.
+    private static boolean hadConnection(ClientCall<?, ?> call) {
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) != null;
+    }
+
+    private Optional<String> explain(Status status) {
+        String seen = Failures.of(status).getMessage();
+        if (seen.startsWith("tls: ")) {
+            return Optional.of(seen + nextStepAfterOwnRefusal(seen));
+        }
+        return serverRefusal(seen, status.getCause()).map(reason -> "handshake failed: " + reason);
+    }
+
+    private static String nextStepAfterOwnRefusal(String seen) {
+        if (seen.contains("does not speak TLS")) {
+            return ": use http://, or a port with TLS";
+        }
+        if (seen.contains(", not for ")) {
+            return ": use one of these hosts, or add this one to the server's certificate";
+        }
+        return seen.contains("the certificate of")
+                ? ": check --cacert and the server's certificate" : "";
+    }
+
+    private Optional<String> serverRefusal(String seen, Throwable cause) {
+        if (seen.contains("ALPN") || seen.endsWith("no application protocol")) {
+            return Optional.of(Failures.NO_GRPC);
+        }
+        if (seen.startsWith("remote error: ")) {
+            return Optional.of(seen.contains("protocol") ? seen : seen + "; " + ownCertificate());
+        }
+        return CLOSED.matcher(seen).matches()
+                ? Optional.of("the server closed the connection" + nextStepAfterClose(cause))
+                : Optional.empty();
+    }
+
+    private String nextStepAfterClose(Throwable cause) {
+        if (tls.isEmpty()) {
+            return ": if it expects TLS, use https://; or check that this is its client port";
+        }
+        boolean beforeTls = cause != null && Stream.of(cause.getSuppressed())
+                .anyMatch(SSLHandshakeException.class::isInstance);
+        // etcd sends no alert for a revoked certificate, and a reset can overtake any alert.
+        return (beforeTls ? "" : "; " + ownCertificate()) + ". If the port has no TLS, use http://";
+    }
+
+    private String ownCertificate() {
+        boolean expired =
+                tls.flatMap(TlsContext::expiry).filter(Instant.now()::isAfter).isPresent();
+        return tls.flatMap(TlsContext::describeCertificate)
+                .map(own -> "this client has " + own + (expired ? ", which has expired: renew it"
+                        : ": the server's log says whether it is revoked or of another authority"))
+                .orElse("this client has no certificate: give one with --cert and --key");
+    }
+}
