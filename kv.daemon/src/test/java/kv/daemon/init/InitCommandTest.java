@@ -56,6 +56,13 @@ class InitCommandTest {
     }
 
     @Test
+    void advisesAUserWhoCanLogInToTheConsole() {
+        init(0, "m1=10.0.0.1");
+        String advice = init(0, "user app");
+        assertTrue(advice.contains("kvsh user add app\n") && advice.contains("console"), advice);
+    }
+
+    @Test
     void onlyAuthoritiesSignAndOnlyOwnersReadKeys() throws IOException, GeneralSecurityException {
         init(0, "m1=10.0.0.1,lb.example.org m2=[fd00::2] m3=node3");
         init(0, "user app");
