@@ -13,6 +13,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: A member does not respond. Its log and exit code say why.
+              runbook: docs/alerts.md#kvdmemberdown
 
   - interval: 1m
     input_series:
@@ -31,6 +32,7 @@ tests:
           - exp_labels: {job: kvd, namespace: bad, severity: critical}
             exp_annotations:
               summary: Half of the members or more do not respond. See docs/recovery.md.
+              runbook: docs/alerts.md#kvdmajoritydown
 
   - interval: 1m
     input_series:
@@ -43,6 +45,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, state: stuck, severity: warning}
             exp_annotations:
               summary: A member has caught up, but gets no vote. kvsh status and its log say why.
+              runbook: docs/alerts.md#kvdjoinstuck
 
   - interval: 1m
     input_series:
@@ -55,6 +58,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, state: joining, severity: warning}
             exp_annotations:
               summary: A member that joins has not caught up. kvsh status and its log show its lag.
+              runbook: docs/alerts.md#kvdjoinslow
 
   - interval: 1m
     input_series:
@@ -67,6 +71,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: A member has no leader. Check its connections to the others.
+              runbook: docs/alerts.md#kvdnoleader
 
   - interval: 1m
     input_series:
@@ -80,6 +85,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: The leader changes often. Check disks, network and CPU limits.
+              runbook: docs/alerts.md#kvdfrequentelections
 
   - interval: 1m
     input_series:
@@ -92,6 +98,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: Writes fail. Check the leader and the load.
+              runbook: docs/alerts.md#kvdfailingproposals
 
   - interval: 1m
     input_series:
@@ -114,6 +121,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: Syncs of the log are slow, and every write waits for one.
+              runbook: docs/alerts.md#kvdslowdisk
 
   - interval: 1m
     input_series:
@@ -126,6 +134,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: A member has stopped because its storage failed. See docs/recovery.md.
+              runbook: docs/alerts.md#kvdstoragefailed
 
   - interval: 1m
     input_series:
@@ -138,6 +147,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: This leader ignores a member that has lost entries. Its log names it.
+              runbook: docs/alerts.md#kvdmemberlostentries
 
   - interval: 1m
     input_series:
@@ -152,6 +162,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: Writes will be refused. Compact, or raise --quota-backend-bytes.
+              runbook: docs/alerts.md#kvdquotanearlyfull
 
   # In the mode space, "good" is compacted at 70 %, and "full" has no history to remove.
   - interval: 1m
@@ -179,15 +190,18 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: At this rate the quota is used up within four hours. Compact, or raise it.
+              runbook: docs/alerts.md#kvdquotafillsfast
       - alertname: KvdQuotaFillsFast
         eval_time: 210m
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: At this rate the quota is used up within four hours. Compact, or raise it.
+              runbook: docs/alerts.md#kvdquotafillsfast
           - exp_labels: {job: kvd, instance: full, severity: warning}
             exp_annotations:
               summary: At this rate the quota is used up within four hours. Compact, or raise it.
+              runbook: docs/alerts.md#kvdquotafillsfast
 
   - interval: 1m
     input_series:
@@ -202,6 +216,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: Writes will be refused. Delete keys and compact, or add memory.
+              runbook: docs/alerts.md#kvddatamemorynearlyfull
 
   - interval: 1m
     input_series:
@@ -216,6 +231,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: Raise the limit for open files.
+              runbook: docs/alerts.md#kvdfewfiledescriptors
 
   - interval: 1m
     input_series:
@@ -230,6 +246,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: A certificate expires within a week. Replace its files.
+              runbook: docs/alerts.md#kvdcertificateexpires
 
   - interval: 1m
     input_series:
@@ -244,6 +261,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: New connections between members fail. Do not restart them; kvsh status says why.
+              runbook: docs/alerts.md#kvdpeerconnectionsfail
 
   - interval: 1m
     input_series:
@@ -261,6 +279,7 @@ tests:
           - exp_labels: {job: kvd, zone: bad, severity: critical}
             exp_annotations:
               summary: The backup is behind. kvsh status and the leader's log tell why.
+              runbook: docs/alerts.md#kvdbackupbehind
 
   - interval: 1m
     input_series:
@@ -274,6 +293,7 @@ tests:
           - exp_labels: {job: kvd, zone: bad, severity: critical}
             exp_annotations:
               summary: No member writes the backup. The leader needs kvd and --backup-url.
+              runbook: docs/alerts.md#kvdnobackupwriter
 
   - interval: 1m
     input_series:
@@ -288,12 +308,14 @@ tests:
           - exp_labels: {job: kvd, zone: bad, severity: warning}
             exp_annotations:
               summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
+              runbook: docs/alerts.md#kvdbackupfailing
       - alertname: KvdBackupGap
         eval_time: 20m
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: The backup had a gap. Read the member's log, and run kvd backup verify.
+              runbook: docs/alerts.md#kvdbackupgap
       - alertname: KvdBackupGap
         eval_time: 80m
         exp_alerts: []
@@ -318,12 +340,14 @@ tests:
           - exp_labels: {job: kvd, zone: bad, severity: warning}
             exp_annotations:
               summary: The backup was not read back for two snapshot intervals. Run kvd backup verify.
+              runbook: docs/alerts.md#kvdbackupnotchecked
       - alertname: KvdBackupSnapshotOld
         eval_time: 90m
         exp_alerts:
           - exp_labels: {job: kvd, zone: bad, severity: warning}
             exp_annotations:
               summary: The newest snapshot of the backup is older than two intervals. kvsh status tells why.
+              runbook: docs/alerts.md#kvdbackupsnapshotold
 
   - interval: 1m
     input_series:
@@ -336,6 +360,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: A member's data differs from that of the others. kvsh status names it.
+              runbook: docs/alerts.md#kvdmemberdatadiffers
 
   - interval: 1m
     input_series:
@@ -348,6 +373,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
               summary: A majority has other data than this member, so it sends no snapshot. Replace it.
+              runbook: docs/alerts.md#kvddatacontradicted
 
   - interval: 1m
     input_series:
@@ -360,6 +386,7 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: The storage engine lacks room to free deleted data. Enlarge the disk.
+              runbook: docs/alerts.md#kvddisktoosmall
 
   - interval: 1m
     input_series:
@@ -372,3 +399,132 @@ tests:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
               summary: The log of this member is damaged, so it may not start again. Replace it.
+              runbook: docs/alerts.md#kvdlogdamaged
+
+  # A second member that has yet to start.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="kvd", instance="m1"}', values: 1x60}
+      - {series: 'up{job="kvd", instance="m2"}', values: 0x60}
+      - {series: 'etcd_server_has_leader{job="kvd", instance="m1"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdMajorityDown
+        eval_time: 20m
+        exp_alerts: []
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="node", instance="other"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdJobVanished
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: Prometheus finds no member, so no other alert can fire.
+              runbook: docs/alerts.md#kvdjobvanished
+
+  # One job of two is gone, and the other was renamed.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="kvd", instance="bad"}', values: 1x5 stale}
+      - {series: 'up{job="etcd", instance="good"}', values: 1x5 stale}
+      - {series: 'up{job="kube-etcd", instance="good"}', values: 1x60}
+    alert_rule_test:
+      - alertname: KvdJobVanished
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, severity: critical}
+            exp_annotations:
+              summary: Prometheus finds no member, so no other alert can fire.
+              runbook: docs/alerts.md#kvdjobvanished
+
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_debugging_server_alarms{job="kube-etcd", instance="bad", alarm_type="NOSPACE"}', values: 1x60}
+      - {series: 'etcd_debugging_server_alarms{job="kvd", instance="good", alarm_type="NOSPACE"}', values: 1x5 0x55}
+    alert_rule_test:
+      - alertname: KvdAlarm
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kube-etcd, alarm_type: NOSPACE, severity: critical}
+            exp_annotations:
+              summary: An alarm makes the cluster refuse writes. kvsh status says how to end it.
+              runbook: docs/alerts.md#kvdalarm
+
+  # Few writes that all fail count; rare failures and a short outage do not.
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_server_failed_calls_total{job="kvd", instance="bad", type="Put"}', values: 0+2x60}
+      - {series: 'etcd_server_request_duration_seconds_count{job="kvd", instance="bad", type="Range", success="true"}', values: 0+9000x60}
+      - {series: 'kvd_server_failed_calls_total{job="kvd", instance="good", type="Put"}', values: 0+2x60}
+      - {series: 'etcd_server_request_duration_seconds_count{job="kvd", instance="good", type="Put", success="true"}', values: 0+900x60}
+      - {series: 'kvd_server_failed_calls_total{job="kvd", instance="good", type="Txn"}', values: 0x18 500x40}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="good", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="Unavailable"}', values: 0+9x60}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="good", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="OK"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdCallsFail
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: Calls fail at this member through no fault of their clients. Run kvsh status.
+              runbook: docs/alerts.md#kvdcallsfail
+
+  # Members of etcd.
+  - interval: 1m
+    input_series:
+      - {series: 'grpc_server_handled_total{job="kvd", instance="bad", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="Unavailable"}', values: 0+9x60}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="bad", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="OK"}', values: 0x60}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="good", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="good", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="Unavailable"}', values: 0x60}
+      - {series: 'grpc_server_handled_total{job="kvd", instance="good", grpc_type="unary", grpc_service="etcdserverpb.KV", grpc_code="OK"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdCallsFail
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: Calls fail at this member through no fault of their clients. Run kvsh status.
+              runbook: docs/alerts.md#kvdcallsfail
+
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_server_proposals_pending{job="kvd", instance="bad"}', values: 1x60}
+      - {series: 'etcd_server_proposals_applied_total{job="kvd", instance="bad"}', values: 7x60}
+      - {series: 'etcd_server_proposals_pending{job="kvd", instance="good"}', values: 9x60}
+      - {series: 'etcd_server_proposals_applied_total{job="kvd", instance="good"}', values: 0+1x60}
+    alert_rule_test:
+      - alertname: KvdWritesStall
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: Writes wait at this member, and it applies none. Check its disk.
+              runbook: docs/alerts.md#kvdwritesstall
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_network_listener_full_seconds_total{job="kvd", instance="bad"}', values: 0+60x60}
+      - {series: 'kvd_network_listener_full_seconds_total{job="kvd", instance="good"}', values: 0+1x60}
+    alert_rule_test:
+      - alertname: KvdPortFull
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: A port has no room for new connections. Find the client that holds them.
+              runbook: docs/alerts.md#kvdportfull
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="bad"}', values: 60x60}
+      - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="good"}', values: 9000x60}
+    alert_rule_test:
+      - alertname: KvdCertificateExpired
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: critical}
+            exp_annotations:
+              summary: A certificate has expired, so new connections fail. Replace its files.
+              runbook: docs/alerts.md#kvdcertificateexpired

@@ -25,6 +25,7 @@ import kv.member.call.CallAuthorizer;
 import kv.member.call.CallOrigin;
 import kv.member.call.CallerIdentifier;
 import kv.member.call.ClientVersionCounter;
+import kv.member.call.FailedCallCounter;
 import kv.member.call.RequestDurationMetrics;
 import kv.member.call.ServiceGate;
 import kv.member.call.SlowCallLog;
@@ -217,8 +218,8 @@ public final class MemberServices {
                 new ClientLimits(clock, () -> context.view().get().users()),
                 new AuditRecorder(config.member().name(), config.process().audit().writes(),
                         config.process().audit().maxBytes(), clock, world.metrics()),
-                new RequestDurationMetrics(world.metrics()), new SlowCallLog(clock, slowNs),
-                new WatchSendMetrics(world.metrics()),
+                new RequestDurationMetrics(world.metrics()), new FailedCallCounter(world.metrics()),
+                new SlowCallLog(clock, slowNs), new WatchSendMetrics(world.metrics()),
                 new TrafficMeter(clock, world.memory().plan().threadCount(), slowNs),
                 world.traces());
     }

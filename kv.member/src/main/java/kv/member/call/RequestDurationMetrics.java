@@ -27,7 +27,7 @@ public final class RequestDurationMetrics {
     }
 
     /// etcd's name for the requests of a method; empty if it does not measure them.
-    private static Optional<String> type(Method<?, ?, ?> method) {
+    static Optional<String> type(Method<?, ?, ?> method) {
         String name = method.fullName().substring(method.fullName().indexOf('/') + 1);
         return Optional.ofNullable(switch (name) {
             case "Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke", "Alarm" -> name;

@@ -15,7 +15,7 @@ import kv.member.loop.Clock;
 /// the checks of a call, and [#onCallEnd] notifies its observers. Any thread.
 public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionCounter versions,
         AvailabilityCheck availability, ClientLimits limits, AuditRecorder audit,
-        RequestDurationMetrics requestDurations, SlowCallLog slowLog,
+        RequestDurationMetrics requestDurations, FailedCallCounter failures, SlowCallLog slowLog,
         WatchSendMetrics watchSends, TrafficMeter traffic, CallTrace.Starter traces) {
 
     /// Puts services behind this gate, for the calls of one origin.
@@ -52,6 +52,9 @@ public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionC
     void onCallEnd(TrackedCall call, KvException refusal) {
         if (refusal != null) {
             recordInAudit(call, null, refusal);
+        }
+        if (refusal != null && call instanceof TrackedUnary<?> unary) {
+            failures.onRefusal(unary, refusal);
         }
         if (call instanceof TrackedUnary<?> unary && requestDurations.covers(unary)) {
             requestDurations.observe(unary);

@@ -1,6 +1,7 @@
 package kv.member.call;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
@@ -70,6 +71,7 @@ class ServiceGateTest {
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
     private final Map<String, Double> seconds = new TreeMap<>();
+    private final Map<String, Double> counts = new TreeMap<>();
     private final List<String> audited = new ArrayList<>();
     private final List<String> traced = new ArrayList<>();
     /// The calls that wait for this member to apply their login.
@@ -123,7 +125,8 @@ class ServiceGateTest {
                 new ClientVersionCounter(metrics),
                 new AvailabilityCheck(() -> learner, () -> true, 1),
                 new ClientLimits(clock, () -> store.view().users()), audit,
-                new RequestDurationMetrics(metrics), new SlowCallLog(clock, Long.MAX_VALUE),
+                new RequestDurationMetrics(metrics), new FailedCallCounter(metrics),
+                new SlowCallLog(clock, Long.MAX_VALUE),
                 new WatchSendMetrics(metrics), new TrafficMeter(clock, 1, Long.MAX_VALUE),
                 (_, _, _) -> new RecordingTrace());
     }
@@ -190,6 +193,29 @@ class ServiceGateTest {
                 .userAdd(ANY, AuthUserAddRequest.getDefaultInstance(), new AwaitedReply<>()));
         assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 4.0,
                 REQUESTS + "{type=AuthUserAdd, success=false}", 2.0), seconds);
+    }
+
+    @Test
+    void countsTheFailuresThatClientsHaveNotCaused() {
+        for (ErrorCode code : List.of(ErrorCode.NO_SPACE, ErrorCode.CORRUPT, ErrorCode.NO_LEADER,
+                ErrorCode.TIMEOUT, ErrorCode.CANCELED, ErrorCode.TOO_MANY_REQUESTS)) {
+            counts.clear();
+            refusal = new KvException(code);
+            put(CallOrigin.CLIENT, ANY);
+            put(CallOrigin.PROCESS, ANY);
+            assertEquals(1.0, counts.get("kvd_server_failed_calls_total{type=Put}"), code.name());
+        }
+    }
+
+    @Test
+    void mistakesLimitsAndShortDeadlinesAreNoFaultsOfTheCluster() {
+        var limit = new KvException(ErrorCode.NO_SPACE.status(), "kvd: user app is limited to 1");
+        assertFalse(FailedCallCounter.isClustersFault(limit, SECOND_NS));
+        for (ErrorCode code : List.of(ErrorCode.PERMISSION_DENIED, ErrorCode.AUTH_FAILED,
+                ErrorCode.COMPACTED, ErrorCode.REQUEST_TOO_LARGE, ErrorCode.TIMEOUT,
+                ErrorCode.CANCELED, ErrorCode.DEADLINE_EXCEEDED)) {
+            assertFalse(FailedCallCounter.isClustersFault(new KvException(code), 1), code.name());
+        }
     }
 
     @Test
@@ -463,7 +489,7 @@ class ServiceGateTest {
 
         @Override
         public Counter counter(String name, String help, Map<String, String> labels) {
-            return MetricRegistry.none().counter(name, help, labels);
+            return amount -> counts.merge(name + labels, amount, Double::sum);
         }
 
         @Override

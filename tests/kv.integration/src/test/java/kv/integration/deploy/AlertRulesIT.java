@@ -8,10 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmResponse;
+import kv.api.pb.etcdserverpb.AlarmType;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.ProcessMember;
@@ -27,6 +31,26 @@ class AlertRulesIT {
     private static final Path CASES = RULES.resolveSibling("alerts.test.yaml");
     /// Matches a metric in a PromQL expression: a name with an underscore that is not a function.
     private static final Pattern METRIC = Pattern.compile("\\b[a-z]+_\\w+\\b(?!\\()");
+    private static final String LABELS = "\\{[^}]*}|(by|without|ignoring|group_left) \\([^)]*\\)";
+
+    @Test
+    void eachLinksToItsSectionOfTheManual() throws IOException {
+        List<String> names = rules().stream().map(rule -> rule.text("alert")).toList();
+        assertEquals(names, Files.readAllLines(ContainerSpec.JLINK.resolveSibling("docs/alerts.md"))
+                .stream().filter(line -> line.startsWith("## ")).map(line -> line.substring(3))
+                .toList());
+        assertEquals(names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList(),
+                Pattern.compile("runbook: docs/alerts.md#(.*)").matcher(Files.readString(RULES))
+                        .results().map(link -> link.group(1)).toList());
+    }
+
+    @Test
+    void allSelectTheSameJobs() throws IOException {
+        for (ManifestPart rule : rules()) {
+            assertEquals(Set.of("job=~\"kvd|.*etcd.*\""), Pattern.compile("job=[^,}]*")
+                    .matcher(rule.text("expr")).results().map(MatchResult::group).collect(toSet()));
+        }
+    }
 
     @Test
     void passTheirCases() throws IOException {
@@ -47,12 +71,15 @@ class AlertRulesIT {
     void useOnlyMetricsThatAMemberExports(@TempDir Path directory, @TempDir Path backups)
             throws IOException {
         Set<String> used = new TreeSet<>();
-        rules().forEach(rule -> METRIC.matcher(rule.text("expr")).results()
+        rules().forEach(rule -> METRIC.matcher(rule.text("expr").replaceAll(LABELS, "")).results()
                 .map(MatchResult::group).forEach(used::add));
         assertFalse(used.isEmpty());
         try (var server = ProcessMember.kvd(directory).start("--peer-auto-tls",
                 "--listen-peer-urls", "https://127.0.0.1:0", "--verify-files-interval=1h",
                 "--backup-url=" + backups.toUri())) {
+            server.rpc().unary("etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder()
+                    .setAction(AlarmRequest.AlarmAction.ACTIVATE).setAlarm(AlarmType.NOSPACE)
+                    .build(), AlarmResponse.getDefaultInstance());
             server.metrics().lines().forEach(sample -> used.remove(sample.split("[ {]")[0]));
         }
         assertEquals(Set.of(), used);

@@ -40,7 +40,7 @@ class DashboardIT {
     private static final String CONFIG = """
             global: {scrape_interval: 500ms}
             scrape_configs:
-              - {job_name: kvd, static_configs: [{targets: ["%s"], labels: {namespace: test}}]}
+              - {job_name: etcd, static_configs: [{targets: ["%s"], labels: {namespace: test}}]}
             """;
 
     @AutoClose
@@ -71,7 +71,7 @@ class DashboardIT {
                     return hasNumber(query);
                 });
             }
-            assertEquals(List.of("[\"kvd\"]", "[\"test\"]"),
+            assertEquals(List.of("[\"etcd\"]", "[\"test\"]"),
                     objects(dashboard.getAsJsonObject("templating"), "list").stream()
                             .filter(variable -> text(variable, "type").equals("query"))
                             .map(variable -> choices(text(variable, "query"))).toList());
@@ -118,7 +118,7 @@ class DashboardIT {
 
     /// Sends a query to Prometheus and returns the data. Fails if the query is invalid.
     private JsonElement ask(String path, String query) {
-        String filled = query.replace("$job", "kvd").replace("$namespace", "test")
+        String filled = query.replace("$job", "etcd").replace("$namespace", "test")
                 .replace("$__rate_interval", "1m");
         HttpResponse<String> response = http.sendAsync(HttpRequest.newBuilder(
                 api.resolve(path + URLEncoder.encode(filled, StandardCharsets.UTF_8))).build(),
