@@ -73,6 +73,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void warnsOfAPeerUrlThatDiffersFromTheStoredOne() throws IOException {
+        String flag = "--initial-advertise-peer-urls";
+        String output = check(ExitCode.STOPPED, flag, "http://127.0.0.1:1");
+        assertHas(output, "warning  peers: the cluster has stored the peer URL http://",
+                "--peer-urls http://127.0.0.1:1", "read the warnings first");
+        String stored = output.replaceFirst("(?s).*stored the peer URL (\\S+), but.*", "$1");
+        assertHas(check(ExitCode.STOPPED, flag, stored), "can take this member over.");
+        assertHas(check(ExitCode.STOPPED, flag, ANY_PORT), "can take this member over.");
+    }
+
+    @Test
     void acceptsALogAndPortsThatEtcdUses() throws IOException {
         Path tail = WalDirectory.of(DiskFiles.INSTANCE, data.resolve("member/wal")).segmentFiles()
                 .getLast();

@@ -9,8 +9,6 @@ import kv.admin.cluster.Readings.Reading;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Visit;
-import kv.api.KvException;
-import kv.client.access.AccessReader;
 import kv.client.advice.Advice;
 import kv.client.advice.Advisor;
 import kv.client.advice.Evidence;
@@ -45,27 +43,16 @@ public record AdviceArea(Readings readings) {
 
     private Findings findings(Visit visit) {
         Reading reading = readings.read(visit);
-        Optional<Boolean> checksRights =
-                reading.view().leaderId() == 0 ? Optional.empty() : checksRights(visit);
-        var evidence = new Evidence(reading.view(), reading.metrics(), checksRights, Instant.now(),
-                Readings.safety(visit, reading.view()));
+        Evidence evidence = new Evidence(reading.view(), reading.metrics(), Optional.empty(),
+                Instant.now(), Readings.findings(visit, reading.view()), Optional.empty())
+                .withAuthStatus(visit.cluster());
         return new Findings(Advisor.rules(),
                 Advisor.advise(evidence).stream().map(AdviceArea::finding).toList(),
-                reading.view().members().stream()
-                        .filter(member -> !reading.metrics().containsKey(member.id()))
-                        .map(member -> member.shownName()).toList());
+                evidence.membersWithoutMetrics());
     }
 
     private static Finding finding(Advice advice) {
         return new Finding(advice.level().name().toLowerCase(Locale.ROOT), advice.sentence(),
                 advice.remedy(), advice.commands(), advice.page());
-    }
-
-    private static Optional<Boolean> checksRights(Visit visit) {
-        try {
-            return Optional.of(new AccessReader(visit.cluster()).enabled());
-        } catch (KvException unknown) {
-            return Optional.empty();
-        }
     }
 }

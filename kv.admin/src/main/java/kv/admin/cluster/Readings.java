@@ -9,13 +9,13 @@ import kv.admin.frame.Visit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.ClientCall;
+import kv.client.advice.MemberFindings;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.events.LostMembers;
 import kv.client.local.MemberCalls;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
-import kv.client.safety.DataSafety;
 
 /// Reads the state and the metrics of all members for several pages. Metrics are read at most once
 /// a second, however many pages are open. Thread-safe; callers may block on the cluster.
@@ -70,9 +70,10 @@ public final class Readings {
         return view;
     }
 
-    /// Reads what the members of a view say about the backup and about damage.
-    public static DataSafety safety(Visit visit, ClusterView view) {
-        return DataSafety.read(new MemberCalls(visit.session(), List.of(), visit::call), view);
+    /// Reads what the members of a view report about themselves.
+    public static MemberFindings findings(Visit visit, ClusterView view) {
+        return MemberFindings.read(
+                new MemberCalls(visit.session(), List.of(), visit::call, false, TIME_LIMIT), view);
     }
 
     /// Reads since when the silent members of a view are down.

@@ -26,7 +26,10 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
     }
 
     /// The state in a sentence, and the next step.
-    record Summary(String level, String sentence, String advice, List<String> commands) {
+    ///
+    /// @param notes further problems, coming trouble, and what is unchecked
+    record Summary(String level, String sentence, String advice, List<String> commands,
+            List<String> notes) {
     }
 
     /// @param answering the id of the member that responded

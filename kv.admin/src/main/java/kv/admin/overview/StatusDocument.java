@@ -3,6 +3,7 @@ package kv.admin.overview;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,13 +12,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kv.admin.cluster.Ids;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.client.advice.Advice;
+import kv.client.advice.ClusterHealth;
+import kv.client.advice.Evidence;
+import kv.client.advice.MemberFindings;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
 import kv.client.events.LostMembers;
 import kv.client.metrics.Scrape;
 import kv.client.safety.BackupStatus;
-import kv.client.safety.DataSafety;
 
 /// Creates the [Status] from what was read.
 ///
@@ -42,11 +46,12 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
 
-    Status document(DataSafety safety, LostMembers lost) {
-        return new Status(atMs, verdict(safety), ifResponded(cluster()),
+    Status document(MemberFindings findings, LostMembers lost) {
+        return new Status(atMs, verdict(findings), ifResponded(cluster()),
                 ifResponded(view.members().stream().map(member -> member(member, lost)).toList()),
                 ifResponded(view.alarms().stream().map(this::alarm).toList()),
-                figures(), calls(), rates, missing(), safety.backup().map(StatusDocument::backup));
+                figures(), calls(), rates, missing(),
+                findings.safety().backup().map(StatusDocument::backup));
     }
 
     private <T> Optional<T> ifResponded(T part) {
@@ -77,11 +82,17 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                 stored.flatMap(BackupStatus::age).map(Duration::toMillis));
     }
 
-    private Status.Summary verdict(DataSafety safety) {
-        Verdict verdict = Stream.concat(Verdict.faults(view).stream(), safety.concerns().stream())
-                .findFirst().orElseGet(() -> Verdict.of(view));
+    private Status.Summary verdict(MemberFindings findings) {
+        Map<Long, Scrape> metrics = new HashMap<>(others);
+        measured.memberId().ifPresent(id -> metrics.put(id, measured.scrape()));
+        ClusterHealth health = ClusterHealth.of(new Evidence(
+                view, metrics, Optional.empty(), Instant.now(), findings, Optional.empty()));
+        Verdict verdict = health.verdict();
         return new Status.Summary(verdict.level().name().toLowerCase(Locale.ROOT),
-                verdict.sentence(), verdict.advice(), verdict.commands());
+                verdict.sentence(), verdict.advice(), verdict.commands(),
+                Stream.of(health.further().stream().map(Verdict::sentence),
+                        health.warnings().stream().map(Advice::sentence),
+                        health.unchecked().stream()).flatMap(notes -> notes).toList());
     }
 
     private Status.Cluster cluster() {

@@ -12,11 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.admin.cluster.Readings;
 import kv.admin.frame.Visit;
+import kv.client.advice.MemberFindings;
 import kv.client.cluster.ClusterView;
 import kv.client.events.LostMembers;
 import kv.client.members.MemberMetrics;
 import kv.client.metrics.Scrape;
-import kv.client.safety.DataSafety;
 
 /// Caches the status document for a second, so that many open pages cause little load. Guarded by
 /// its lock; callers may block on the cluster.
@@ -77,11 +77,11 @@ final class StatusFeed implements AutoCloseable {
             Measurements own = measurements();
             Map<Long, Scrape> rest = others.read(view.members().stream().filter(
                     member -> member.id() != ownId && member.status().isPresent()).toList());
-            DataSafety safety = Readings.safety(visit, view);
+            MemberFindings found = Readings.findings(visit, view);
             LostMembers lost = Readings.lost(visit, view);
             madeNs = System.nanoTime();
             document = Optional.of(new StatusDocument(view, own, rest, history.localRequestRates(),
-                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(safety, lost));
+                    ownReads.get(), TimeUnit.NANOSECONDS.toMillis(madeNs)).document(found, lost));
         }
         return document.orElseThrow();
     }

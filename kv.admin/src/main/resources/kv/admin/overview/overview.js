@@ -34,7 +34,7 @@ import { drawHour, markEvents } from "./hour.js";
  * @property {string[]} [errors]
  * @property {Record<string, number>} [calls] since its start, by method
  */
-/** @typedef {{level: string, sentence: string, advice: string, commands?: string[]}} Verdict */
+/** @typedef {{level: string, sentence: string, advice: string, commands?: string[], notes?: string[]}} Verdict */
 /**
  * @typedef {object} Cluster
  * @property {string} id
@@ -113,6 +113,8 @@ function drawVerdict(verdict) {
   at("advice").hidden = verdict.advice === "";
   fill("commands", ...commands.map(command => element("li", {}, element("code", {}, "kvsh " + command))));
   at("commands").hidden = commands.length === 0;
+  say("notes", (verdict.notes ?? []).join(" "));
+  at("notes").hidden = !verdict.notes?.length;
   document.title = MARKS[verdict.level] + (self ? self + " – " : "") + "kvd console";
 }
 
@@ -225,7 +227,7 @@ function drawCalls({ members }, seconds) {
 function draw(now) {
   const seconds = earlier ? (now.atMs - earlier.atMs) / 1000 : 0;
   if (now.cluster) self = now.cluster.answeringName ?? "";
-  drawVerdict(flood && now.verdict.level === "healthy" ? { level: "concern", sentence: flood, advice: "" } : now.verdict);
+  drawVerdict(flood && now.verdict.level === "healthy" ? { ...now.verdict, level: "concern", sentence: flood } : now.verdict);
   at("full").hidden = !now.verdict.commands?.includes("reclaim");
   at("flood").hidden = flood === "";
   say("since", downSince(now.members));

@@ -27,6 +27,7 @@ import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
+import kv.client.advice.MemberFindings;
 import kv.client.cluster.ClusterReader;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
@@ -188,7 +189,7 @@ class ClusterReaderTest {
                 grpc_server_started_total{grpc_method="Range",grpc_service="etcdserverpb.KV"} 5
                 """);
         Status status = new StatusDocument(reader.read(), measured, Map.of(), List.of(), 3, 1)
-                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN);
+                .document(MemberFindings.UNKNOWN, LostMembers.UNKNOWN);
         Status.Member first = status.members().orElseThrow().getFirst();
         assertEquals("886b03c4ae679a15", first.id());
         assertEquals("leader", first.role());
@@ -205,7 +206,8 @@ class ClusterReaderTest {
         var late = new BackupStatus(
                 true, Optional.of(Duration.ofMinutes(2)), Duration.ofSeconds(5), 7, "", false);
         Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
-                .document(new DataSafety(Optional.of(late), List.of()), LostMembers.UNKNOWN);
+                .document(MemberFindings.of(new DataSafety(Optional.of(late), List.of())),
+                        LostMembers.UNKNOWN);
         assertEquals("concern", status.verdict().level());
         assertEquals(Optional.of(new Status.Backup(status.verdict().sentence(), Optional.of(7L),
                 Optional.of(120_000L))), status.backup());
@@ -224,7 +226,7 @@ class ClusterReaderTest {
                 + "etcd_network_peer_round_trip_time_seconds_count" + peer + "10\n");
         List<Status.Member> members = new StatusDocument(
                 view, measured, Map.of(), List.of(2.0), 0, 1)
-                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN)
+                .document(MemberFindings.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(0L), members.getFirst().lag());
         assertEquals(Optional.empty(), members.getFirst().trips());
@@ -246,7 +248,7 @@ class ClusterReaderTest {
                 """);
         List<Status.Member> members = new StatusDocument(view, measured,
                 Map.of(FIRST, other.scrape()), List.of(), 0, 1)
-                .document(DataSafety.UNKNOWN, LostMembers.UNKNOWN)
+                .document(MemberFindings.UNKNOWN, LostMembers.UNKNOWN)
                 .members().orElseThrow();
         assertEquals(Optional.of(Map.of("Put", 5.0)), members.getFirst().calls());
         assertEquals(Optional.empty(), members.getLast().calls());

@@ -8,7 +8,13 @@ import java.util.stream.Stream;
 /// Applies all rules. Stateless.
 public final class Advisor {
 
-    /// The rules; of equally urgent findings, those of the first rule come first.
+    /// The rules whose findings are also shown below the verdict.
+    private static final List<Function<Evidence, Stream<Advice>>> COMING_TROUBLE = List.of(
+            SecurityRules::certificates,
+            SecurityRules::callerCertificate,
+            StorageRules::neverCompacted,
+            ClusterRules::storedPeerUrls);
+    /// The other rules; of equally urgent findings, those of the first rule come first.
     private static final List<Function<Evidence, Stream<Advice>>> RULES = List.of(
             ClusterRules::faults,
             StorageRules::unsafeData,
@@ -21,7 +27,6 @@ public final class Advisor {
             StorageRules::noBackup,
             StorageRules::longHistory,
             StorageRules::unusedSpace,
-            SecurityRules::certificates,
             SecurityRules::openToAll,
             SecurityRules::readableTraffic,
             ClusterRules::slowWatchers,
@@ -32,12 +37,17 @@ public final class Advisor {
 
     /// The number of rules.
     public static int rules() {
-        return RULES.size();
+        return RULES.size() + COMING_TROUBLE.size();
     }
 
     /// Returns everything that the rules find, the most urgent first.
     public static List<Advice> advise(Evidence evidence) {
-        return RULES.stream().flatMap(rule -> rule.apply(evidence))
+        return Stream.concat(RULES.stream(), COMING_TROUBLE.stream())
+                .flatMap(rule -> rule.apply(evidence))
                 .sorted(Comparator.comparing(Advice::level)).toList();
+    }
+
+    static Stream<Advice> comingTrouble(Evidence evidence) {
+        return COMING_TROUBLE.stream().flatMap(rule -> rule.apply(evidence));
     }
 }

@@ -7,6 +7,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.report.PeerUrlReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
@@ -30,10 +31,22 @@ final class ClusterRules {
     /// Everything that the verdict about the cluster is based on: failed members, alarms, space,
     /// versions.
     static Stream<Advice> faults(Evidence evidence) {
-        return Verdict.faults(evidence.view()).stream().map(fault -> new Advice(
+        Stream<Verdict> faults = Stream.concat(
+                Verdict.faults(evidence.view()).stream(), evidence.findings().faults().stream());
+        return faults.map(fault -> new Advice(
                 fault.level() == Verdict.Level.CONCERN ? Level.WARNING : Level.PROBLEM,
                 fault.sentence(), fault.advice(), fault.commands(),
                 fault.commands().isEmpty() ? Advice.MEMBERS : Advice.MAINTENANCE));
+    }
+
+    static Stream<Advice> storedPeerUrls(Evidence evidence) {
+        return evidence.view().members().stream().flatMap(member ->
+                Stream.ofNullable(evidence.findings().peerUrls().get(member.id()))
+                        .filter(PeerUrlReport::differs).map(urls -> new Advice(Level.WARNING,
+                                "For " + member.shownName() + ", " + urls.difference() + ".",
+                                "Other members dial the stored one, so a join may fail. Correct"
+                                        + " the flag, or store its value:",
+                                List.of(urls.updateCommand(member.id())), Advice.MEMBERS)));
     }
 
     private static long voters(ClusterView view) {

@@ -1,8 +1,13 @@
 package kv.client.advice;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.client.advice.Advice.Level;
@@ -15,21 +20,46 @@ import kv.net.Url;
 final class SecurityRules {
 
     private static final Duration MONTH = Duration.ofDays(30);
+    private static final String EXPIRED = " has expired.";
+
     private SecurityRules() {
     }
 
+    /// Names members together if their certificates end together, as those of one `init` do.
     static Stream<Advice> certificates(Evidence evidence) {
-        return evidence.each((member, metrics) ->
-                MemberFigures.of(metrics, Scrape.of("")).certificateExpiry().flatMap(expiry -> {
-                    Duration left = Duration.between(evidence.now(), expiry);
-                    return left.compareTo(MONTH) > 0 ? Optional.empty() : Optional.of(Advice.of(
-                            left.isNegative() ? Level.PROBLEM : Level.WARNING,
-                            "A certificate of " + member.shownName() + (left.isNegative()
-                                    ? " has expired." : " expires in "
-                                    + Text.duration(left.toSeconds()) + "."),
-                            "Replace the files; the server reads them again by itself.",
-                            Advice.MEMBERS));
-                }));
+        Map<String, Set<String>> namesByEnd = new TreeMap<>();
+        for (MemberView member : evidence.view().members()) {
+            expiry(evidence, member).flatMap(expiry -> nearEnd(evidence, expiry)).ifPresent(end ->
+                    namesByEnd.computeIfAbsent(end, _ -> new TreeSet<>()).add(member.shownName()));
+        }
+        return namesByEnd.entrySet().stream().map(end -> Advice.of(
+                end.getKey().equals(EXPIRED) ? Level.PROBLEM : Level.WARNING,
+                "A certificate of " + String.join(", ", end.getValue()) + end.getKey(),
+                "Replace the files; the server reads them again by itself.", Advice.MEMBERS));
+    }
+
+    static Stream<Advice> callerCertificate(Evidence evidence) {
+        return evidence.callerExpiry().flatMap(expiry -> nearEnd(evidence, expiry)).stream()
+                .map(end -> Advice.of(Level.WARNING, "Your own certificate" + end,
+                        "Get a new one. If kvd init has made it, use kvd init renew.", ""));
+    }
+
+    /// Whether a member has TLS but does not tell when its certificates end, as etcd does not.
+    static boolean hasUnknownExpiry(Evidence evidence, MemberView member) {
+        return member.clientUrls().stream().anyMatch(url -> url.startsWith("https:"))
+                && expiry(evidence, member).isEmpty();
+    }
+
+    private static Optional<Instant> expiry(Evidence evidence, MemberView member) {
+        return Optional.ofNullable(evidence.metrics().get(member.id()))
+                .flatMap(metrics -> MemberFigures.of(metrics, Scrape.of("")).certificateExpiry());
+    }
+
+    /// The end of a sentence about a certificate; empty if it lasts for more than a month.
+    private static Optional<String> nearEnd(Evidence evidence, Instant expiry) {
+        Duration left = Duration.between(evidence.now(), expiry);
+        return left.compareTo(MONTH) > 0 ? Optional.empty() : Optional.of(left.isNegative()
+                ? EXPIRED : " expires in " + Text.duration(left.toSeconds()) + ".");
     }
 
     static Stream<Advice> openToAll(Evidence evidence) {

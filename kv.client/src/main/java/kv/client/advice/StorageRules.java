@@ -21,6 +21,9 @@ final class StorageRules {
     private static final double ENOUGH = 200;
     private static final double DAY_S = 86_400;
     private static final double MANY_REVISIONS = 1_000_000;
+    /// From this many replaced values, or this part of the quota, a history needs compactions.
+    private static final double MANY_OLD_VALUES = 10_000;
+    private static final double NOTABLE_QUOTA_FRACTION = 0.25;
     private static final long MUCH_SPACE = 256L << 20;
 
     private StorageRules() {
@@ -41,8 +44,9 @@ final class StorageRules {
 
     /// Damage, and a continuous backup that is behind or fails.
     static Stream<Advice> unsafeData(Evidence evidence) {
-        return evidence.safety().concerns().stream().map(concern -> new Advice(Level.WARNING,
-                concern.sentence(), concern.advice(), concern.commands(), Advice.MEMBERS));
+        return evidence.findings().safety().concerns().stream().map(concern -> new Advice(
+                Level.WARNING, concern.sentence(), concern.advice(), concern.commands(),
+                Advice.MEMBERS));
     }
 
     /// Counts calls of `Snapshot`, which `snapshot save` and backup tools make.
@@ -67,12 +71,36 @@ final class StorageRules {
                         List.of("snapshot save backup.db"), Advice.MAINTENANCE));
     }
 
+    /// One compaction shows that somebody takes care, such as kube-apiserver.
+    static Stream<Advice> neverCompacted(Evidence evidence) {
+        return evidence.each((_, metrics) -> !growsWithoutCompaction(metrics) ? Optional.empty()
+                : Optional.of(new Advice(Level.WARNING, "The key history grows and was never"
+                        + " compacted. Writes fail when it has used up the quota.",
+                        "Start the members with --auto-compaction-mode=space (only kvd) or"
+                                + " --auto-compaction-retention. Or remove all history once:",
+                        List.of("compact now"), Advice.MAINTENANCE))).limit(1);
+    }
+
+    private static boolean growsWithoutCompaction(Scrape metrics) {
+        if (metrics.value("etcd_debugging_mvcc_compact_revision").orElse(1) > 0 || metrics.value(
+                "kvd_auto_compaction_mode", labels -> !labels.containsValue("off")).isPresent()) {
+            return false;
+        }
+        double keys = metrics.value("etcd_debugging_mvcc_keys_total").orElse(0);
+        double oldValues = metrics.value("etcd_debugging_mvcc_current_revision").orElse(0) - keys;
+        double quota = metrics.value("etcd_server_quota_backend_bytes").orElse(0);
+        double used = metrics.value("etcd_mvcc_db_total_size_in_use_in_bytes").orElse(0);
+        return oldValues >= MANY_OLD_VALUES
+                || oldValues > keys + 1 && quota > 0 && used > NOTABLE_QUOTA_FRACTION * quota;
+    }
+
     static Stream<Advice> longHistory(Evidence evidence) {
         return evidence.each((member, metrics) -> {
             double compacted = metrics.value("etcd_debugging_mvcc_compact_revision").orElse(0);
             OptionalDouble newest = metrics.value("etcd_debugging_mvcc_current_revision");
             double kept = newest.orElse(0) - Math.max(0, compacted);
             return member.id() != evidence.view().answeringId() || kept < MANY_REVISIONS
+                    || neverCompacted(evidence).findAny().isPresent()
                     ? Optional.empty() : Optional.of(new Advice(Level.TIP,
                             "The key history has " + Math.round(kept / MANY_REVISIONS)
                                     + " million revisions.",

@@ -1,14 +1,13 @@
 package kv.client.cluster;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AlarmRequest;
@@ -16,7 +15,6 @@ import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -30,18 +28,25 @@ import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
 import kv.client.access.Logins;
 
-/// Queries a cluster: status, members, alarms, and one linearizable read of a key like
-/// `etcdctl endpoint health`. The calls run in parallel; the caller blocks. Thread-safe.
+/// Queries a cluster: status, members, alarms, a linearizable read of a key like
+/// `etcdctl endpoint health`, and a [MemberProbe] of each member. The calls run in parallel; the
+/// caller blocks. Thread-safe.
 public final class ClusterReader {
 
-    private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
-
     private final ClientSession session;
+    private final List<String> endpoints;
     private final Supplier<ClientCall> call;
 
     /// @param call creates the context of each call, with a timeout and the user's token
     public ClusterReader(ClientSession session, Supplier<ClientCall> call) {
+        this(session, List.of(ProbeRound.ANY_ENDPOINT), call);
+    }
+
+    /// @param endpoints those of the session. They may reach members whose advertised URLs do not,
+    ///     or servers that the cluster does not list
+    public ClusterReader(ClientSession session, List<String> endpoints, Supplier<ClientCall> call) {
         this.session = session;
+        this.endpoints = endpoints;
         this.call = call;
     }
 
@@ -60,7 +65,7 @@ public final class ClusterReader {
         long started = System.nanoTime();
         AwaitedReply<RangeResponse> read = new AwaitedReply<>();
         ask(services, KvService.class, read, (kv, reply) -> kv.range(
-                call(), RangeRequest.newBuilder().setKey(HEALTH_KEY).build(), reply));
+                call(), MemberProbe.HEALTH_READ, reply));
         var readTime = read.future().handle((answer, refusal) -> System.nanoTime() - started);
         try {
             if (status.await().getLeader() != 0) {
@@ -68,11 +73,16 @@ public final class ClusterReader {
                 answered(alarms);
             }
             // Without a quorum the read takes its whole time limit, as do the silent members.
-            List<MemberView> views = new LearnerReader(session, call)
-                    .describe(members(status.await(), members), status.await().getLeader());
+            StatusResponse first = status.await();
+            List<Member> listed = answered(members).map(MemberListResponse::getMembersList)
+                    .filter(list -> !list.isEmpty()).orElseGet(() -> List.of(alone(first)));
+            ProbeRound round = ProbeRound.read(session, addresses(listed, first), call);
+            List<MemberView> views = new LearnerReader(session, call).describe(listed.stream()
+                    .map(member -> view(member, round, first)).toList(), first.getLeader());
             checkToken(read);
-            return view(status.await(), views, alarms,
-                    new ClusterView.Read(failure(read), readTime.join() / 1_000));
+            return view(first, views, alarms,
+                    new ClusterView.Read(failure(read), readTime.join() / 1_000),
+                    ClusterChecks.of(views, round, differentLists(round), failure(alarms)));
         } catch (KvException refusal) {
             if (Logins.needed(refusal)) {
                 throw refusal;
@@ -92,69 +102,34 @@ public final class ClusterReader {
         }
     }
 
-    private List<MemberView> members(
-            StatusResponse status, AwaitedReply<MemberListResponse> members) {
-        long answering = status.getHeader().getMemberId();
-        return answered(members)
-                .map(list -> members(list.getMembersList(), answering, status))
-                .filter(list -> !list.isEmpty())
-                .orElseGet(() -> List.of(alone(answering, status)));
-    }
-
     private static ClusterView view(StatusResponse status, List<MemberView> views,
-            AwaitedReply<AlarmResponse> alarms, ClusterView.Read read) {
+            AwaitedReply<AlarmResponse> alarms, ClusterView.Read read, ClusterChecks checks) {
         List<ClusterView.Alarm> raised = answered(alarms).stream()
                 .flatMap(answer -> answer.getAlarmsList().stream())
                 .map(alarm -> new ClusterView.Alarm(alarm.getMemberID(), alarm.getAlarm().name()))
                 .toList();
         return new ClusterView(Optional.empty(), status.getHeader().getClusterId(),
                 status.getLeader(), status.getHeader().getMemberId(), status.getRaftTerm(),
-                status.getHeader().getRevision(), views, raised, read);
+                status.getHeader().getRevision(), views, raised, read, checks);
     }
 
-    /// Queries all other members in parallel, each at its first client URL.
-    private List<MemberView> members(
-            List<Member> members, long answering, StatusResponse answer) {
-        List<AwaitedReply<StatusResponse>> asked = new ArrayList<>();
-        for (Member member : members) {
-            if (member.getID() == answering) {
-                asked.add(again(answer));
-            } else {
-                asked.add(statusOf(member));
-            }
-        }
-        List<MemberView> views = new ArrayList<>();
-        for (int i = 0; i < asked.size(); i++) {
-            views.add(view(members.get(i), asked.get(i)));
-        }
-        return views;
+    /// The endpoints, and a URL of each member but the one that has responded at an endpoint.
+    private List<String> addresses(List<Member> members, StatusResponse first) {
+        return Stream.concat(endpoints.stream(), members.stream()
+                .filter(member -> member.getID() != first.getHeader().getMemberId())
+                .flatMap(member -> urls(member).stream().limit(1))).toList();
     }
 
-    /// Asks the member that has responded first, at the same moment as the others. Its own client
-    /// URL may not be reachable from here.
-    private AwaitedReply<StatusResponse> again(StatusResponse first) {
-        var latest = new AwaitedReply<StatusResponse>();
-        status(session.services()).future().whenComplete((now, _) -> latest.complete(
-                now != null && now.getHeader().getMemberId() == first.getHeader().getMemberId()
-                        ? now : first));
-        return latest;
-    }
-
-    private AwaitedReply<StatusResponse> statusOf(Member member) {
-        if (member.getClientURLsCount() == 0) {
-            return refused(new KvException(StatusCode.UNAVAILABLE, "it has not started yet"));
+    /// Lists also differ if a member is added or removed between two reads. But the reads are
+    /// linearizable, so those of a second round all see that change.
+    private List<String> differentLists(ProbeRound round) {
+        var groups = round.addressesByMemberIds();
+        if (groups.size() < 2) {
+            return List.of();
         }
-        try {
-            return status(session.servicesOf(urls(member).getFirst()));
-        } catch (KvException unreachable) {
-            return refused(unreachable);
-        }
-    }
-
-    private static AwaitedReply<StatusResponse> refused(KvException reason) {
-        var refused = new AwaitedReply<StatusResponse>();
-        refused.fail(reason);
-        return refused;
+        var again = ProbeRound.read(session, List.copyOf(round.probes().keySet()), call);
+        return again.addressesByMemberIds().keySet().stream().filter(groups::containsKey).count()
+                < 2 ? List.of() : again.describeLists();
     }
 
     /// A member may advertise URLs with and without TLS.
@@ -163,14 +138,26 @@ public final class ClusterReader {
                 .sorted(Comparator.comparing(url -> !session.takesLogin(url))).toList();
     }
 
-    private MemberView view(Member member, AwaitedReply<StatusResponse> asked) {
-        return new MemberView(member.getID(), member.getName(), member.getIsLearner(),
-                urls(member), answered(asked), failure(asked));
+    private MemberView view(Member member, ProbeRound round, StatusResponse first) {
+        Optional<StatusResponse> status = round.from(member.getID()).flatMap(MemberProbe::status)
+                .or(() -> Optional.of(first)
+                        .filter(_ -> first.getHeader().getMemberId() == member.getID()));
+        return new MemberView(member.getID(), member.getName(), member.getIsLearner(), urls(member),
+                status, status.isEmpty() ? Optional.of(silence(member, round)) : Optional.empty());
     }
 
-    private static MemberView alone(long id, StatusResponse status) {
-        return new MemberView(id, "", status.getIsLearner(), List.of(),
-                Optional.of(status), Optional.empty());
+    private String silence(Member member, ProbeRound round) {
+        if (member.getClientURLsCount() == 0) {
+            return "it has not started yet";
+        }
+        MemberProbe probe = round.probes().get(urls(member).getFirst());
+        return probe.status().isPresent() ? MemberView.OTHER_MEMBER
+                : message(probe.failure().orElseThrow());
+    }
+
+    private static Member alone(StatusResponse status) {
+        return Member.newBuilder().setID(status.getHeader().getMemberId())
+                .setIsLearner(status.getIsLearner()).build();
     }
 
     private AwaitedReply<StatusResponse> status(Services services) {

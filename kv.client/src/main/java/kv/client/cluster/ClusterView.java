@@ -17,6 +17,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 /// @param members the members in the server's order; at least the one that returned the status
 /// @param alarms the active alarms
 /// @param read the result of a linearizable read
+/// @param checks what the reads at all voters have shown
 public record ClusterView(
         Optional<String> silence,
         long clusterId,
@@ -26,7 +27,15 @@ public record ClusterView(
         long revision,
         List<MemberView> members,
         List<Alarm> alarms,
-        Read read) {
+        Read read,
+        ClusterChecks checks) {
+
+    /// Creates the view of a cluster whose checks have found nothing.
+    public ClusterView(Optional<String> silence, long clusterId, long leaderId, long answeringId,
+            long term, long revision, List<MemberView> members, List<Alarm> alarms, Read read) {
+        this(silence, clusterId, leaderId, answeringId, term, revision, members, alarms, read,
+                ClusterChecks.NO_FINDINGS);
+    }
 
     /// One active alarm.
     ///
@@ -55,7 +64,7 @@ public record ClusterView(
     /// The members that have not returned their status, except new ones that are catching up.
     public List<MemberView> silentMembers() {
         return members.stream().filter(member -> member.learning().isEmpty())
-                .filter(member -> member.silence().isPresent() && !member.lostLogin()).toList();
+                .filter(MemberView::isSilent).toList();
     }
 
     /// The members that respond, but refuse the caller's token.
@@ -72,11 +81,11 @@ public record ClusterView(
     public long respondingVoters() {
         return members.stream()
                 .filter(member -> !member.learner())
-                .filter(member -> member.silence().isEmpty() || member.lostLogin()).count();
+                .filter(member -> !member.isSilent()).count();
     }
 
     /// What a member does: `leader`, `follower` or `learner`; `unreachable` if it has not returned
-    /// its status, `unknown` if it has refused the token or was not sent it, or `not started` if it
+    /// its status, `unknown` if it has refused the caller or was not asked, or `not started` if it
     /// has never run. A learner may also be `joining`, `stuck` or a `replica`.
     public String role(MemberView member) {
         if (member.learning().isPresent()) {
@@ -87,7 +96,7 @@ public record ClusterView(
             return "not started";
         }
         if (member.silence().isPresent()) {
-            return member.lostLogin() || member.lacksTls() ? "unknown" : "unreachable";
+            return !member.isSilent() || member.lacksTls() ? "unknown" : "unreachable";
         }
         if (member.learner()) {
             return "learner";

@@ -26,6 +26,9 @@ public record MemberView(
         Optional<LearnerState> learning,
         boolean countsInUse) {
 
+    /// The silence of a member at whose advertised URL another one has responded.
+    static final String OTHER_MEMBER = "its URL leads to another member";
+
     /// Creates the view of a member whose quota may count its whole file.
     public MemberView(long id, String name, boolean learner, List<String> clientUrls,
             Optional<StatusResponse> status, Optional<String> silence,
@@ -67,6 +70,17 @@ public record MemberView(
     /// Whether the member has refused the caller's token, as it does after a restart.
     public boolean lostLogin() {
         return silence.equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN.text()));
+    }
+
+    /// Whether the member's status is missing for a reason that says nothing about its health.
+    boolean isUnchecked() {
+        return silence.filter(reason -> reason.equals(OTHER_MEMBER)
+                || MemberProbe.refusesCaller(reason)).isPresent();
+    }
+
+    /// Whether the member has not responded, not even with a refusal.
+    boolean isSilent() {
+        return silence.isPresent() && !lostLogin() && !isUnchecked();
     }
 
     /// Whether the member was not asked, because the caller's login would have gone without TLS.

@@ -1,7 +1,9 @@
 package kv.client.cluster;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -54,17 +56,57 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     "Check whether it is running, and its log."));
         }
         List<Verdict> faults = new ArrayList<>();
+        membership(view, faults);
         leader(view, faults);
         alarms(view, faults);
         if (view.leaderId() != 0) {
             reads(view, faults);
+            voterReads(view, faults);
             silentMembers(view, faults);
         }
+        unchecked(view, faults);
         faults.addAll(stuckJoins(view));
         versions(view, faults);
         space(view, faults);
         lostLogins(view, faults);
         return faults;
+    }
+
+    private static void membership(ClusterView view, List<Verdict> faults) {
+        if (!view.checks().differentLists().isEmpty()) {
+            faults.add(new Verdict(Level.DEGRADED, "The members disagree on who belongs to the"
+                    + " cluster: " + String.join("; ", view.checks().differentLists()) + ".",
+                    "Clients get different data from them. Check the endpoints. If a member has"
+                            + " founded a cluster of its own, stop it, and replace it as"
+                            + " docs/recovery.md describes."));
+        }
+    }
+
+    private static void voterReads(ClusterView view, List<Verdict> faults) {
+        if (!view.checks().failedReads().isEmpty()) {
+            faults.add(new Verdict(Level.DEGRADED,
+                    "Linearizable reads fail at " + withReasons(view.checks().failedReads()) + ".",
+                    "If this lasts, check the log and the disk there, and the connections to the"
+                            + " other members."));
+        }
+    }
+
+    /// Says nothing after another fault, which is the probable reason.
+    private static void unchecked(ClusterView view, List<Verdict> faults) {
+        if (faults.isEmpty() && !view.checks().unchecked().isEmpty()) {
+            faults.add(new Verdict(Level.CONCERN, "The cluster has a leader. Unchecked: "
+                    + withReasons(view.checks().unchecked()) + ".",
+                    "Ask as root, with an endpoint for each member. After a timeout, check"
+                            + " whether writes work."));
+        }
+    }
+
+    /// Formats names with their reasons, such as `m1, m2 (timed out); m3 (denied)`.
+    private static String withReasons(Map<String, String> reasons) {
+        return reasons.keySet().stream().collect(Collectors.groupingBy(
+                        reasons::get, LinkedHashMap::new, Collectors.joining(", ")))
+                .entrySet().stream().map(group -> group.getValue() + " (" + group.getKey() + ")")
+                .collect(Collectors.joining("; "));
     }
 
     private static void leader(ClusterView view, List<Verdict> faults) {
@@ -118,9 +160,9 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
 
     private static void reads(ClusterView view, List<Verdict> faults) {
         // "permission denied" is not a fault, because it also shows that a quorum has responded.
-        view.read().failure().filter(failure -> !failure.contains("permission denied")
-                && !failure.contains("user name is empty")).ifPresent(failure -> faults.add(
-                new Verdict(Level.DEGRADED, "A linearizable read failed: " + failure + ".",
+        view.read().failure().filter(failure -> !MemberProbe.refusesCaller(failure))
+                .ifPresent(failure -> faults.add(new Verdict(Level.DEGRADED,
+                        "A linearizable read failed: " + failure + ".",
                         "Check that more than half of the voting members run.")));
     }
 
@@ -132,8 +174,11 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         boolean last = view.respondingVoters() == view.quorum();
         String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
                 + (last ? "; if one more voting member fails, they stop." : ".");
+        boolean someRun = faults.isEmpty() && view.respondingVoters() < view.quorum()
+                && silent.stream().noneMatch(MemberView::lacksTls);
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
-                advice(silent)));
+                someRun ? "A quorum responds, so they are unchecked, but not all down. Name"
+                        + " addresses that reach them from here in --endpoints." : advice(silent)));
     }
 
     /// The stuck joins that [#of] does not describe, because another problem comes first. That is

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.client.ClientSession;
@@ -25,14 +26,20 @@ public record MemberMetrics(ClientSession session, Duration limit) {
 
     /// Returns the metrics of each member that responds, by its id.
     public Map<Long, Scrape> read(ClusterView view) {
-        return read(view.members().stream().filter(member -> member.status().isPresent()).toList());
+        return read(view.members().stream().filter(member -> member.status().isPresent()).toList(),
+                view.checks().addresses());
     }
 
     /// Returns the metrics of each of these members that responds, by its id.
     public Map<Long, Scrape> read(List<MemberView> members) {
+        return read(members, Map.of());
+    }
+
+    private Map<Long, Scrape> read(List<MemberView> members, Map<Long, String> reachedAt) {
         Map<Long, CompletableFuture<String>> asked = new LinkedHashMap<>();
-        members.stream().filter(member -> !member.clientUrls().isEmpty())
-                .forEach(member -> asked.put(member.id(), text(member.clientUrls().getFirst())));
+        members.forEach(member -> Optional.ofNullable(reachedAt.get(member.id()))
+                .or(() -> member.clientUrls().stream().findFirst())
+                .ifPresent(url -> asked.put(member.id(), text(url))));
         Map<Long, Scrape> metrics = new LinkedHashMap<>();
         asked.forEach((id, text) -> metrics.put(id, Scrape.of(text.join())));
         metrics.values().removeIf(Scrape::isEmpty);

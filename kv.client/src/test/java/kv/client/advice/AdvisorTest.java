@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.report.PeerUrlReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.LearnerState;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Verdict;
 import kv.client.metrics.Scrape;
 import kv.client.safety.BackupStatus;
 import kv.client.safety.DataSafety;
@@ -46,7 +48,7 @@ class AdvisorTest {
         }
         return new Evidence(new ClusterView(Optional.empty(), 7, 1, 1, 2, 3, members, List.of(),
                 new ClusterView.Read(Optional.empty(), 500)), scrapes, checksRights, NOW,
-                DataSafety.UNKNOWN);
+                MemberFindings.UNKNOWN, Optional.empty());
     }
 
     /// Evidence about one member on a loopback address.
@@ -133,7 +135,9 @@ class AdvisorTest {
         var failing = new BackupStatus(
                 true, Optional.of(Duration.ofSeconds(9)), Duration.ofSeconds(5), 7, "full", false);
         assertAdvice(Level.WARNING, "The backup fails", new Evidence(old.view(), old.metrics(),
-                old.checksRights(), NOW, new DataSafety(Optional.of(failing), List.of())));
+                old.checksRights(), NOW,
+                MemberFindings.of(new DataSafety(Optional.of(failing), List.of())),
+                Optional.empty()));
     }
 
     @Test
@@ -177,5 +181,64 @@ class AdvisorTest {
         assertEquals(List.of("access", ""), found.stream().map(Advice::page).toList());
         assertTrue(found.getFirst().sentence().contains("who reaches m1, m2 over"));
         assertTrue(found.getLast().sentence().contains("passwords to m1 without encryption"));
+    }
+
+    private static ClusterHealth health(
+            Evidence base, MemberFindings findings, Optional<Instant> callerExpiry) {
+        return ClusterHealth.of(new Evidence(
+                base.view(), base.metrics(), base.checksRights(), NOW, findings, callerExpiry));
+    }
+
+    @Test
+    void warnsOfAHistoryThatNobodyCompacts() {
+        String never = "etcd_debugging_mvcc_compact_revision 0\n";
+        String many = never + "etcd_debugging_mvcc_current_revision 2000000\n";
+        String few = never + "etcd_debugging_mvcc_current_revision 20000\n";
+        assertAdvice(Level.WARNING, "never compacted", local(many));
+        assertAdvice(Level.WARNING, "never compacted", local(never + """
+                kvd_auto_compaction_mode{mode="off"} 1
+                etcd_debugging_mvcc_current_revision 50
+                etcd_mvcc_db_total_size_in_use_in_bytes 300
+                etcd_server_quota_backend_bytes 1000
+                """));
+        for (String harmless : List.of("kvd_auto_compaction_mode{mode=\"space\"} 1",
+                "etcd_debugging_mvcc_keys_total 19000", "etcd_debugging_mvcc_compact_revision 5")) {
+            assertEquals(List.of(), Advisor.advise(local(few + harmless)), harmless);
+        }
+    }
+
+    @Test
+    void comingTroubleLeavesTheVerdictHealthy() {
+        var urls = new PeerUrlReport(List.of("http://[::1]:1"), List.of("http://localhost:2380"));
+        ClusterHealth health = health(
+                local("kvd_tls_certificate_expiry_timestamp_seconds{port=\"peer\"} 1864000"),
+                new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(1L, urls)),
+                Optional.of(NOW.plusSeconds(7_200)));
+        assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
+        assertEquals(List.of("A certificate of m1 expires in 10 days.",
+                "Your own certificate expires in 2 hours.", "For m1, " + urls.difference() + "."),
+                health.warnings().stream().map(Advice::sentence).toList());
+        assertEquals(List.of("member update 1 --peer-urls 'http://[::1]:1'"),
+                health.warnings().getLast().commands());
+        assertEquals(Optional.empty(), health.unchecked());
+    }
+
+    @Test
+    void anExpiredCertificateOrAReportedFaultIsTheVerdict() {
+        assertEquals("A certificate of m1 has expired.", ClusterHealth.of(local(
+                "kvd_tls_certificate_expiry_timestamp_seconds{port=\"client\"} 9"))
+                .verdict().sentence());
+        var fault = new Verdict(Verdict.Level.CONCERN, "No new connections.", "", List.of());
+        var findings = new MemberFindings(DataSafety.UNKNOWN, List.of(fault), Map.of());
+        assertEquals(fault, health(local(), findings, Optional.empty()).verdict());
+    }
+
+    @Test
+    void namesWhatAMemberOfEtcdDoesNotTell() {
+        ClusterHealth health =
+                ClusterHealth.of(evidence(List.of(voter(1, REMOTE)), Optional.empty(), "up 1"));
+        assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
+        assertEquals(Optional.of("Unchecked: the certificates of m1; the peer URL of m1."),
+                health.unchecked());
     }
 }

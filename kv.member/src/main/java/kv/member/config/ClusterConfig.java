@@ -16,6 +16,7 @@ import java.util.SortedMap;
 /// @param discovery how to find the initial members. If they are not in the flags, `initial`
 ///     contains only this member
 /// @param replica whether this member, while it is a learner, serves all calls and asks for no vote
+/// @param peerUrlsGiven whether the operator has chosen `advertisePeer`, with its ports
 public record ClusterConfig(
         SortedMap<String, List<URI>> initial,
         String token,
@@ -24,18 +25,19 @@ public record ClusterConfig(
         List<URI> advertisePeer,
         List<URI> advertiseClient,
         Discovery discovery,
-        boolean replica) {
+        boolean replica,
+        boolean peerUrlsGiven) {
 
     /// Returns the same settings with other initial members.
     public ClusterConfig with(SortedMap<String, List<URI>> initial, String token) {
         return new ClusterConfig(initial, token, state, strictReconfigCheck, advertisePeer,
-                advertiseClient, discovery, replica);
+                advertiseClient, discovery, replica, peerUrlsGiven);
     }
 
     /// Returns the same settings with other initial members and advertised URLs.
     public ClusterConfig with(SortedMap<String, List<URI>> initial, List<URI> advertisePeer,
             List<URI> advertiseClient) {
         return new ClusterConfig(initial, token, state, strictReconfigCheck, advertisePeer,
-                advertiseClient, discovery, replica);
+                advertiseClient, discovery, replica, peerUrlsGiven);
     }
 }

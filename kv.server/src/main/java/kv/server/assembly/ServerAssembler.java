@@ -143,6 +143,7 @@ final class ServerAssembler {
     void startMember() {
         member.start();
         join.finish(member, registry());
+        new PeerUrlCheck(config.cluster(), member.memberId()).watch(member);
         if (protocols.isEmpty()) {
             makeClientProtocols();
         }

@@ -131,6 +131,8 @@ public final class TakeoverDryRun {
         data.ifPresent(preview -> {
             findings.check("disk", () -> checkDisk(preview));
             checkMemory(preview);
+            findings.check("peers", () -> new PeerUrlCheck(config.cluster(), preview.memberId())
+                    .check(preview.members().members(), findings));
         });
         findings.attempt("certificates", this::checkCertificates).ifPresent(tls -> {
             plugins.ifPresent(found -> findings.check("ports", () -> checkPorts(found, tls)));

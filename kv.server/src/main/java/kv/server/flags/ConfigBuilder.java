@@ -184,7 +184,9 @@ final class ConfigBuilder {
                 advertisePeer,
                 advertised("advertise-client-urls", "listen-client-urls"),
                 discovery,
-                values.flag("replica"));
+                values.flag("replica"),
+                values.given("initial-advertise-peer-urls")
+                        && advertisePeer.stream().noneMatch(UrlText::anyPort));
     }
 
     private ClusterState clusterState() {

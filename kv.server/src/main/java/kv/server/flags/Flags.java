@@ -122,7 +122,7 @@ public final class Flags {
         try {
             var cluster = new ClusterConfig(InitialCluster.parse(initialCluster), token,
                     ClusterState.NEW, true, UrlText.list(advertisePeer), List.of(),
-                    new Discovery.Flags(), false);
+                    new Discovery.Flags(), false, true);
             new SchemeCheck(schemes).checkInitialCluster(cluster);
             return cluster;
         } catch (BadValue e) {

@@ -136,7 +136,8 @@ public final class CommandTree {
                 new EditCommand(kvsh), new LimitCommand(kvsh),
                 new MaintenanceCommands.MoveLeader(kvsh),
                 new MaintenanceCommands.Snapshot(kvsh), new ReclaimCommand(kvsh),
-                new MaintenanceCommands.Status(kvsh), new MaintenanceCommands.Defrag(kvsh),
+                new HealthCommands.Status(kvsh), new HealthCommands.Advise(kvsh),
+                new MaintenanceCommands.Defrag(kvsh),
                 new MaintenanceCommands.Alarm(kvsh), new MaintenanceCommands.Version(kvsh),
                 new SharedHelp());
         return Stream.of(own, TreeCommands.all(kvsh), AnalysisCommands.all(kvsh))

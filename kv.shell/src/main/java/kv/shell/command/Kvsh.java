@@ -163,6 +163,11 @@ public final class Kvsh implements Invocation {
         return script;
     }
 
+    /// The file of `--cert`.
+    Optional<Path> certificate() {
+        return tls.certificates().certificate();
+    }
+
     List<String> endpoints() {
         ClientTls chosen = tls.certificates();
         return endpoints.urls(chosen.named() || chosen.trustsAnybody());

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.client.audit.AuditTrail;
 import kv.client.audit.PrefixDeletion;
 import kv.client.cluster.ClusterView;
@@ -29,7 +30,7 @@ final class LoadStatus {
     private LoadStatus() {
     }
 
-    /// Returns the findings about clients; none for a caller who is not root. Asks nothing while a
+    /// Returns the findings about clients, which only root may know. Asks nothing while a
     /// member is silent or there is no leader, because that outage is then the problem to report.
     static List<Verdict> of(Connection connection, Place place, ClusterView view) {
         if (view.leaderId() == 0 || !view.silentMembers().isEmpty()) {
@@ -41,7 +42,11 @@ final class LoadStatus {
                     limits(ClusterLimits.read(calls)),
                     deletion(connection, place, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
                     .flatMap(Optional::stream).toList());
-        } catch (KvException | CommandFailure _) {
+        } catch (KvException refusal) {
+            return refusal.status() != StatusCode.PERMISSION_DENIED ? List.of()
+                    : List.of(new Verdict(Verdict.Level.HEALTHY, "Unchecked: floods, limits and"
+                            + " deleted prefixes, which only root may see.", "", List.of()));
+        } catch (CommandFailure _) {
             return List.of();
         }
     }

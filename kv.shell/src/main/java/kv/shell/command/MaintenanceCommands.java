@@ -2,12 +2,8 @@ package kv.shell.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -23,19 +19,10 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.MaintenanceService;
 import kv.api.text.EtcdReleases;
 import kv.api.text.GoDuration;
-import kv.client.cluster.ClusterView;
-import kv.client.cluster.Verdict;
-import kv.client.cluster.Verdict.Level;
-import kv.client.events.ConnectionFaults;
-import kv.client.events.LostMembers;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
-import kv.client.members.MemberMetrics;
-import kv.client.metrics.Scrape;
 import kv.client.safety.BackupStatus;
-import kv.client.safety.DataSafety;
 import kv.client.safety.GraveAction;
-import kv.shell.render.StatusText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
@@ -44,76 +31,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The maintenance commands: `status`, `defrag`, `alarm`, `snapshot` and `version`.
+/// The maintenance commands: `defrag`, `alarm`, `snapshot` and `version`.
 final class MaintenanceCommands {
 
     private MaintenanceCommands() {
-    }
-
-    /// The command `status`, which prints the state of the cluster for people, or with `-w` the
-    /// same as `endpoint status`.
-    @Command(name = "status", description = "Prints the members of the cluster, and what is wrong"
-            + " and what to do. With -w, the same as endpoint status.")
-    record Status(Kvsh kvsh) implements Callable<Integer> {
-
-        private static final Duration LIMIT = Duration.ofSeconds(2);
-
-        @Override
-        public Integer call() {
-            if (!kvsh.formatName().equals("simple")) {
-                return new EndpointCommand(kvsh).status(kvsh.endpoints());
-            }
-            ClusterView view = kvsh.connection().cluster(LIMIT);
-            Verdict verdict = Verdict.of(view);
-            StatusText.print(view, metrics(view), kvsh.out());
-            kvsh.out().println();
-            List<Verdict> more = Stream.of(JoinStatus.of(kvsh.connection(), view),
-                    LoadStatus.of(kvsh.connection(), kvsh.place(), view),
-                    connectionFaults(view), safety(view).verdicts()).flatMap(List::stream).toList();
-            if (verdict.level() != Level.HEALTHY
-                    || more.stream().allMatch(one -> one.level() == Level.HEALTHY)) {
-                StatusText.print(verdict, kvsh.streams().program(), kvsh.out());
-            }
-            lost(view).sentences(view, InstantSource.system().instant())
-                    .forEach(kvsh.out()::println);
-            more.forEach(one -> StatusText.print(one, kvsh.streams().program(), kvsh.out()));
-            return verdict.level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
-        }
-
-        private Map<Long, Scrape> metrics(ClusterView view) {
-            try {
-                return view.silence().isPresent() ? Map.of() : kvsh.connection()
-                        .atMembers(calls -> new MemberMetrics(calls.session()).read(view));
-            } catch (KvException | CommandFailure _) {
-                return Map.of();
-            }
-        }
-
-        private LostMembers lost(ClusterView view) {
-            try {
-                return view.silentMembers().isEmpty() ? LostMembers.UNKNOWN : kvsh.connection()
-                        .atMembers(calls -> LostMembers.read(calls, view, InstantSource.system()));
-            } catch (KvException | CommandFailure _) {
-                return LostMembers.UNKNOWN;
-            }
-        }
-
-        private List<Verdict> connectionFaults(ClusterView view) {
-            try {
-                return kvsh.connection().atMembers(calls -> ConnectionFaults.read(calls, view));
-            } catch (KvException | CommandFailure _) {
-                return List.of();
-            }
-        }
-
-        private DataSafety safety(ClusterView view) {
-            try {
-                return view.leaderId() == 0 ? DataSafety.UNKNOWN
-                        : kvsh.connection().atMembers(calls -> DataSafety.read(calls, view));
-            } catch (KvException | CommandFailure _) {
-                return DataSafety.UNKNOWN;
-            }
-        }
     }
 
     /// The command `defrag`, which releases unused disk space on each endpoint.

@@ -222,7 +222,8 @@ public final class Connection implements AutoCloseable {
         this.<MaintenanceService, StatusResponse>call(MaintenanceService.class,
                 (service, call, reply) ->
                         service.status(call, StatusRequest.getDefaultInstance(), reply));
-        var reader = new ClusterReader(session(), () -> signed(ClientCall.within(limit)));
+        var reader = new ClusterReader(
+                session(), endpoints(), () -> signed(ClientCall.within(limit)));
         ClusterView view = reader.read();
         if (view.membersWithoutLogin().isEmpty() || view.leaderId() == 0 || login().isEmpty()) {
             return view;

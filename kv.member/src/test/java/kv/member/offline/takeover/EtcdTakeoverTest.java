@@ -61,7 +61,7 @@ class EtcdTakeoverTest {
     private static final List<URI> PEER = List.of(URI.create("http://127.0.0.1:1"));
     private static final ClusterBootstrap UNUSED = ClusterBootstrap.of("default",
             new ClusterConfig(new TreeMap<>(Map.of("default", PEER)), "token", ClusterState.NEW,
-                    true, PEER, List.of(), new Discovery.Flags(), false));
+                    true, PEER, List.of(), new Discovery.Flags(), false, true));
 
     @TempDir
     Path temp;

@@ -66,7 +66,7 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
             of("export", "{key}/ {folder}/keys"), of("import", "{folder}/.export"),
             of("diff", "{key}/k {key}/taken/0"), of("log", "{key}/k"), of("log, folder", "{key}/"),
             of("revert", "{key}/k @1 --yes"), of("edit", "{key}/k"), of("connect", ""),
-            of("status", ""), of("reclaim", ""), of("du", "{key}/"),
+            of("status", ""), of("advice", ""), of("reclaim", ""), of("du", "{key}/"),
             of("du, history", "--history {key}/"), of("bigkeys", "{key}/"),
             of("top", "--time=1s {key}/"), of("stat", "--count=1 {key}/"),
             of("latency", "--count=1"), of("slow", ""), of("audit", ""), of("events", ""),

@@ -1,0 +1,65 @@
+package kv.client.advice;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kv.api.KvException;
+import kv.api.report.PeerUrlReport;
+import kv.client.cluster.ClusterView;
+import kv.client.cluster.MemberView;
+import kv.client.cluster.Verdict;
+import kv.client.events.ConnectionFaults;
+import kv.client.local.MemberAnswer;
+import kv.client.local.MemberCalls;
+import kv.client.safety.DataSafety;
+import kv.client.safety.WrongClusterCheck;
+
+/// What members of kvd report about themselves to any user. Immutable.
+///
+/// @param safety the backup, and damage
+/// @param faults joins of the wrong cluster, and connections between members that fail
+/// @param peerUrls the reports of the members that have answered, by their ids
+public record MemberFindings(
+        DataSafety safety, List<Verdict> faults, Map<Long, PeerUrlReport> peerUrls) {
+
+    /// The result if no member reports anything.
+    public static final MemberFindings UNKNOWN = of(DataSafety.UNKNOWN);
+
+    /// The result if the members report only on the backup and on damage.
+    public static MemberFindings of(DataSafety safety) {
+        return new MemberFindings(safety, List.of(), Map.of());
+    }
+
+    /// Asks the members that have just returned their status. The caller blocks.
+    public static MemberFindings read(MemberCalls calls, ClusterView view) {
+        if (view.silence().isPresent()) {
+            return UNKNOWN;
+        }
+        var joins = start(() -> WrongClusterCheck.read(calls, view), List.<Verdict>of());
+        var connections = start(() -> ConnectionFaults.read(calls, view), List.<Verdict>of());
+        var peerUrls = start(() -> peerUrls(calls, view), UNKNOWN.peerUrls);
+        return new MemberFindings(DataSafety.read(calls, view),
+                Stream.concat(joins.join().stream(), connections.join().stream()).toList(),
+                peerUrls.join());
+    }
+
+    private static <T> CompletableFuture<T> start(Supplier<T> question, T ifRefused) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return question.get();
+            } catch (KvException _) {
+                return ifRefused;
+            }
+        }, Thread::startVirtualThread);
+    }
+
+    private static Map<Long, PeerUrlReport> peerUrls(MemberCalls calls, ClusterView view) {
+        return calls.askSome(id -> view.member(id).flatMap(MemberView::status).isPresent(),
+                        "peer-urls", PeerUrlReport.class, (_, report) -> report)
+                .all().stream().filter(answer -> answer.value().isPresent()).collect(
+                        Collectors.toMap(MemberAnswer::id, answer -> answer.value().orElseThrow()));
+    }
+}
