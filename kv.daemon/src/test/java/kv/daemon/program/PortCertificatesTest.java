@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,14 @@ class PortCertificatesTest {
         assertEquals(Optional.empty(), refusalOfOwnCertificate(own, ownCertificate));
         assertTrue(refusalOfOwnCertificate(own, certificate(directory.resolve("other")))
                 .isPresent());
+    }
+
+    @Test
+    void aCertificateThatAPowerFailureHasEmptiedIsCreatedAgain(@TempDir Path folder)
+            throws IOException {
+        Files.writeString(certificate(folder), "");
+
+        assertTrue(Files.readString(certificate(folder)).contains("BEGIN CERTIFICATE"));
     }
 
     private static Path certificate(Path directory) throws IOException {

@@ -65,7 +65,7 @@ class LostFounderIT {
 
         assertEquals(1, founder.process().awaitExit());
         assertNamesBothWaysOut(founder.log());
-        CommandResult restart = founder.runUntilExit(alone);
+        CommandResult restart = founder.command().run(alone);
         assertEquals(1, restart.exitCode());
         assertNamesBothWaysOut(restart.output());
         assertFalse(restart.output().contains("serving peer traffic"), restart.output());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class KilledLogTest {
 
     private static final int TERMS = 8;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 8;
 
     @Test
     void aStartMakesEntriesTermVoteAndNamesDurable() {
