@@ -59,11 +59,11 @@ record PathAlias(Path path, Path alias) {
     private Throwable copy(Throwable failure, Throwable cause) {
         String message = shown(failure.getMessage());
         return switch (failure) {
-            case DamagedStorage damage -> new DamagedStorage(message, cause);
-            case StorageException engine -> new StorageException(message, cause);
+            case DamagedStorage _ -> new DamagedStorage(message, cause);
+            case StorageException _ -> new StorageException(message, cause);
             case FileSystemException named -> copy(named).initCause(cause);
-            case IOException other -> new IOException(message, cause);
-            case UncheckedIOException io -> new UncheckedIOException(message, (IOException) cause);
+            case IOException _ -> new IOException(message, cause);
+            case UncheckedIOException _ -> new UncheckedIOException(message, (IOException) cause);
             case Error error -> error;
             default -> new RuntimeException(shown(failure.toString()), cause);
         };
@@ -74,12 +74,12 @@ record PathAlias(Path path, Path alias) {
         String other = shown(failure.getOtherFile());
         String why = failure.getReason();
         return switch (failure) {
-            case NoSuchFileException e -> new NoSuchFileException(file, other, why);
-            case AccessDeniedException e -> new AccessDeniedException(file, other, why);
-            case FileAlreadyExistsException e -> new FileAlreadyExistsException(file, other, why);
-            case DirectoryNotEmptyException e -> new DirectoryNotEmptyException(file);
-            case NotDirectoryException e -> new NotDirectoryException(file);
-            case AtomicMoveNotSupportedException e ->
+            case NoSuchFileException _ -> new NoSuchFileException(file, other, why);
+            case AccessDeniedException _ -> new AccessDeniedException(file, other, why);
+            case FileAlreadyExistsException _ -> new FileAlreadyExistsException(file, other, why);
+            case DirectoryNotEmptyException _ -> new DirectoryNotEmptyException(file);
+            case NotDirectoryException _ -> new NotDirectoryException(file);
+            case AtomicMoveNotSupportedException _ ->
                     new AtomicMoveNotSupportedException(file, other, why);
             default -> new FileSystemException(file, other, why);
         };
