@@ -97,6 +97,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
                 report.onAcceptPaused(open.size(), open.size() >= limit);
             }
             server.config().setAutoRead(!full);
+            report.setFull(full);
             if (full == isFull()) {
                 return;
             }

@@ -1,6 +1,7 @@
 package kv.transport;
 
 import java.util.Map;
+import java.util.TreeMap;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.net.RefusalLog;
 
@@ -16,6 +17,7 @@ final class ListenerReporter {
     private final MetricRegistry.Counter closedCounter;
     private final MetricRegistry.Counter fullSecondsCounter;
     private final MetricRegistry.Counter evictedCounter;
+    private final MetricRegistry.Gauge fullGauge;
 
     ListenerReporter(ListenerConfig config, MetricRegistry metrics, int fileLimit) {
         this.listenerLabel = "the " + config.name() + " listener " + config.url();
@@ -29,6 +31,13 @@ final class ListenerReporter {
                 "The total time in which a listener had no room for new connections.", labels);
         evictedCounter = metrics.counter("kvd_network_connections_evicted_total",
                 "The total number of connections that a full listener has closed.", labels);
+        fullGauge = metrics.gauge("kvd_network_listener_full",
+                "1 while a listener has no room for new connections.",
+                new TreeMap<>(Map.of("listener", config.name(), "url", config.url().toString())));
+    }
+
+    void setFull(boolean full) {
+        fullGauge.set(full ? 1 : 0);
     }
 
     void onAccept() {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -49,7 +50,7 @@ class ClusterReaderTest {
     private static final class ScriptedCluster implements ClientSession {
 
         private final Map<String, MessageLite> answers = new HashMap<>();
-        private final Map<String, Integer> callCounts = new HashMap<>();
+        private final Map<String, Integer> callCounts = new ConcurrentHashMap<>();
 
         ScriptedCluster() {
             answers.put("status", status());

@@ -8,10 +8,13 @@ import java.util.stream.Stream;
 /// Applies all rules. Stateless.
 public final class Advisor {
 
-    /// The rules whose findings are also shown below the verdict.
-    private static final List<Function<Evidence, Stream<Advice>>> COMING_TROUBLE = List.of(
+    /// The rules whose findings belong to the verdict: a problem changes it, and a warning is
+    /// shown below it.
+    private static final List<Function<Evidence, Stream<Advice>>> HEALTH_RULES = List.of(
             SecurityRules::certificates,
             SecurityRules::callerCertificate,
+            ClusterRules::fullPorts,
+            StorageRules::dataMemory,
             StorageRules::neverCompacted,
             ClusterRules::storedPeerUrls);
     /// The other rules; of equally urgent findings, those of the first rule come first.
@@ -37,17 +40,17 @@ public final class Advisor {
 
     /// The number of rules.
     public static int rules() {
-        return RULES.size() + COMING_TROUBLE.size();
+        return RULES.size() + HEALTH_RULES.size();
     }
 
     /// Returns everything that the rules find, the most urgent first.
     public static List<Advice> advise(Evidence evidence) {
-        return Stream.concat(RULES.stream(), COMING_TROUBLE.stream())
+        return Stream.concat(RULES.stream(), HEALTH_RULES.stream())
                 .flatMap(rule -> rule.apply(evidence))
                 .sorted(Comparator.comparing(Advice::level)).toList();
     }
 
-    static Stream<Advice> comingTrouble(Evidence evidence) {
-        return COMING_TROUBLE.stream().flatMap(rule -> rule.apply(evidence));
+    static Stream<Advice> healthFindings(Evidence evidence) {
+        return HEALTH_RULES.stream().flatMap(rule -> rule.apply(evidence));
     }
 }

@@ -22,14 +22,14 @@ public record ClusterHealth(Verdict verdict, List<Verdict> further, List<Advice>
     /// Judges a cluster.
     public static ClusterHealth of(Evidence evidence) {
         ClusterView view = evidence.view();
-        Map<Boolean, List<Advice>> byArrived = Advisor.comingTrouble(evidence).collect(
+        Map<Boolean, List<Advice>> byIsProblem = Advisor.healthFindings(evidence).collect(
                 Collectors.partitioningBy(advice -> advice.level() == Advice.Level.PROBLEM));
         List<Verdict> problems = Stream.of(Verdict.faults(view).stream().limit(1).toList(),
                 Verdict.furtherStuckJoins(view), evidence.findings().faults(),
-                byArrived.get(true).stream().map(ClusterHealth::concern).toList(),
+                byIsProblem.get(true).stream().map(ClusterHealth::concern).toList(),
                 evidence.findings().safety().concerns()).flatMap(List::stream).toList();
         return new ClusterHealth(problems.isEmpty() ? Verdict.of(view) : problems.getFirst(),
-                problems.stream().skip(1).toList(), byArrived.get(false), unchecked(evidence));
+                problems.stream().skip(1).toList(), byIsProblem.get(false), unchecked(evidence));
     }
 
     private static Verdict concern(Advice advice) {

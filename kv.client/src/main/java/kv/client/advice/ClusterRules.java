@@ -126,6 +126,15 @@ final class ClusterRules {
         });
     }
 
+    /// The caller's own connections are already open, so its calls do not show this.
+    static Stream<Advice> fullPorts(Evidence evidence) {
+        return evidence.each((member, metrics) ->
+                metrics.value("kvd_network_listener_full").orElse(0) == 0 ? Optional.empty()
+                        : Optional.of(Advice.of(Level.PROBLEM, "A port of " + member.shownName()
+                                + " is full, so new connections wait.", "Stop the client that"
+                                + " holds them. The member's log names the limit.", "")));
+    }
+
     static Stream<Advice> openFiles(Evidence evidence) {
         return evidence.each((member, metrics) -> {
             OptionalDouble open = metrics.value("process_open_fds");

@@ -24,6 +24,8 @@ final class StorageRules {
     /// From this many replaced values, or this part of the quota, a history needs compactions.
     private static final double MANY_OLD_VALUES = 10_000;
     private static final double NOTABLE_QUOTA_FRACTION = 0.25;
+    private static final double NEARLY_FULL_MEMORY = 0.75;
+    private static final double FULL_MEMORY = 0.95;
     private static final long MUCH_SPACE = 256L << 20;
 
     private StorageRules() {
@@ -69,6 +71,20 @@ final class StorageRules {
                         "Save one every day, and keep it on another machine. kvd can also back up"
                                 + " continuously, with --backup-url.",
                         List.of("snapshot save backup.db"), Advice.MAINTENANCE));
+    }
+
+    /// A member reports its memory as full only when not even the smallest put fits.
+    static Stream<Advice> dataMemory(Evidence evidence) {
+        return evidence.each((member, metrics) -> {
+            double used = metrics.value("kvd_data_needed_bytes").orElse(0)
+                    / metrics.value("kvd_data_limit_bytes").orElse(Double.MAX_VALUE);
+            return used < NEARLY_FULL_MEMORY ? Optional.empty() : Optional.of(new Advice(
+                    used < FULL_MEMORY ? Level.WARNING : Level.PROBLEM,
+                    "The data of " + member.shownName() + " needs " + Math.round(100 * used)
+                            + " % of the memory for it. Writes fail if they do not fit.",
+                    "Add memory, or delete keys and remove the key history:",
+                    List.of("compact now"), Advice.MAINTENANCE));
+        });
     }
 
     /// One compaction shows that somebody takes care, such as kube-apiserver.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.client.call.Handshakes;
 
 /// The state of the cluster in one sentence, with what to do about it.
 ///
@@ -53,7 +54,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (view.silence().isPresent()) {
             return List.of(new Verdict(Level.DOWN,
                     "The server is not reachable: " + view.silence().get() + ".",
-                    "Check whether it is running, and its log."));
+                    Handshakes.hasFailed(view.silence().get())
+                            ? "" : "Check whether it is running, and its log."));
         }
         List<Verdict> faults = new ArrayList<>();
         membership(view, faults);
@@ -175,7 +177,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
                 + (last ? "; if one more voting member fails, they stop." : ".");
         boolean someRun = faults.isEmpty() && view.respondingVoters() < view.quorum()
-                && silent.stream().noneMatch(MemberView::lacksTls);
+                && silent.stream().noneMatch(member -> member.lacksTls()
+                        || Handshakes.hasFailed(member.silence().orElseThrow()));
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
                 someRun ? "A quorum responds, so they are unchecked, but not all down. Name"
                         + " addresses that reach them from here in --endpoints." : advice(silent)));
@@ -216,8 +219,13 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     }
 
     /// A member that has ended refuses connections at once. One that hangs lets calls and
-    /// handshakes time out.
+    /// handshakes time out. One that refuses a handshake runs, and the reason has the next step.
     private static String remedy(List<MemberView> silent) {
+        for (MemberView member : silent) {
+            if (member.silence().filter(Handshakes::hasFailed).isPresent()) {
+                return "At " + member.shownName() + ": " + member.silence().get() + ".";
+            }
+        }
         if (silent.size() > 1) {
             return "Start them again, or replace them if they are lost.";
         }

@@ -241,4 +241,13 @@ class AdvisorTest {
         assertEquals(Optional.of("Unchecked: the certificates of m1; the peer URL of m1."),
                 health.unchecked());
     }
+
+    @Test
+    void aMemberWithoutRoomForConnectionsOrDataIsNotHealthy() {
+        String memory = "kvd_data_limit_bytes 100\nkvd_data_needed_bytes ";
+        assertAdvice(Level.WARNING, "80 % of the memory", local(memory + 80));
+        for (String full : List.of(memory + 99, "kvd_network_listener_full 1")) {
+            assertEquals(Verdict.Level.CONCERN, ClusterHealth.of(local(full)).verdict().level());
+        }
+    }
 }

@@ -151,4 +151,12 @@ class VerdictTest {
             assertFalse(Verdict.faults(view).toString().contains("still work"));
         }
     }
+
+    @Test
+    void aRefusedHandshakeIsNoReasonToRestartAMember() {
+        var refusing = new MemberView(3, "m3", false, List.of("https://127.0.0.1:1"),
+                Optional.empty(), Optional.of("tls: expired"));
+        assertEquals("At m3: tls: expired.",
+                Verdict.of(view(List.of(member(1, "3.7.1", 1), refusing))).advice());
+    }
 }
