@@ -63,7 +63,7 @@ public final class AccessArea {
 
     /// The page with its calls.
     public Area area() {
-        return Area.of("access", "Access", OwnRights.call(),
+        return Area.of("access", "Access", OwnRights.call(), Questions.call(),
                 Call.read("access", "Lists users, roles and permissions.")
                         .returns(Access.class, AccessArea::list),
                 Call.read("access/test", "Returns what a user may do with a key.")

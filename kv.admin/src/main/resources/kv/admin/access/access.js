@@ -1,7 +1,7 @@
 // Users, roles and permissions, and what a user may do.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
-import { askUser } from "../frame/dialog.js";
+import { askUser, confirmed } from "../frame/dialog.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { parameter } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
@@ -24,29 +24,50 @@ const apply = reporter(() => refresh());
 /** @param {Grant} grant */
 const describe = grant => ACTIONS[grant.type] + " " + grant.keys;
 
+/**
+ * Asks before a grave action for which the API demands no confirmation.
+ * @param {string} action a name in kv.client's GraveAction
+ * @param {string[]} details
+ */
+async function agreed(action, ...details) {
+  const { templates } = await ask("access/questions");
+  return confirmed({ question: templates[action].replaceAll("%s", () => details.shift()), typed: "", sample: [] });
+}
+
+/** @param {User} user @param {string} role */
+async function removeRole(user, role) {
+  if (await agreed("REVOKE_ROLE", role, user.name)) await apply(change("access/users/revoke", { user: user.name, role }));
+}
+
 /** @param {User} user */
 function rolesOf(user) {
   if (access.users.indexOf(user) >= access.detailed) return "not read; see kvsh user get";
   return [...user.roles.map(role => element("span", { class: "role" }, role,
-    button("×", () => apply(change("access/users/revoke", { user: user.name, role })),
+    button("×", () => removeRole(user, role),
       { class: "writes", "aria-label": "Remove the role " + role + " from " + user.name }))),
-  button("Add role", () => addRole(user), { class: "writes", "aria-label": "Add a role to " + user.name })];
+  button("Add role", () => addRole(user), { class: "writes", "aria-label": "Add role to " + user.name })];
 }
 
 /** @param {User} user */
 async function addRole(user) {
   const free = [...new Set([...access.roles.map(role => role.name), "root"])].filter(role => !user.roles.includes(role));
-  const role = element("select", {}, ...free.map(name => element("option", { value: name }, name)));
-  if (await askUser("Give a role to " + user.name, [element("label", {}, "Role", role)],
-    { accept: "Add", ready: () => role.value !== "" })) {
+  const role = element("select", {}, element("option", { value: "" }, "Choose a role"),
+    ...free.map(name => element("option", { value: name }, name)));
+  const accepted = await askUser("Give a role to " + user.name, [element("label", {}, "Role", role)],
+    { accept: "Add", ready: () => role.value !== "" });
+  if (accepted && (role.value !== "root" || await agreed("GRANT_ROOT", user.name))) {
     await apply(change("access/users/grant", { user: user.name, role: role.value }));
   }
 }
 
 /** @param {User} user */
 async function setPassword(user) {
+  const { refusal } = await change("access/users/password-check", { user: user.name });
+  if (refusal) throw new Error(refusal);
   const password = element("input", { type: "password", autocomplete: "new-password" });
-  if (await askUser("New password for " + user.name, [element("label", {}, "Password", password)],
+  const doubt = element("p", { class: "quiet" }, access.enabled ? ""
+    : "It has no effect for a user created with --no-password. That cannot be checked while authentication is off.");
+  if (await askUser("New password for " + user.name, [element("label", {}, "Password", password), doubt],
     { accept: "Change", ready: () => password.value !== "" })) {
     await apply(change("access/users/password", { user: user.name, password: password.value }));
   }
@@ -57,7 +78,7 @@ const userColumns = [
   { title: "User", cell: user => user.name },
   { title: "Roles", cell: rolesOf },
   { title: "Actions", type: "actions writes", cell: user => [
-    button("Set password", () => setPassword(user), { "aria-label": "Set the password of " + user.name }),
+    button("Set password", () => setPassword(user), { "aria-label": "Set password of " + user.name }),
     button("Delete", () => apply(changeIfConfirmed("access/users/delete", { user: user.name })),
       { "aria-label": "Delete the user " + user.name })] }
 ];
@@ -67,10 +88,9 @@ function permissionsOf(role) {
   if (role.name === "root") return "do everything";
   if (access.roles.indexOf(role) >= access.detailed) return "not read; see kvsh role get";
   return [...role.permissions.map(grant => element("span", { class: "role" }, describe(grant),
-    button("×", () => apply(change("access/roles/revoke",
-      { role: role.name, ...parameter("key", grant.key), ...parameter("end", grant.end) })),
-    { class: "writes", "aria-label": "Remove from " + role.name + ": " + describe(grant) }))),
-  button("Add permission", () => addPermission(role), { class: "writes", "aria-label": "Add a permission to " + role.name })];
+    button("×", () => removePermission(role, grant),
+      { class: "writes", "aria-label": "Remove from " + role.name + ": " + describe(grant) }))),
+  button("Add permission", () => addPermission(role), { class: "writes", "aria-label": "Add permission to " + role.name })];
 }
 
 /** @param {Role} role */
@@ -78,14 +98,23 @@ async function addPermission(role) {
   const type = element("select", {}, ...Object.entries(ACTIONS).map(([value, text]) =>
     element("option", { value }, text)));
   const key = element("input", { autocomplete: "off", spellcheck: "false" });
-  const prefix = element("input", { type: "checkbox", checked: "" });
+  const scope = element("select", { name: "scope" }, element("option", { value: "prefix" }, "all keys that begin with the key"),
+    element("option", { value: "key" }, "only the key"), element("option", { value: "all" }, "all keys of the cluster"));
+  const isAll = () => scope.value === "all";
+  scope.addEventListener("input", () => { key.disabled = isAll(); });
   const accepted = await askUser("Add a permission to " + role.name, [
-    element("label", {}, "Users with this role may", type), element("label", {}, "Key", key),
-    element("label", {}, prefix, "All keys that begin with this")],
-  { accept: "Add", ready: () => key.value !== "" || prefix.checked });
-  if (accepted) {
+    element("label", {}, "Users with this role may", type), element("label", {}, "Key", key), element("label", {}, "For", scope)],
+  { accept: "Add", ready: () => key.value !== "" || isAll() });
+  if (accepted && (!isAll() || await agreed("GRANT_ALL_KEYS", role.name, type.value))) {
     await apply(change("access/roles/grant",
-      { role: role.name, type: type.value, key: key.value, prefix: prefix.checked }));
+      { role: role.name, type: type.value, key: isAll() ? "" : key.value, prefix: scope.value !== "key" }));
+  }
+}
+
+/** @param {Role} role @param {Grant} grant */
+async function removePermission(role, grant) {
+  if (await agreed("REVOKE_PERMISSION", grant.keys, role.name)) {
+    await apply(change("access/roles/revoke", { role: role.name, ...parameter("key", grant.key), ...parameter("end", grant.end) }));
   }
 }
 
