@@ -1,16 +1,21 @@
 package kv.admin.keys;
 
 import com.google.protobuf.ByteString;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import kv.admin.frame.Blob;
+import kv.admin.frame.Download;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Visit;
+import kv.api.KvException;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.history.Change;
 import kv.client.history.KeyHistory;
 import kv.client.history.KeyVersions;
+import kv.client.history.RevisionTimes;
+import kv.client.history.TimeSpan;
 import kv.client.history.ValueAtRevision;
 
 /// Reads values of a key, today's and earlier ones.
@@ -34,8 +39,11 @@ record KeyPast(Masks masks) {
     /// @param bytes its size
     /// @param cut whether only the beginning is included
     /// @param title kind and name, if it is an object of Kubernetes
+    /// @param earliest it was not made before this time; missing if that is unknown
+    /// @param latest it was made by this time; missing if that is unknown
     record Entry(long revision, boolean deleted, Optional<String> text, Optional<String> base64,
-            int bytes, boolean cut, Optional<String> title) {
+            int bytes, boolean cut, Optional<String> title, Optional<String> earliest,
+            Optional<String> latest) {
     }
 
     /// Changes of a key.
@@ -61,6 +69,13 @@ record KeyPast(Masks masks) {
                 .<Object>map(Value::of).orElseGet(Missing::new);
     }
 
+    static Download download(Visit visit) {
+        KeyValue pair = find(visit, visit.values().number("revision", 0))
+                .orElseThrow(() -> new Refusal(404, "There is no such key."));
+        ByteString value = pair.getValue();
+        return new Download("value-" + pair.getModRevision(), value.size(), value::writeTo);
+    }
+
     private static Optional<KeyValue> find(Visit visit, long revision) {
         return ValueAtRevision.read(
                 ConsistencyParameter.keys(visit), visit.values().bytes("key"), revision);
@@ -71,26 +86,44 @@ record KeyPast(Masks masks) {
         if (!visit.values().flag("quick") && !visit.values().has("before")) {
             KeyHistory all = KeyHistory.read(
                     visit.session().services(), visit::call, key, MAX_CHANGES);
-            return new History(all.changes().reversed().stream()
-                    .map(change -> entry(key, change)).toList(),
+            return new History(entries(visit, all.changes().reversed()),
                     all.omitted(), all.compacted(), false);
         }
         KeyVersions versions = KeyVersions.read(ConsistencyParameter.keys(visit), key,
                 Math.max(0, visit.values().number("before", 1) - 1), MAX_CHANGES);
-        List<Entry> entries = versions.values().stream().map(value -> entry(key, new Change(
-                value.getModRevision(), false, value.getValue(), value.getLease()))).toList();
+        List<Entry> entries = entries(visit, versions.values().stream().map(value -> new Change(
+                value.getModRevision(), false, value.getValue(), value.getLease())).toList());
         return new History(entries, versions.end() == KeyVersions.End.LIMIT,
                 versions.end() == KeyVersions.End.COMPACTION && !entries.isEmpty()
                         ? entries.getLast().revision() : 0,
                 versions.end() == KeyVersions.End.CREATION);
     }
 
-    private Entry entry(ByteString key, Change change) {
+    private List<Entry> entries(Visit visit, List<Change> changes) {
+        ByteString key = visit.values().bytes("key");
+        RevisionTimes times = times(visit);
+        return changes.stream()
+                .map(change -> entry(key, change, times.timeOf(change.revision()))).toList();
+    }
+
+    /// The values are of use without their times.
+    private static RevisionTimes times(Visit visit) {
+        try {
+            return visit.values().flag("times") ? RevisionTimes.read(visit.members())
+                    : RevisionTimes.unknown("not requested");
+        } catch (KvException refusal) {
+            return RevisionTimes.unknown(refusal.getMessage());
+        }
+    }
+
+    private Entry entry(ByteString key, Change change, Optional<TimeSpan> time) {
         Blob blob = masks.hide(key)
                 ? Blob.hidden(change.value())
                 : Blob.of(change.value(), MAX_PREVIEW_BYTES);
         return new Entry(change.revision(), change.deleted(), blob.text(), blob.base64(),
-                blob.bytes(), blob.cut(), blob.title());
+                blob.bytes(), blob.cut(), blob.title(),
+                time.flatMap(TimeSpan::earliest).map(Instant::toString),
+                time.map(TimeSpan::latest).map(Instant::toString));
     }
 
     Comparison compare(Visit visit) {

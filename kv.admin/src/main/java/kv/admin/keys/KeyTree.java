@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import kv.client.access.AccessReader;
 import kv.client.access.ReadableKeys;
 import kv.client.keys.KeyRange;
@@ -22,7 +24,8 @@ import kv.client.keys.Separator;
 /// Finds keys without reading them all: level by level, and by text with a time limit.
 ///
 /// @param masks keys whose values must not be searched
-record KeyTree(Masks masks) {
+/// @param rights for the reads that a live page repeats
+record KeyTree(Masks masks, RightsCache rights) {
 
     private static final int MAX_ENTRIES = 100;
     private static final int MIN_ENTRIES = 10;
@@ -62,13 +65,32 @@ record KeyTree(Masks masks) {
     record Matches(List<Blob> keys, long searched, Optional<Blob> next) {
     }
 
+    /// @param revision the cluster's revision
+    /// @param modified the revision that wrote the key; missing if none was named or found
+    record Revision(long revision, Optional<Long> modified) {
+    }
+
+    /// Reads one key without its value, which is the cheapest call that needs a quorum.
+    Revision revision(Visit visit) {
+        Function<ByteString, RangeResponse> read = key -> KeySpace.of(visit.cluster())
+                .range(KeyRange.key(key).request().setKeysOnly(true).build());
+        boolean named = visit.values().has("key");
+        RangeResponse found = named ? read.apply(visit.values().bytes("key"))
+                : withCachedRights(visit, ranges -> read.apply(ranges.getFirst().start()));
+        return new Revision(found.getHeader().getRevision(), found.getKvsList().stream()
+                .filter(_ -> named).map(KeyValue::getModRevision).findFirst());
+    }
+
     Level level(Visit visit) {
-        Values values = visit.values();
+        return read(visit, keys -> level(visit.values(), keys));
+    }
+
+    private static Level level(Values values, KeySpace keys) {
         String separator = values.has("separator") ? values.text("separator") : "/";
         if (separator.isEmpty()) {
             throw Refusal.invalid("The separator must have at least one character.");
         }
-        var levels = new Levels(readable(visit), values.bytes("prefix"),
+        var levels = new Levels(keys, values.bytes("prefix"),
                 new Separator(ByteString.copyFromUtf8(separator)), values.number("revision", 0));
         if (values.has("after")) {
             levels.skipTo(values.bytes("after"));
@@ -102,9 +124,9 @@ record KeyTree(Masks masks) {
     }
 
     Count count(Visit visit) {
-        RangeResponse counted = readable(visit).range(
+        RangeResponse counted = read(visit, keys -> keys.range(
                 KeyRange.prefix(visit.values().bytes("prefix")).request().setCountOnly(true)
-                        .build());
+                        .build()));
         return new Count(counted.getCount(), counted.getHeader().getRevision());
     }
 
@@ -124,6 +146,22 @@ record KeyTree(Masks masks) {
                 && System.nanoTime() - startNs <= SEARCH_NS);
         return new Matches(found, search.searchedCount(),
                 search.hasMore() ? Optional.of(Blob.of(search.lastKey())) : Optional.empty());
+    }
+
+    private <T> T read(Visit visit, Function<KeySpace, T> read) {
+        if (visit.values().flag("repeated")) {
+            return withCachedRights(visit, ranges ->
+                    read.apply(ReadableKeys.narrowedTo(ConsistencyParameter.keys(visit), ranges)));
+        }
+        // Otherwise the next repetition could hide keys that this read shows.
+        rights.forget(visit.user());
+        return read.apply(readable(visit));
+    }
+
+    private <T> T withCachedRights(Visit visit, Function<List<KeyRange>, T> read) {
+        return visit.user().isEmpty() ? read.apply(List.of(KeyRange.prefix(ByteString.EMPTY)))
+                : rights.read(visit.user(),
+                        () -> new AccessReader(visit.cluster()).readable(visit.user()), read);
     }
 
     /// An ordinary user gets the folders that lead to the keys of the user's roles.

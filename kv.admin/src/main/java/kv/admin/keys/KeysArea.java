@@ -2,14 +2,17 @@ package kv.admin.keys;
 
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
+import kv.admin.frame.Download;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Parameter.Type;
 
-/// The page `/keys`: keys as a tree, their values, history and changes. Stateless.
+/// The page `/keys`: keys as a tree, their values, history and changes. Thread-safe.
 public final class KeysArea {
 
     private static final String MODIFIED = "The revision of the value that the user has seen; 0 if"
             + " there was no such key. If it is another one now, nothing changes.";
+    private static final String REPEATED = "Whether keys that were permitted to the user within"
+            + " the last minute may be left out. That makes frequent reads cheaper.";
 
     private final KeyTree tree;
     private final KeyPast past;
@@ -17,7 +20,7 @@ public final class KeysArea {
 
     /// @param masks keys whose values are hidden
     public KeysArea(Masks masks) {
-        tree = new KeyTree(masks);
+        tree = new KeyTree(masks, new RightsCache(System::nanoTime));
         past = new KeyPast(masks);
         changes = new KeyChanges(masks);
     }
@@ -26,6 +29,7 @@ public final class KeysArea {
     public Area area() {
         return Area.of("keys", "Keys", level(), names(), count(), search(), value(), reveal(),
                 history(), compare(), save(), restore(), delete(), deleteAll(),
+                revision(), download(),
                 Editing.merge(), Editing.checkYaml(), Folders.export(), Folders.copy());
     }
 
@@ -37,6 +41,7 @@ public final class KeysArea {
                 .takes("after", Type.KEY, "The last entry of the previous response.")
                 .takes("revision", Type.INTEGER, "The revision at which to read them.")
                 .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
+                .takes("repeated", Type.BOOLEAN, REPEATED)
                 .returns(KeyTree.Level.class, tree::level);
     }
 
@@ -51,6 +56,7 @@ public final class KeysArea {
         return Call.read("keys/count", "Counts keys.")
                 .takes("prefix", Type.KEY, "The beginning of the keys.")
                 .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
+                .takes("repeated", Type.BOOLEAN, REPEATED)
                 .returns(KeyTree.Count.class, tree::count);
     }
 
@@ -81,6 +87,20 @@ public final class KeysArea {
                 .returns(Value.class, past::reveal);
     }
 
+    private Call revision() {
+        return Call.read("keys/revision", "Returns the revision of the cluster, and that of a key.")
+                .takes("key", Type.KEY, "The key.")
+                .returns(KeyTree.Revision.class, tree::revision);
+    }
+
+    private Call download() {
+        return Call.file("keys/download", "Sends the bytes of a value, even if it is hidden.")
+                .needs("key", Type.KEY, "The key.")
+                .takes("revision", Type.INTEGER, "The revision at which to read it.")
+                .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
+                .returns(Download.class, KeyPast::download);
+    }
+
     private Call history() {
         return Call.read("keys/history", "Lists the latest values of a key, the newest first.")
                 .needs("key", Type.KEY, "The key.")
@@ -89,6 +109,7 @@ public final class KeysArea {
                         + " before. Otherwise all changes of the cluster are searched, which"
                         + " needs a quorum.")
                 .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
+                .takes("times", Type.BOOLEAN, "Whether to ask the members for the times.")
                 .returns(KeyPast.History.class, past::history);
     }
 

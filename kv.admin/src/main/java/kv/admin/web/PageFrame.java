@@ -46,7 +46,8 @@ record PageFrame(ConsoleOptions options, List<Area> areas) {
         String[] parts = options.environment().split(":", 2);
         String name = escape(parts[0]) + (options.readOnly()
                 ? (parts[0].isEmpty() ? "read-only" : ", read-only") : "");
-        return name.isEmpty() ? "" : "<p class=\"environment\" data-color=\""
+        return name.isEmpty() ? "" : "<p class=\"environment\" role=\"region\""
+                + " aria-label=\"Environment\" data-color=\""
                 + escape(parts.length > 1 ? parts[1] : "") + "\">" + name + "</p>";
     }
 

@@ -1,7 +1,7 @@
 // Makes the calls of a page under /api/v1. All errors are sentences; show them with explain().
 
 import { confirmed } from "./dialog.js";
-import { Fault, request, stream, urlOf } from "./http.js";
+import { Fault, isTemporary, request, requestBytes, stream, urlOf } from "./http.js";
 import { ensureLogin, logIn } from "./login.js";
 
 /** @typedef {Record<string, string | number | boolean>} Parameters */
@@ -14,6 +14,11 @@ import { ensureLogin, logIn } from "./login.js";
  */
 export function ask(path, parameters) {
   return withLogin(() => request(urlOf(path, parameters)));
+}
+
+/** Reads the bytes of a file. @param {string} path @param {Parameters} parameters */
+export function download(path, parameters) {
+  return withLogin(() => requestBytes(urlOf(path, parameters)));
 }
 
 /**
@@ -55,8 +60,6 @@ async function withLogin(call) {
 }
 
 const PAUSE_MS = 2000;
-/** No response of the console, or none of the cluster. */
-const TEMPORARY = [0, 503, 504];
 
 /**
  * Receives events until it is closed. Connects again after an interruption, and pauses while the page
@@ -77,7 +80,7 @@ export function follow(path, parameters, { event, lost, refused, open = false })
       await stream(urlOf(path, typeof parameters === "function" ? parameters() : parameters), signal, event);
     } catch (error) {
       if (error instanceof Fault && error.status === 401) return logIn();
-      if (!(error instanceof Fault && TEMPORARY.includes(error.status))) throw error;
+      if (!isTemporary(error)) throw error;
     }
     if (!signal.aborted) lost();
     return new Promise(done => setTimeout(done, PAUSE_MS));

@@ -14,6 +14,9 @@ export class Fault extends Error {
 /** Whether the cluster has refused a call because of the user's rights. @param {unknown} error */
 export const isDenied = error => error instanceof Fault && error.message.includes("permission denied");
 
+/** Whether the console or the cluster has not responded. @param {unknown} error */
+export const isTemporary = error => error instanceof Fault && [0, 503, 504].includes(error.status);
+
 /**
  * The URL of a call under /api/v1, relative to the page.
  * @param {string} path
@@ -37,6 +40,11 @@ export async function request(url, body, headers = {}) {
   const options = body === undefined ? { signal: AbortSignal.timeout(PATIENCE_MS) }
     : { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } };
   return (await send(url, options)).json();
+}
+
+/** Reads a file. @param {string} url @throws {Fault} */
+export async function requestBytes(url) {
+  return new Uint8Array(await (await send(url, {})).arrayBuffer());
 }
 
 /**

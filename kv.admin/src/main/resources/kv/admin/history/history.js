@@ -3,26 +3,14 @@
 
 import { ask } from "../frame/api.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
-import { count, moment, number } from "../frame/format.js";
+import { count, number } from "../frame/format.js";
 import { fragment, fromFragment, keyLink, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
+import { when } from "../frame/time.js";
 import { closePreview, preview } from "./preview.js";
-
-/** Up to this uncertainty, one time is shown. */
-const SHORT_MS = 3000;
 
 /** Counts the readings. The response to an earlier one is ignored. */
 let turn = 0;
-
-/** @param {string} time */
-const local = time => element("time", { datetime: time }, moment(time));
-
-/** @param {{revision: number, earliest?: string, latest?: string}} step */
-function when({ earliest, latest }) {
-  if (latest === undefined) return element("span", { class: "quiet" }, "unknown");
-  if (earliest === undefined) return ["before ", local(latest)];
-  return Date.parse(latest) - Date.parse(earliest) <= SHORT_MS ? local(latest) : [local(earliest), " to ", local(latest)];
-}
 
 /** @param {any} step */
 function what(step) {

@@ -43,19 +43,12 @@ export function edit(key, base) {
   input("edited").scrollTop = 0;
 }
 
-/** Asks for the name of a key, and opens the editor for it. @param {string} beginning */
+/** Asks for the name of a key, and makes the page open the editor for it. @param {string} beginning */
 export async function createKey(beginning) {
   const name = element("input", { name: "key", value: beginning, autocomplete: "off", spellcheck: "false", autofocus: "" });
   if (!await askUser("New key", [element("label", {}, "Key", name)],
     { accept: "Continue", ready: () => name.value !== "" })) return;
-  const key = { text: name.value };
-  closeEditor();
-  history.pushState(null, "", fragment(key));
-  at("entry").hidden = false;
-  say("key", shown(key));
-  say("facts", "A new key");
-  for (const id of ["forms", "changes", "older", "comparison"]) at(id).replaceChildren();
-  if (!resume(key)) edit(key, {});
+  window.dispatchEvent(new CustomEvent("create", { detail: { key: { text: name.value } } }));
 }
 
 /** Opens the draft of a key, if there is one. @param {Blob} key */

@@ -1,9 +1,9 @@
-// Reads keys, and without a quorum those of one member. The page then says so until it is loaded
-// again, because what it shows stays as old as it was.
+// Reads keys, and without a quorum those of one member. The page then says so until live.js has
+// read them with a quorum.
 
 import { ask } from "../frame/api.js";
 import { at } from "../frame/dom.js";
-import { Fault } from "../frame/http.js";
+import { Fault, request, urlOf } from "../frame/http.js";
 
 const NO_RESPONSE = [503, 504];
 
@@ -18,6 +18,12 @@ export async function read(path, parameters) {
   at("stale").hidden = false;
   return stale;
 }
+
+/** Reads in the background. It never opens the login, which would take the focus. @type {typeof read} */
+export const poll = (path, parameters) => request(urlOf(path, parameters));
+
+/** The same for a level or a count. @type {typeof read} */
+export const pollTree = (path, parameters) => poll(path, { ...parameters, repeated: true });
 
 /** Gives nothing as soon as the quorum is known to be lost. @param {string} path @param {import("../frame/api.js").Parameters} parameters */
 async function withQuorum(path, parameters) {

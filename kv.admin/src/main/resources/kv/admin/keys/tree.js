@@ -1,173 +1,225 @@
-// The keys as a tree. A folder is read when it is opened, and counted when it is visible, so that a
-// large cluster does not slow the page.
+// The keys as a tree, or the matches of a search. A folder is read when it is opened, so that a large
+// cluster does not slow the page.
 
-import { at, button, element, explain, input } from "../frame/dom.js";
+import { at, element, explain, input, run } from "../frame/dom.js";
 import { number } from "../frame/format.js";
+import { isDenied } from "../frame/http.js";
 import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js";
+import { countNew, createCount } from "./counts.js";
 import { offerActions } from "./folder.js";
-import { read } from "./read.js";
+import { pollTree, read } from "./read.js";
+import { chooseTabStop, createRow, drawRows, isInView, note } from "./rows.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
+/** @typedef {import("./rows.js").Row} Row */
 /** @typedef {{name: Blob, folder: boolean}} Entry */
+/**
+ * @typedef {object} Level what a list shows. It is replaced, never changed, so a late response can be recognized
+ * @property {Blob} prefix
+ * @property {Entry[]} entries
+ * @property {number} pageCount how many pages the user has asked for
+ * @property {Blob} [next] where further entries begin
+ * @property {number} [revision] at which the first page was read
+ */
 
-/** The names of the open folders, which stay open when the tree is read again. @type {Set<string>} */
+/** The most entries in a response. */
+const PAGE_ENTRIES = 100;
+
+const tree = at("names");
+/** The fragments of the open folders, which stay open when the tree is read again. @type {Set<string>} */
 const open = new Set();
-/** Counts the readings. The response to an earlier one is ignored. */
+/** The lists of the tree and of its open folders. @type {WeakMap<HTMLElement, Level>} */
+const levels = new WeakMap();
+/** Counts the searches and trees. The response to an earlier search is ignored. */
 let turn = 0;
+/** That of the tree, while the field may hold the next one. */
+let separator = "/";
 
-const separator = () => input("separator").value || "/";
+const lists = () => [tree, ...tree.querySelectorAll("ul")];
 
-const visible = new IntersectionObserver(changes => {
-  for (const { isIntersecting, target } of changes) {
-    if (isIntersecting) {
-      visible.unobserve(target);
-      waiting.push(/** @type {HTMLElement} */ (target));
-      countNext();
-    }
-  }
-});
-/** Folders to count, one after another. @type {HTMLElement[]} */
-const waiting = [];
-let counting = false;
-
-async function countNext() {
-  if (counting) return;
-  counting = true;
-  for (let place = waiting.shift(); place; place = waiting.shift()) {
-    const prefix = { text: place.dataset.text, base64: place.dataset.base64 };
-    if (!place.isConnected) continue;
-    try {
-      place.textContent = number((await read("keys/count", parameter("prefix", prefix))).count);
-    } catch {
-      place.textContent = "?";
-    }
-  }
-  counting = false;
-}
+/** @param {Blob} prefix @returns {Level} */
+const unread = prefix => ({ prefix, entries: [], pageCount: 1 });
 
 /** Reads the tree again. @param {Blob} prefix the beginning of all keys */
 export async function drawTree(prefix) {
-  const mine = ++turn;
-  const lines = await branch(prefix, {});
-  if (mine !== turn) return;
-  at("names").replaceChildren(...lines.length > 0 ? lines
-    : [element("li", { class: "empty" }, "There are no such keys.")]);
+  turn++;
+  const wanted = input("separator").value || "/";
+  const root = levels.get(tree);
+  if (!root || !same(root.prefix, prefix) || wanted !== separator) {
+    separator = wanted;
+    reset(tree, prefix);
+  }
+  await load(tree);
 }
 
-/** @param {Blob} prefix @param {Record<string, string>} after @returns {Promise<HTMLElement[]>} */
-async function branch(prefix, after) {
-  const level = await read("keys/level", { ...parameter("prefix", prefix), separator: separator(), ...after });
-  /** @type {HTMLElement[]} */
-  const lines = level.entries.map((/** @type {Entry} */ entry) =>
-    entry.folder ? folder(entry.name, prefix) : leaf(entry.name, prefix));
-  if (level.next) {
-    const more = element("li");
-    more.append(button("Show more", async () => extend(more, await branch(prefix, parameter("after", level.next)))));
-    lines.push(more);
+/** @param {HTMLElement} list @param {Blob} prefix */
+function reset(list, prefix) {
+  levels.set(list, unread(prefix));
+  drawRows(list, [note("loading")]);
+}
+
+/** Reads a list and the open folders in it for the user. @param {HTMLElement} list */
+async function load(list) {
+  const level = levels.get(list);
+  if (!level) return;
+  try {
+    await readAgain(list, level, read);
+  } catch (error) {
+    if (levels.get(list) === level) showFailure(list, error);
+    return;
   }
-  return lines;
+  countNew();
+  await Promise.all(lists().filter(inner => inner.parentElement?.parentElement === list).map(load));
+}
+
+/** @param {HTMLElement} list @param {unknown} error thrown again, unless the user lacks a right */
+function showFailure(list, error) {
+  const level = levels.get(list);
+  if (level && !isDenied(error)) levels.set(list, unread(level.prefix));
+  else levels.delete(list);
+  drawRows(list, [note(isDenied(error) ? "Your user may not read any of these keys." : "not read")]);
+  if (!isDenied(error)) throw error;
+}
+
+/** @type {import("./live.js").Update} */
+export async function updateTree(revision) {
+  for (const list of lists()) {
+    const level = levels.get(list);
+    if (level && level.revision !== revision && isInView(list)) await readAgain(list, level, pollTree);
+  }
+}
+
+/** Reads as many entries as a list has. @param {HTMLElement} list @param {Level} old @param {typeof read} reader */
+async function readAgain(list, old, reader) {
+  const wanted = Math.min(old.entries.length, old.pageCount * PAGE_ENTRIES);
+  let level = { ...unread(old.prefix), pageCount: old.pageCount };
+  do level = await withNextPage(level, reader);
+  while (level.next && level.entries.length < wanted);
+  if (levels.get(list) === old) draw(list, level);
+}
+
+/** @param {Level} level @param {typeof read} reader @returns {Promise<Level>} */
+async function withNextPage(level, reader) {
+  const { entries, next, revision } = await reader("keys/level",
+    { ...parameter("prefix", level.prefix), separator, ...level.next && parameter("after", level.next) });
+  return { revision, ...level, entries: [...level.entries, ...entries], next };
+}
+
+/** @param {HTMLElement} list @param {Level} level */
+function draw(list, level) {
+  levels.set(list, level);
+  const rows = level.entries.map(entry => (entry.folder ? folder : leaf)(entry.name, level.prefix));
+  if (level.next) rows.push(command("Show more", level.pageCount, () => showMore(list)));
+  drawRows(list, rows.length > 0 ? rows : [note("There are no such keys.")]);
+}
+
+/** @param {HTMLElement} list */
+async function showMore(list) {
+  const mine = turn;
+  const old = /** @type {Level} */ (levels.get(list));
+  const level = await withNextPage({ ...old, pageCount: old.pageCount + 1 }, read);
+  if (mine !== turn || !levels.has(list)) return;
+  draw(list, level);
+  countNew();
+}
+
+/**
+ * A row that reads further rows. It is another row afterwards, so the first new one gets the focus.
+ * @param {string} label @param {number} position @param {() => Promise<void>} action @returns {Row}
+ */
+function command(label, position, action) {
+  return { id: label + position, create: () => {
+    const item = element("div", { class: "more" }, label);
+    item.addEventListener("click", () => run(null, action));
+    return createRow(item);
+  } };
 }
 
 /** The part of a name after the folder that contains it. @param {Blob} name @param {Blob} prefix */
 function ending(name, prefix) {
-  const end = prefix.text?.lastIndexOf(separator()) ?? -1;
+  const end = prefix.text?.lastIndexOf(separator) ?? -1;
   return name.text !== undefined && prefix.text !== undefined && name.text !== prefix.text
-    ? shown({ text: name.text.slice(end < 0 ? 0 : end + separator().length) }) : shown(name);
+    ? shown({ text: name.text.slice(end < 0 ? 0 : end + separator.length) }) : shown(name);
 }
 
-/** @param {Blob} name @param {Blob} prefix */
+/** @param {Blob} name @param {Blob} prefix @returns {Row} */
 function leaf(name, prefix) {
-  return element("li", {}, element("a", {
+  return { id: fragment(name), create: () => createRow(element("a", {
     href: fragment(name), ...(same(name, fromFragment()) && { "aria-current": "true" })
-  }, ending(name, prefix)));
+  }, ending(name, prefix))) };
 }
 
-/** @param {Blob} name @param {Blob} prefix */
+/** @param {Blob} name @param {Blob} prefix @returns {Row} */
 function folder(name, prefix) {
-  const count = element("span", { class: "count", title: "number of keys" });
-  if (name.text === undefined) count.dataset.base64 = name.base64;
-  else count.dataset.text = name.text;
-  const children = element("ul", {}, element("li", { class: "empty" }, "loading"));
-  const details = element("details", {}, element("summary", {}, ending(name, prefix), " ", count), children);
-  details.addEventListener("toggle", async () => {
-    if (!details.open) {
-      open.delete(shown(name));
-      return;
-    }
-    open.add(shown(name));
-    try {
-      children.replaceChildren(...await branch(name, {}));
-    } catch (error) {
-      explain(error);
-    }
-  });
-  details.open = open.has(shown(name));
-  visible.observe(count);
-  return element("li", {}, details,
-    button("⋯", () => offerActions(name), { class: "actions", "aria-label": "Actions for " + shown(name) }));
+  const id = "folder" + fragment(name);
+  return { id, create: () => {
+    const list = element("ul", { id, role: "group" });
+    const menu = element("button", { type: "button", class: "actions", tabindex: "-1", "aria-label": "Actions for " + shown(name) });
+    const item = element("div", { "aria-expanded": "false", "aria-owns": id }, ending(name, prefix), " ", createCount(name), menu);
+    const row = createRow(item, list);
+    item.addEventListener("click", event => {
+      item.focus();
+      if (event.target === menu) run(null, () => offerActions(name));
+      else if (item.ariaExpanded === "true") collapse(list, name);
+      else load(expand(list, name)).catch(explain);
+    });
+    if (open.has(fragment(name))) expand(list, name);
+    return row;
+  } };
 }
 
-/** Opens the folders that contain a key. @param {Blob} key */
+/** @param {HTMLElement} list @param {Blob} name */
+function expand(list, name) {
+  open.add(fragment(name));
+  list.previousElementSibling?.setAttribute("aria-expanded", "true");
+  reset(list, name);
+  return list;
+}
+
+/** @param {HTMLElement} list @param {Blob} name */
+function collapse(list, name) {
+  open.delete(fragment(name));
+  list.previousElementSibling?.setAttribute("aria-expanded", "false");
+  levels.delete(list);
+  drawRows(list, []);
+}
+
+/** Opens the folders that contain a key. The next reading of the tree fills them. @param {Blob} key */
 export function openTo(key) {
   const text = key.text ?? "";
-  for (let end = text.indexOf(separator(), 1); end >= 0; end = text.indexOf(separator(), end + 1)) {
-    open.add(text.slice(0, end + separator().length));
+  for (let end = text.indexOf(separator, 1); end >= 0; end = text.indexOf(separator, end + 1)) {
+    const name = { text: text.slice(0, end + separator.length) };
+    const list = document.getElementById("folder" + fragment(name));
+    if (list && !levels.has(list)) expand(list, name);
+    open.add(fragment(name));
   }
 }
 
 /** Marks the key that is shown. @param {Blob} key */
 export function markCurrent(key) {
-  for (const link of at("names").querySelectorAll("a")) {
+  for (const link of tree.querySelectorAll("a")) {
     if (link.getAttribute("href") === fragment(key)) link.setAttribute("aria-current", "true");
     else link.removeAttribute("aria-current");
   }
-}
-
-/** Finds keys that contain a text. @param {Blob} prefix @param {string} text @param {boolean} values */
-export async function drawMatches(prefix, text, values) {
-  const mine = ++turn;
-  const lines = await matches(prefix, text, values, {}, 0);
-  if (mine === turn) at("names").replaceChildren(...lines);
+  chooseTabStop();
 }
 
 /**
+ * Finds keys that contain a text. That may read all keys, so it is not repeated after changes.
  * @param {Blob} prefix @param {string} text @param {boolean} values
- * @param {Record<string, string>} after @param {number} before the number of keys searched earlier
- * @returns {Promise<HTMLElement[]>}
  */
-async function matches(prefix, text, values, after, before) {
-  const found = await read("keys/search", { ...parameter("prefix", prefix), text, values, ...after });
-  const searched = before + found.searched;
-  const lines = found.keys.map((/** @type {Blob} */ key) => leaf(key, {}));
-  const end = element("li", { class: "empty" }, number(searched) + " keys searched ");
-  if (found.next) {
-    end.append(button("Search on", async () =>
-      extend(end, await matches(prefix, text, values, parameter("after", found.next), searched))));
-  }
-  return [...lines, end];
+export async function drawMatches(prefix, text, values) {
+  const mine = ++turn;
+  levels.delete(tree);
+  drawRows(tree, [note("searching")]);
+  /** @param {Row[]} earlier @param {number} searchedBefore @param {Record<string, string>} after */
+  const search = async (earlier, searchedBefore, after) => {
+    const found = await read("keys/search", { ...parameter("prefix", prefix), text, values, ...after });
+    if (mine !== turn) return;
+    const searched = searchedBefore + found.searched;
+    const rows = [...earlier, ...found.keys.map((/** @type {Blob} */ key) => leaf(key, {}))];
+    const more = command("Search on", searched, () => search(rows, searched, parameter("after", found.next)));
+    drawRows(tree, [...rows, ...found.next ? [more] : [], note(number(searched) + " keys searched. Matches are not live.")]);
+  };
+  await search([], 0, {}).catch(error => mine === turn && showFailure(tree, error));
 }
-
-const STOPS = "a, summary, button:not(.actions)";
-
-/** Replaces the line with a button by further lines, which get the focus. @param {HTMLElement} end @param {HTMLElement[]} lines */
-function extend(end, lines) {
-  end.replaceWith(...lines);
-  /** @type {HTMLElement | null | undefined} */ (lines[0]?.querySelector(STOPS))?.focus();
-}
-
-// The arrow keys move through the visible lines, and open and close folders.
-at("names").addEventListener("keydown", event => {
-  if (!event.key.startsWith("Arrow") || event.altKey || event.metaKey) return;
-  event.preventDefault();
-  const line = /** @type {HTMLElement} */ (event.target);
-  if (event.key === "ArrowRight") {
-    line.closest("details")?.toggleAttribute("open", true);
-  } else if (event.key === "ArrowLeft") {
-    const around = line.closest("details[open]");
-    around?.querySelector("summary")?.focus();
-    around?.removeAttribute("open");
-  } else {
-    const lines = /** @type {HTMLElement[]} */ ([...at("names").querySelectorAll(STOPS)]).filter(one => one.checkVisibility());
-    lines[lines.indexOf(line) + (event.key === "ArrowDown" ? 1 : -1)]?.focus();
-  }
-});

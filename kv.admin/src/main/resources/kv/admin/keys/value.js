@@ -1,18 +1,29 @@
-// Shows one key: its value in several forms, and its history.
+// Shows one key: its value in several forms, and what can be done with it. The controls stay the same
+// elements, so that a newer value takes neither the focus nor a click.
 
 import { change } from "../frame/api.js";
-import { difference } from "../frame/difference.js";
-import { at, button, element, fill, say } from "../frame/dom.js";
+import { at, button, explain, fill, run, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
+import { isDenied, isTemporary } from "../frame/http.js";
 import { parameter, same, shown } from "../frame/key.js";
 import { markWritable } from "../frame/rights.js";
-import { drawTable } from "../frame/table.js";
 import { deleted, save } from "./changes.js";
 import { coloured } from "./colours.js";
 import { closeEditor, edit, isEditable, resume } from "./editor.js";
-import { consistency, read } from "./read.js";
+import { clearHistory, showHistory } from "./past.js";
+import { consistency, poll, read } from "./read.js";
+import { copy, saveAsFile } from "./transfer.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
+/**
+ * @typedef {object} View each of its values is an empty object if there is no such key
+ * @property {Blob} key
+ * @property {any} latest the newest value that the page has read
+ * @property {any} seen the newest one that it has shown. A change replaces no other without asking
+ * @property {any} value the one that it shows: `seen`, an earlier one, or a revealed one
+ * @property {number} [checkedAt] the revision at which `latest` was still current
+ * @property {boolean} [denied] whether the user has lost the right to read it
+ */
 
 const CHOOSE = "Choose a key to see its value and its history.";
 const STRUCTURED = ["Kubernetes", "JSON", "YAML"];
@@ -21,137 +32,197 @@ const STRUCTURED = ["Kubernetes", "JSON", "YAML"];
 let form = "";
 /** Counts the keys shown. The response for an earlier one is ignored. */
 let turn = 0;
+/** Missing while a key is being read. @type {View | undefined} */
+let view;
+/** The key to show when the cluster responds again. @type {Blob | undefined} */
+let awaited;
 
 /** @param {Blob} key */
 export async function showKey(key) {
   const mine = ++turn;
-  const none = key.text === "";
-  say("placeholder", none ? CHOOSE : "Reading " + shown(key) + " …");
-  const value = none ? {} : await read("keys/value", parameter("key", key)).finally(() => mine === turn && say("placeholder", CHOOSE));
-  if (mine !== turn) return;
-  at("entry").hidden = none;
+  view = awaited = undefined;
+  say("placeholder", "Reading " + shown(key) + " …");
+  let value;
+  try {
+    if (key.text !== "") value = await read("keys/value", parameter("key", key));
+  } catch (error) {
+    if (mine === turn && isTemporary(error)) awaited = key;
+    throw error;
+  } finally {
+    if (mine === turn) open(key, value);
+  }
+}
+
+/** @param {Blob} key @param {any} value undefined if none was read */
+function open(key, value) {
+  say("placeholder", CHOOSE);
+  at("entry").hidden = !value;
   closeEditor();
-  at("comparison").replaceChildren();
-  say("key", shown(key));
-  if (none) return;
-  if (value.modified === undefined) showMissing(key);
-  else showValue(key, value, value);
+  clearHistory();
+  if (!value) return;
+  const mine = begin(key, value);
   resume(key);
-  markWritable(at("entry"), key);
-  await showHistory(key, value, () => mine === turn);
+  showHistory({ key, latest: () => mine.latest, show: earlier => choose(mine, earlier) });
 }
 
-/** @param {Blob} key */
-function showMissing(key) {
-  say("facts", "There is no such key.");
-  at("forms").replaceChildren();
-  at("value").hidden = true;
-  const last = deleted;
-  at("actions").replaceChildren(...(last && same(key, last.key)
-    ? [button("Undo the deletion", () => save("keys/restore", key, { revision: last.revision }, 0), { class: "main" })] : []),
-  button("Create it", () => edit(key, {}), { class: "writes" }));
-}
-
-/**
- * Shows a value, today's or an earlier one.
- * @param {Blob} key @param {any} value @param {any} current today's value
- */
-function showValue(key, value, current) {
-  closeEditor();
-  say("facts", [
-    value.modified === current.modified ? "" : "An earlier value", bytes(value.bytes), "version " + value.version, "created at revision " + value.created,
-    "changed at " + value.modified, value.lease ? "lease " + value.lease : ""
-  ].filter(Boolean).join(" · "));
-  const names = Object.keys(value.forms);
-  const chosen = names.includes(form) ? form : names[0];
-  const text = value.masked ? "•••••••• hidden" : value.forms[chosen];
-  fill("value", ...STRUCTURED.includes(chosen) ? coloured(text) : [text]);
-  at("forms").replaceChildren(...names.map(name => button(name, () => {
-    form = name;
-    showValue(key, value, current);
-    /** @type {HTMLElement} */ (at("forms").children[names.indexOf(name)]).focus();
-  }, { "aria-pressed": String(name === chosen) })));
-  at("actions").replaceChildren(...(value === current ? actions(key, value) : earlierActions(key, value, current)));
+/** Opens the editor for a key that the user takes to be new. @param {Blob} key */
+export function showNewKey(key) {
+  turn++;
+  awaited = undefined;
+  clearHistory();
+  begin(key, {});
+  at("entry").hidden = false;
+  say("facts", "A new key");
+  if (!resume(key)) edit(key, {});
 }
 
 /** @param {Blob} key @param {any} value */
-function actions(key, value) {
-  const buttons = [
-    button("Edit", () => resume(key) || edit(key, value), { class: "writes",
-      ...(!isEditable(value) && { disabled: "", title: "Only visible text of up to 200 kB without carriage returns can be edited here." }) }),
-    button("Delete", () => save("keys/delete", key, {}, value.modified), { class: "danger writes" }),
-    element("a", { href: "watch?" + new URLSearchParams(parameter("key", key)), class: "button" }, "Watch")];
-  if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, shown)));
-  return buttons;
+function begin(key, value) {
+  view = { key, latest: value, seen: value, value };
+  say("key", shown(key));
+  say("newer", "");
+  at("watch").setAttribute("href", "watch?" + new URLSearchParams(parameter("key", key)));
+  markWritable(at("entry"), key);
+  draw(view);
+  return view;
 }
 
-/** @param {Blob} key @param {any} value @param {any} current */
-function earlierActions(key, value, current) {
-  const buttons = [
-    button("Restore this value", () =>
-      save("keys/restore", key, { revision: value.modified }, current.modified ?? 0), { class: "main writes" }),
-    button("Back to the current value", () => showKey(key))];
-  if (value.masked) buttons.unshift(revealButton(key, value, shown => showValue(key, shown, current)));
-  return buttons;
+/** Shows a value that the user has asked for. @param {View} mine @param {any} value */
+function choose(mine, value) {
+  if (mine !== view) return;
+  closeEditor();
+  const isLatest = value.modified === mine.latest.modified;
+  if (isLatest) mine.seen = mine.latest;
+  mine.value = isLatest && value.masked === mine.latest.masked ? mine.latest : value;
+  draw(mine);
+  showNewer(mine);
 }
 
-/** @param {Blob} key @param {any} value @param {(value: any) => void} show */
-function revealButton(key, value, show) {
-  return button("Reveal", async () =>
-    show(await change("keys/reveal", { ...parameter("key", key), revision: value.modified, ...consistency() })),
-  { title: "The log records who reveals a value." });
+/** @type {import("./live.js").Update} */
+export async function updateKey(revision) {
+  if (awaited) await showKey(awaited).then(() => explain(undefined));
+  const mine = view;
+  if (!mine || mine.denied) return;
+  if (mine.checkedAt !== revision) await readLatest(mine);
+  if (mine !== view) return;
+  mine.checkedAt = revision;
+  const hadFocus = document.activeElement?.matches("#entry :not([aria-busy])");
+  if (mine.seen.modified !== mine.latest.modified && !isInUse(mine)) {
+    mine.value = mine.seen = mine.latest;
+    draw(mine);
+  }
+  showNewer(mine);
+  // Not to another button, which a key press that is under way would use.
+  if (hadFocus) restoreFocus(["key"]);
 }
 
-/** @param {Blob} key @param {any} current @param {() => boolean} wanted whether the key is still shown */
-async function showHistory(key, current, wanted) {
-  at("changes").replaceChildren();
-  fill("older", element("span", { class: "quiet" }, "Reading the history …"));
+/** A value may be large, so it is read only if it has changed. @param {View} mine */
+async function readLatest(mine) {
+  const key = parameter("key", mine.key);
   try {
-    // A deleted key has no value from which the quick search could go back.
-    const history = await read("keys/history", { ...parameter("key", key), quick: current.modified !== undefined });
-    if (wanted()) showPage(key, current, [], history);
+    const { modified } = await poll("keys/revision", key);
+    if (modified !== mine.latest.modified) mine.latest = await poll("keys/value", key);
   } catch (error) {
-    if (wanted()) fill("older", element("span", { class: "quiet" }, "The history could not be read: " + /** @type {Error} */ (error).message));
+    if (!isDenied(error)) throw error;
+    mine.denied = true;
+    if (mine === view) clearHistory();
   }
 }
 
-/** @param {Blob} key @param {any} current @param {any[]} newer @param {any} page */
-function showPage(key, current, newer, page) {
-  const changes = [...newer, ...page.changes];
-  drawHistory(key, current, changes);
-  const oldest = changes.at(-1)?.revision ?? 0;
-  const place = at("older");
-  place.replaceChildren();
-  if (page.omitted) {
-    place.append(button("Older values", async () => showPage(key, current, changes,
-      await read("keys/history", { ...parameter("key", key), before: oldest }))));
-  } else if (page.compacted > 0) {
-    place.append(element("span", { class: "quiet" }, "Changes before revision " + page.compacted + " were removed by a compaction."));
-  } else if (page.created) {
-    place.append(button("Look for deletions", async () => showPage(key, current, [],
-      await read("keys/history", parameter("key", key))),
-    { title: "Finds deletions and the values before them. This reads all changes of the cluster." }));
+/** Whether the user edits, selects or decides on the value, or has asked for this very one. @param {View} mine */
+function isInUse({ value, seen }) {
+  const selection = getSelection();
+  return value !== seen || !at("editor").hidden || !at("conflict").hidden
+    || selection?.type === "Range" && selection.containsNode(at("value"), true);
+}
+
+/** Says why the page does not show the newest value. @param {View} mine */
+function showNewer({ seen, latest, denied }) {
+  const what = latest.modified === undefined ? "This key has been deleted." : "This key has a newer value.";
+  if (denied) say("newer", "Not live: your user may not read this key.");
+  else if (seen.modified === latest.modified || !at("conflict").hidden) say("newer", "");
+  else if (!at("editor").hidden) say("newer", what + " Your text stays, and Save shows both changes first.");
+  else fill("newer", what + " ", button("Show the change", () => act(showLatest)));
+}
+
+/** @param {View} mine */
+const showLatest = mine => choose(mine, mine.latest);
+
+/** @param {View} mine */
+function draw(mine) {
+  const { value, seen } = mine;
+  const missing = value.modified === undefined;
+  say("facts", missing ? "There is no such key." : [
+    value.modified === seen.modified ? "" : "An earlier value", bytes(value.bytes), "version " + value.version,
+    "created at revision " + value.created, "changed at " + value.modified, value.lease ? "lease " + value.lease : ""
+  ].filter(Boolean).join(" · "));
+  at("value").hidden = missing;
+  drawForms(value);
+  drawActions(mine);
+}
+
+/** @param {any} value */
+function drawForms({ forms = {}, masked }) {
+  const names = Object.keys(forms);
+  const chosen = names.includes(form) ? form : names[0];
+  const text = masked ? "•••••••• hidden" : forms[chosen] ?? "";
+  fill("value", ...STRUCTURED.includes(chosen) ? coloured(text) : [text]);
+  const tabs = at("forms");
+  if (tabs.textContent !== names.join("")) {
+    tabs.replaceChildren(...names.map(name => button(name, () => {
+      form = name;
+      if (view) drawForms(view.value);
+    })));
   }
+  for (const tab of tabs.children) tab.setAttribute("aria-pressed", String(tab.textContent === chosen));
 }
 
-/** @param {Blob} key @param {any} current @param {any[]} changes */
-function drawHistory(key, current, changes) {
-  drawTable(at("changes"), [
-    { title: "Revision", cell: change => String(change.revision) },
-    { title: "Value", type: "preview wide", cell: change => change.deleted
-      ? element("span", { class: "fault" }, "deleted") : shown(change) },
-    { title: "Actions", type: "actions", cell: change => change.deleted ? "" : historyButtons(key, current, change.revision) }
-  ], changes, { key: change => String(change.revision), none: "no changes found" });
+/** @param {View} mine */
+function drawActions({ key, value, seen }) {
+  const exists = value.modified !== undefined;
+  const current = exists && value.modified === seen.modified;
+  const readable = exists && !value.masked;
+  const earlier = exists && !current;
+  const offered = {
+    reveal: value.masked, edit: current, restore: earlier, back: earlier, copy: readable, download: readable, watch: current,
+    delete: current, undelete: !exists && deleted && same(key, deleted.key), create: !exists
+  };
+  for (const [id, isOffered] of Object.entries(offered)) at(id).hidden = !isOffered;
+  const refused = at("edit").toggleAttribute("disabled", !exists || !isEditable(value));
+  at("edit").title = refused ? "Only visible text of up to 200 kB without carriage returns can be edited here." : "";
 }
 
-/** @param {Blob} key @param {any} current @param {number} revision */
-function historyButtons(key, current, revision) {
-  const show = button("Show", async () =>
-    showValue(key, await read("keys/value", { ...parameter("key", key), revision }), current));
-  if (revision === current.modified || current.masked) return [show];
-  return [show, " ", button("Compare", async () => {
-    const { parts } = await read("keys/compare", { ...parameter("key", key), from: revision });
-    at("comparison").replaceChildren(difference("At revision " + revision, "Now", parts));
-    at("comparison").scrollIntoView({ block: "nearest" });
-  })];
+/** @param {Element} control */
+const isUsable = control => control.checkVisibility() && !control.matches("body, :disabled");
+
+/** If the control with the focus has gone, gives it to the first of these that is there. @param {string[]} [ids] */
+export function restoreFocus(ids = ["undelete", "edit", "key"]) {
+  if (!isUsable(document.activeElement ?? document.body)) ids.map(at).find(isUsable)?.focus({ preventScroll: true });
+}
+
+/** @param {(mine: View) => unknown} action */
+async function act(action) {
+  if (!view) return;
+  await action(view);
+  // After run() has given the focus back to a button that is still there. A change shows the key again first.
+  setTimeout(() => view && restoreFocus());
+}
+
+/** By the ids of their buttons. @type {Record<string, (mine: View) => unknown>} */
+const ACTIONS = {
+  reveal: async mine => choose(mine,
+    await change("keys/reveal", { ...parameter("key", mine.key), revision: mine.value.modified, ...consistency() })),
+  edit: ({ key, value }) => resume(key) ? at("edited").focus() : edit(key, value),
+  restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen.modified ?? 0),
+  back: showLatest,
+  copy: ({ key, value }) => copy(key, value),
+  download: ({ key, value }) => saveAsFile(key, value),
+  delete: ({ key, seen }) => save("keys/delete", key, {}, seen.modified),
+  undelete: ({ key }) => save("keys/restore", key, { revision: deleted?.revision }, 0),
+  create: ({ key }) => edit(key, {})
+};
+
+for (const [id, action] of Object.entries(ACTIONS)) {
+  const control = /** @type {HTMLButtonElement} */ (at(id));
+  control.addEventListener("click", () => run(control, () => act(action)));
 }

@@ -28,6 +28,13 @@ public final class ReadableKeys implements KeySpace {
         this.rights = rights;
     }
 
+    /// Creates one for ranges that are already known, so that no server has to refuse a read first.
+    public static ReadableKeys narrowedTo(KeySpace keys, List<KeyRange> ranges) {
+        var narrowed = new ReadableKeys(keys, () -> ranges);
+        narrowed.readableRanges = ranges;
+        return narrowed;
+    }
+
     /// Whether reads were narrowed to the permitted ranges, so that keys may have been left out.
     public boolean isNarrowed() {
         return !readableRanges.isEmpty();
