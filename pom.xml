@@ -141,6 +141,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jetcd.version>0.8.7</jetcd.version>
     <playwright.version>1.64.0</playwright.version>
+    <axe.version>4.11.3</axe.version>
     <japicmp.version>0.27.0</japicmp.version>
     <checkstyle.version>14.5.0</checkstyle.version>
     <pitest.version>1.30.2</pitest.version>
@@ -216,6 +217,15 @@
             <groupId>com.microsoft.playwright</groupId>
             <artifactId>driver-bundle</artifactId>
           </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Checks the accessibility of pages. Only its script axe.min.js is used. -->
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>playwright</artifactId>
+        <version>${axe.version}</version>
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
       <!-- Compares exported packages with those of a released version. -->

@@ -83,6 +83,11 @@
       <artifactId>playwright</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A Java client for etcd. -->
     <dependency>
       <groupId>io.etcd</groupId>

@@ -76,6 +76,16 @@ public final class ConsoleClient {
         return json(get("keys/value?key=" + URLEncoder.encode(key, StandardCharsets.UTF_8)));
     }
 
+    /// Creates a user with the password `NAME-password`, and a role of that name that may read
+    /// the keys with a prefix.
+    void addReader(String name, String prefix) {
+        change("access/roles/add", "{'role':'" + name + "'}");
+        change("access/roles/grant",
+                "{'role':'%s','type':'read','key':'%s','prefix':true}".formatted(name, prefix));
+        change("access/users/add", "{'user':'%s','password':'%1$s-password'}".formatted(name));
+        change("access/users/grant", "{'user':'%s','role':'%1$s'}".formatted(name));
+    }
+
     /// Creates `root` with the password `root-password`, and turns authentication on.
     void enableUsers() {
         change("access/users/add", "{'user':'root','password':'root-password'}");

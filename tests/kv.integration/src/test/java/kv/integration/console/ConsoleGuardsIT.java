@@ -93,6 +93,7 @@ class ConsoleGuardsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"keys/value?key=other", "keys/history?key=other",
+        "keys/revision?key=other", "keys/download?key=other",
         "access", "audit", "events", "plugins", "maintenance/snapshot"})
     void readsNeedTheRight(String call) {
         assertStatus(401, with("").get(call));
@@ -101,13 +102,30 @@ class ConsoleGuardsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keys/level", "keys/search?text=othe"})
+    @ValueSource(strings = {"keys/level", "keys/level?repeated=true", "keys/search?text=othe"})
     void listsHaveOnlyReadableKeys(String call) {
         assertStatus(401, with("").get(call));
         var ofAlice = loggedIn("alice").get(call);
         assertStatus(200, ofAlice);
         assertFalse(ofAlice.body().contains("other"), ofAlice.body());
         assertContains("other", root.get(call).body());
+    }
+
+    @Test
+    void repeatedReadsOfAnOrdinaryUserDoNotFillTheLog() {
+        ConsoleClient alice = loggedIn("alice");
+        double before = committedEntries();
+        for (int i = 0; i < 10; i++) {
+            List.of("keys/revision", "keys/level?repeated=true", "keys/count?repeated=true")
+                    .forEach(call -> assertStatus(200, alice.get(call)));
+        }
+        assertTrue(committedEntries() - before < 10);
+    }
+
+    private double committedEntries() {
+        return with("").get(server.clientUrl().resolve("/metrics").toString()).body().lines()
+                .filter(line -> line.startsWith("etcd_server_proposals_committed_total "))
+                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1])).max().orElseThrow();
     }
 
     @Test

@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 import kv.harness.LinkedImage;
@@ -30,7 +33,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Uses each page in a browser. No page may log an error or send a request to another host.
+/// Uses each page in a browser. No page may log an error, send a request to another host, or
+/// break a rule of axe-core.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
@@ -152,7 +156,10 @@ class ConsoleIT {
         tab.click("Restore this value");
         tab.shows("#facts", "version 4");
         assertEquals("[1]", api.value("/edit/a").get("text").getAsString());
-        api.put("/edit/a", "unseen");
+        tab.page().route("**/keys/delete", deletion -> {
+            api.put("/edit/a", "unseen");
+            deletion.resume();
+        }, new Page.RouteOptions().setTimes(1));
         tab.click("Delete");
         tab.click("Make my change anyway");
         tab.click("Undo the deletion");
@@ -184,8 +191,8 @@ class ConsoleIT {
         open("keys");
         tab.page().keyboard().press("/");
         tab.fill("#prefix:focus", "/tree/");
-        assertThat(at("#names summary")).hasText(new String[] {"a/ 2"});
-        at("#names summary").press("ArrowRight");
+        assertThat(at("#names [aria-expanded]")).hasText(new String[] {"a/ 2"});
+        at("#names [aria-expanded]").press("ArrowRight");
         assertThat(at("#names a")).hasCount(2);
         List.of("ArrowDown", "ArrowDown", "Enter").forEach(tab.page().keyboard()::press);
         tab.shows("#value", "hay");
@@ -202,6 +209,73 @@ class ConsoleIT {
     }
 
     @Test
+    void theTreeTakesOneTabAndSavingKeepsTheFocus() {
+        List.of("/tab/a/1", "/tab/a/2", "/tab/b").forEach(key -> api.put(key, "value"));
+        open("keys#/tab/a/2");
+        tab.enter("#prefix", "/tab/");
+        assertThat(at("#names [role=treeitem]")).hasText(new String[] {"a/ 2", "1", "2", "b"});
+        at("#search button").focus();
+        assertFocusAfter("Tab", "2");
+        assertFocusAfter("ArrowUp", "1");
+        assertFocusAfter("ArrowLeft", "a/ 2");
+        assertFocusAfter("ArrowRight", "1");
+        assertFocusAfter("End", "b");
+        assertFocusAfter("Home ArrowLeft ArrowDown", "b");
+        assertFocusAfter("Home Shift+Enter", "History and undo");
+        assertFocusAfter("Escape", "a/ 2");
+        assertFocusAfter("Tab", "New key");
+        at("#edit").press("Enter");
+        assertFocusAfter("x Tab Tab Enter", "Edit");
+        tab.shows("#value", "xvalue");
+    }
+
+    private void assertFocusAfter(String keys, String text) {
+        List.of(keys.split(" ")).forEach(tab.page().keyboard()::press);
+        assertThat(at(":focus")).hasText(text);
+    }
+
+    @Test
+    void followsTheOpenKeyAndItsFolder() {
+        api.put("/live/a", "old");
+        open("keys#/live/a");
+        tab.shows("#freshness", "Live");
+        at("#copy").focus();
+        api.put("/live/b", "");
+        long revision = api.put("/live/a", "new");
+        tab.shows("#value", "new");
+        tab.shows("#names", "/live/ 2ab");
+        assertThat(at("#changes [data-key='" + revision + "'] time").last()).isVisible();
+        assertThat(at("#copy")).isFocused();
+    }
+
+    @Test
+    void copiesAndDownloadsTheStoredBytes() throws IOException {
+        tab.page().context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+        for (String text : List.of("\uFEFF{\"ä\":1}\r\n", "larger than the page ".repeat(10_000))) {
+            assertTransfers(text.getBytes(StandardCharsets.UTF_8), text);
+        }
+        assertTransfers(new byte[] {-1, 0, 1}, "/wAB");
+    }
+
+    private void assertTransfers(byte[] value, String copied) throws IOException {
+        String name = value.length + ".conf";
+        api.change("keys/save", "{'key':'/file/%s','value64':'%s','modified':0}"
+                .formatted(name, Base64.getEncoder().encodeToString(value)));
+        open("keys#/file/" + name);
+        var file = tab.page().waitForDownload(() -> tab.click("Download"));
+        assertEquals(name, file.suggestedFilename());
+        assertArrayEquals(value, Files.readAllBytes(file.path()));
+        // The second time, the page has no clipboard, as outside a secure context.
+        for (String script : List.of("window.clipboard = navigator.clipboard",
+                "delete Navigator.prototype.clipboard; clipboard.writeText('other')")) {
+            tab.page().evaluate(script);
+            tab.click("Copy");
+            assertThat(at("#copy")).isEnabled();
+            assertEquals(copied, tab.page().evaluate("clipboard.readText()"));
+        }
+    }
+
+    @Test
     void exportsCopiesAndDeletesOnlyTheFolderOfARow() throws IOException {
         api.put("/row/a/1", "one");
         api.put("/row/b", "stays");
@@ -214,7 +288,7 @@ class ConsoleIT {
         tab.click("Actions for /row/a/");
         tab.click("Copy to another folder");
         tab.enter("dialog input", "/row/c/");
-        assertThat(at("#names summary:has-text('c/')")).isVisible();
+        assertThat(at("#names [aria-expanded]:has-text('c/')")).isVisible();
         tab.click("Actions for /row/a/");
         tab.click("Delete its keys");
         confirm("begin with /row/a/", "1");
@@ -321,18 +395,74 @@ class ConsoleIT {
     void givesAndTestsRights() {
         open("access");
         tab.enter("#new-role", "reader");
-        tab.click("Add a permission to reader");
+        tab.click("Add permission to reader");
         tab.enter("dialog input:not([type])", "/app/");
         tab.shows("#roles", "/app/");
         tab.fill("#new-user", "alice");
         tab.enter("#new-password", "password");
-        tab.click("Add a role to alice");
+        tab.click("Add role to alice");
+        at("dialog select").selectOption("reader");
         tab.click("Add");
         tab.shows("#users", "reader");
         tab.fill("#tester", "alice");
         tab.enter("#key", "/app/a");
         tab.shows("#answer", "alice may read, but not change,");
         tab.assertAdapts();
+    }
+
+    @Test
+    void asksBeforeGraveChangesOfRightsAndGrantsNothingUnasked() {
+        api.addReader("bob", "/%s$&/");
+        open("access");
+        assertAsks(() -> {
+            tab.click("Add permission to bob");
+            at("dialog input").press("Enter");
+            assertThat(at("dialog .main")).isDisabled();
+            at("dialog [name=scope]").selectOption("all");
+            tab.click("Add");
+        }, "Give the role bob the permission read for all keys?", "has the permission now");
+        tab.shows("#roles", "read all keys");
+        assertAsks(() -> tab.click("Remove from bob: read the keys that begin with /%s$&/"),
+                "begin with /%s$&/ from the role bob?", "no longer has the permission");
+        assertAsks(() -> {
+            tab.click("Add role to bob");
+            assertThat(at("dialog .main")).isDisabled();
+            at("dialog select").selectOption("root");
+            tab.click("Add");
+        }, "Give the role root to bob?", "has the role root now");
+        assertAsks(() -> tab.click("Remove the role root from bob"),
+                "Remove the role root from bob?", "no longer has the role");
+    }
+
+    /// Declines the question of an action with Enter, and then confirms it.
+    private void assertAsks(Runnable action, String question, String done) {
+        String before = api.get("access").body();
+        action.run();
+        tab.shows("dialog", question);
+        tab.page().keyboard().press("Enter");
+        action.run();
+        assertEquals(before, api.get("access").body());
+        tab.click("Confirm");
+        tab.shows("#done", done);
+    }
+
+    @Test
+    void refusesAPasswordForAUserWhoCanHaveNone(@TempDir Path data) throws IOException {
+        try (var member = ProcessMember.kvd(data).start(
+                "--listen-admin-urls", ANY_PORT, "--bcrypt-cost", "4")) {
+            var guest = new ConsoleClient(http, member.consoleUrl(), "");
+            guest.change(member.clientUrl().resolve("/v3/auth/user/add").toString(),
+                    "{'name':'app','options':{'no_password':true}}");
+            guest.enableUsers();
+            tab.open(member.consoleUrl().resolve("/access"));
+            logIn("root-password");
+            tab.click("Set password of app");
+            tab.shows("#fault", "password");
+            assertThat(at("dialog")).hasCount(0);
+            tab.click("Set password of root");
+            tab.shows("dialog", "New password for root");
+            leaveAfter("401");
+        }
     }
 
     @Test
@@ -378,6 +508,7 @@ class ConsoleIT {
         api.change(gateway("kv/deleterange"), "{'key':'L2xvc3Qv','range_end':'L2xvc3Qw'}");
         open("");
         tab.shows("#deletion", "has deleted 10 keys (/lost/*");
+        tab.assertAdapts();
         at("#undo").click();
         tab.click("Revert 10 keys");
         tab.click("Confirm");
@@ -452,6 +583,7 @@ class ConsoleIT {
             tab.open(url);
             logIn("wrong");
             tab.shows("dialog", "The name or the password is wrong.");
+            tab.assertAdapts();
             logIn("root-password");
             tab.shows("#sentence", "Healthy");
         }
@@ -472,24 +604,20 @@ class ConsoleIT {
         guest.put("/ann/a", "");
         String lease = guest.change("leases/grant", "{'seconds':600}").get("id").getAsString();
         guest.change("keys/save", "{'key':'/b/c','value':'','modified':0,'lease':'" + lease + "'}");
-        guest.change("access/roles/add", "{'role':'r'}");
-        guest.change(
-                "access/roles/grant", "{'role':'r','type':'read','key':'/ann/','prefix':true}");
-        guest.change("access/users/add", "{'user':'ann','password':'x'}");
-        guest.change("access/users/grant", "{'user':'ann','role':'r'}");
+        guest.addReader("ann", "/ann/");
     }
 
     private void showsAnOrdinaryUserItsKeysAndNoFalseFacts(URI url) {
         tab.click("Log out");
         tab.fill("dialog [name=username]", "ann");
-        tab.enter("dialog [name=password]", "x");
+        tab.enter("dialog [name=password]", "ann-password");
         tab.shows("#fault", "Your user may not do this");
         assertThat(at("#leases")).isHidden();
         assertThat(at("nav [href=access]")).isHidden();
         tab.open(url);
         tab.shows("#read-note", "your user may not test it");
         tab.open(url.resolve("/keys"));
-        assertThat(at("#names summary")).hasText(new String[] {"/ann/ 1"});
+        assertThat(at("#names [aria-expanded]")).hasText(new String[] {"/ann/ 1"});
     }
 
     @Test

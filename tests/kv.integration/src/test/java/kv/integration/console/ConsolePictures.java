@@ -74,7 +74,10 @@ class ConsolePictures {
     }
 
     private void captureDataPages() throws IOException {
-        capturePage("keys", "keys#" + PictureWorkload.SETTINGS_KEY, "main", "timeoutMs");
+        open("keys#" + PictureWorkload.SETTINGS_KEY);
+        tab.shows("#changes", "timeoutMs");
+        tab.shows("#freshness", "Live");
+        save("keys");
         capturePage("leases", "leases", "#leases", "/shop/instances/");
         open("watch");
         tab.page().locator("#changes tbody tr").nth(14).waitFor();

@@ -75,7 +75,7 @@ public final class Tab {
     }
 
     /// Asserts that the page needs no horizontal scrolling on a phone and on a laptop, and that it
-    /// follows the colour scheme.
+    /// follows the colour scheme. What axe-core finds in either scheme counts as a problem.
     public void assertAdapts() {
         assertAdapts(390, ColorScheme.DARK);
         assertAdapts(1280, ColorScheme.LIGHT);
@@ -87,5 +87,6 @@ public final class Tab {
         assertEquals(List.of(width, scheme == ColorScheme.DARK), page.evaluate("""
                 [document.documentElement.scrollWidth,
                  getComputedStyle(document.body).backgroundColor.match(/[0-9]+/)[0] < 128]"""));
+        Axe.violations(page).forEach(found -> problems.add(scheme + ": " + found));
     }
 }
