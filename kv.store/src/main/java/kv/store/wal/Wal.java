@@ -46,8 +46,6 @@ public final class Wal implements AutoCloseable {
         this.offsets = offsets;
         this.tail = tail;
         this.writer = writer;
-        this.wanted = WalState.NONE;
-        this.written = WalState.NONE;
     }
 
     /// Creates a log without entries. Durable on return; if the process crashes before that, there

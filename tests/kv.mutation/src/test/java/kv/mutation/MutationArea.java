@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param modules the module folders with the classes and the tests; the tests run in the first one
 /// @param classes patterns of the classes to mutate
 /// @param excludedClasses patterns of the classes that only log, count or format
-/// @param excludedMethods patterns of the methods that only log, count or format
+/// @param excludedMethods patterns of the methods that guard nothing of the area
 /// @param tests patterns of the test classes that must kill the mutants
 record MutationArea(String name, List<Path> modules, List<String> classes,
         List<String> excludedClasses, List<String> excludedMethods, List<String> tests) {
