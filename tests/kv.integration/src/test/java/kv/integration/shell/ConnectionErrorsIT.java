@@ -137,6 +137,11 @@ class ConnectionErrorsIT {
         return MISTAKES.stream();
     }
 
+    /// For the tools that need a process for each mistake. They have the same client as kvsh.
+    static Stream<Mistake> mistakesAtKvd() {
+        return mistakes().filter(mistake -> mistake.server().isKvd());
+    }
+
     @ParameterizedTest
     @MethodSource("mistakes")
     void kvshGivesTheReason(Mistake mistake) {
@@ -157,7 +162,7 @@ class ConnectionErrorsIT {
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("mistakes")
+    @MethodSource("mistakesAtKvd")
     void theConsoleGivesTheReason(Mistake mistake) throws IOException {
         try (var http = HttpClient.newHttpClient();
                 var console = LinkedImage.BUILT.kvd().start("console", "start", mistake.flags("--"),
@@ -171,7 +176,7 @@ class ConnectionErrorsIT {
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("mistakes")
+    @MethodSource("mistakesAtKvd")
     void aJoinGivesTheReason(Mistake mistake, @TempDir Path data) throws IOException {
         try (var joiner = ProcessMember.kvd(data)
                 .launch("--join", mistake.url(), mistake.flags("--join-"))) {
