@@ -13,6 +13,7 @@ import kv.admin.frame.Values;
 import kv.admin.guard.Users;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.client.call.Handshakes;
 import kv.client.cluster.QuorumDiagnosis;
 import kv.client.cluster.Verdict;
 
@@ -78,9 +79,11 @@ record FrameCalls(Users users, Calls calls, Supplier<String> metrics) {
         } catch (KvException failure) {
             // The usual advice, to look at the overview, needs a login.
             if (failure.status() == StatusCode.DEADLINE_EXCEEDED
-                    || failure.status() == StatusCode.UNAVAILABLE) {
+                    || failure.status() == StatusCode.UNAVAILABLE
+                            && !Handshakes.hasFailed(failure.getMessage())) {
                 throw new Refusal(503,
-                        trouble().orElse("The cluster did not respond in time. Try again."));
+                        trouble().orElse("The cluster did not respond in time. Try again.")
+                                + " The login ended with: " + failure.getMessage());
             }
             throw failure;
         }

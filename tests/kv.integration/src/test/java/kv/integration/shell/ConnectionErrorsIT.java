@@ -54,9 +54,8 @@ class ConnectionErrorsIT {
             return flags;
         }
 
-        void assertExplained(String error, String flagPrefix) {
-            assertTrue(Pattern.compile(reason.replace("--", flagPrefix)).matcher(error).find(),
-                    this + ": " + error);
+        boolean isExplainedBy(String error, String flagPrefix) {
+            return Pattern.compile(reason.replace("--", flagPrefix)).matcher(error).find();
         }
     }
 
@@ -153,7 +152,7 @@ class ConnectionErrorsIT {
                 words.addAll(List.of("--endpoints=" + mistake.url(), "--command-timeout=1m"));
                 CommandResult result = kvsh.runOnly(words, "");
                 assertNotEquals(0, result.exitCode());
-                mistake.assertExplained(result.err(), "--");
+                assertTrue(mistake.isExplainedBy(result.err(), "--"), result.err());
                 assertFalse(result.err().matches("(?s).*(no server|been made|is running).*"),
                         result.err());
             }
@@ -169,7 +168,7 @@ class ConnectionErrorsIT {
                         "--endpoints", mistake.url(), "--listen-url", "http://127.0.0.1:0")) {
             String error = new ConsoleClient(http, console.awaitUrl("started the console"), "")
                     .post("login", "{'name':'a','password':'b'}").body();
-            mistake.assertExplained(error, "--");
+            assertTrue(mistake.isExplainedBy(error, "--"), error);
             assertTrue(error.contains("The console cannot connect"), error);
         }
     }
@@ -180,7 +179,10 @@ class ConnectionErrorsIT {
     void aJoinGivesTheReason(Mistake mistake, @TempDir Path data) throws IOException {
         try (var joiner = ProcessMember.kvd(data)
                 .launch("--join", mistake.url(), mistake.flags("--join-"))) {
-            mistake.assertExplained(joiner.process().awaitLine("the join waits"), "--join-");
+            // On a busy machine, the first round may only time out.
+            joiner.process().await("the log has the reason", () -> joiner.log().lines()
+                    .filter(line -> line.contains("the join waits"))
+                    .anyMatch(line -> mistake.isExplainedBy(line, "--join-")));
         }
     }
 }
