@@ -25,6 +25,7 @@ import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -128,6 +129,17 @@ class MovedDirectoryTest {
             assertEndsWith(server, temp.resolve(name), "deleted");
         }
         assertFalse(Files.exists(temp.resolve(name)));
+    }
+
+    @Test
+    void endsWhenTheDirectoryOfItsLogIsEmptied() throws IOException {
+        Path log = temp.resolve("log");
+        try (LocalServer server = start("heap")) {
+            for (String name : DiskFiles.INSTANCE.list(log)) {
+                Files.delete(log.resolve(name));
+            }
+            assertEndsWith(server, log, "no longer has this member's log");
+        }
     }
 
     @ParameterizedTest

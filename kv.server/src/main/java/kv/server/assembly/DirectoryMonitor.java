@@ -11,6 +11,8 @@ import kv.member.log.Log;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.HeldFiles;
+import kv.store.wal.SegmentWatch;
+import kv.store.wal.WalDirectory;
 
 /// Notices when a member's directories are moved, replaced or deleted, and renews their lock. It
 /// has a thread of its own, because a check may wait for the disk. Any thread.
@@ -22,13 +24,15 @@ final class DirectoryMonitor implements AutoCloseable {
 
     private final HeldFiles files;
     private final DataDirectory directory;
+    private final SegmentWatch segments;
     private final CompletableFuture<BrokenStore> change = new CompletableFuture<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("kvd-directory").factory());
 
-    DirectoryMonitor(HeldFiles files, DataDirectory directory) {
+    DirectoryMonitor(HeldFiles files, DataDirectory directory, WalDirectory log) {
         this.files = files;
         this.directory = directory;
+        segments = new SegmentWatch(log);
         thread.scheduleWithFixedDelay(this::check, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -40,7 +44,9 @@ final class DirectoryMonitor implements AutoCloseable {
     /// Checks now, and returns the first change that was ever found.
     synchronized Optional<BrokenStore> check() {
         if (!change.isDone() && !thread.isShutdown()) {
-            files.findChange().or(directory::renewLock).ifPresent(found -> {
+            Optional<BrokenStore> first =
+                    files.findChange().or(directory::renewLock).or(segments::findChange);
+            first.ifPresent(found -> {
                 LOG.error(SUMMARY, "error", found.getMessage());
                 change.complete(found);
             });

@@ -218,7 +218,8 @@ final class ServerAssembler {
         }
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
-        monitor = assembly.add(Part.DATA_DIRECTORY, new DirectoryMonitor(heldFiles, directory));
+        monitor = assembly.add(Part.DATA_DIRECTORY,
+                new DirectoryMonitor(heldFiles, directory, wal));
         directory.openToOthers().ifPresent(permissions -> LOG.warn("check file permission",
                 "error", "other users have access to the data directory (" + permissions + ")",
                 "next-step", "chmod 700 " + directory.root()));

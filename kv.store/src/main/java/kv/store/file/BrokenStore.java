@@ -98,7 +98,7 @@ public final class BrokenStore extends Error {
     }
 
     /// Creates the error for a directory or lock file that was taken from a running member.
-    static BrokenStore displaced(Path path, String what) {
+    public static BrokenStore displaced(Path path, String what) {
         return new BrokenStore(Cause.NAME_FAILED, path, NO_OFFSET, path + " " + what + ".",
                 "check that the data directory and the log are the ones that you want, and that no"
                         + " other server uses them, then start again.", null);
