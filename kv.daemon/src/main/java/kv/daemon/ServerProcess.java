@@ -153,10 +153,8 @@ final class ServerProcess implements Host {
             LOG.warn("data-dir used by this member must be removed");
             return;
         }
-        if (failure instanceof RefusedStart late) {
-            LOG.fatal(late.getMessage(), "error", late.reason(),
-                    "next-step", late.nextStep().orElse(""));
-            return;
+        if (failure instanceof RefusedStart) {
+            return; // run() reports it after the stop
         }
         if (code == ExitCode.BROKEN_INVARIANT) {
             LOG.failure("stopping after an internal error", failure);

@@ -106,7 +106,8 @@ class LostFounderIT {
     }
 
     private static void assertNamesBothWaysOut(String log) {
-        assertTrue(log.lines().anyMatch(line -> line.contains(DUPLICATE)
-                && line.contains("--join-replace") && line.contains("--force-new-cluster")), log);
+        assertEquals(1, log.lines().filter(line -> line.contains(DUPLICATE)
+                && line.contains("--join-replace") && line.contains("--force-new-cluster"))
+                .count(), log);
     }
 }
