@@ -424,12 +424,14 @@ tests:
               summary: Prometheus finds no member, so no other alert can fire.
               runbook: docs/alerts.md#kvdjobvanished
 
-  # One job of two is gone, and the other was renamed.
+  # One job of two is gone, and the other was renamed. Other targets have the same instance name.
   - interval: 1m
     input_series:
       - {series: 'up{job="kvd", instance="bad"}', values: 1x5 stale}
       - {series: 'up{job="etcd", instance="good"}', values: 1x5 stale}
       - {series: 'up{job="kube-etcd", instance="good"}', values: 1x60}
+      - {series: 'up{job="node", instance="bad"}', values: 1x60}
+      - {series: 'up{job="kvd", namespace="other", instance="bad"}', values: 1x60}
     alert_rule_test:
       - alertname: KvdJobVanished
         eval_time: 20m
@@ -451,6 +453,39 @@ tests:
             exp_annotations:
               summary: An alarm makes the cluster refuse writes. kvsh status says how to end it.
               runbook: docs/alerts.md#kvdalarm
+
+  # etcd has restarted under NOSPACE, "bad" with a larger quota. The others refuse only one client.
+  - interval: 1m
+    input_series:
+      - {series: 'grpc_server_handled_total{job="etcd", namespace="bad", grpc_method="Put", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'etcd_server_apply_duration_seconds_count{job="etcd", namespace="bad", op="Put", success="false"}', values: 0+9x60}
+      - {series: 'etcd_mvcc_put_total{job="etcd", namespace="bad"}', values: 0x60}
+      - {series: 'grpc_server_handled_total{job="etcd", namespace="full", grpc_method="Put", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'etcd_mvcc_db_total_size_in_bytes{job="etcd", namespace="full"}', values: 100x60}
+      - {series: 'etcd_server_quota_backend_bytes{job="etcd", namespace="full"}', values: 100x60}
+      - {series: 'etcd_mvcc_put_total{job="etcd", namespace="full"}', values: 0x60}
+      - {series: 'grpc_server_handled_total{job="etcd", namespace="busy", grpc_method="Put", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'etcd_server_apply_duration_seconds_count{job="etcd", namespace="busy", op="Put", success="false"}', values: 0+9x60}
+      - {series: 'etcd_mvcc_put_total{job="etcd", namespace="busy"}', values: 0+1x60}
+      - {series: 'grpc_server_handled_total{job="etcd", namespace="idle", grpc_method="Put", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'etcd_server_apply_duration_seconds_count{job="etcd", namespace="idle", op="Alarm"}', values: 0+9x60}
+      - {series: 'etcd_mvcc_put_total{job="etcd", namespace="idle"}', values: 0x60}
+      - {series: 'grpc_server_handled_total{job="etcd", namespace="limited", grpc_method="Put", grpc_code="ResourceExhausted"}', values: 0+9x60}
+      - {series: 'etcd_server_apply_duration_seconds_count{job="etcd", namespace="limited", op="Put", success="false"}', values: 0+9x60}
+      - {series: 'etcd_mvcc_put_total{job="etcd", namespace="limited"}', values: 0x60}
+      - {series: 'kvd_data_limit_bytes{job="etcd", namespace="limited"}', values: 9x60}
+    alert_rule_test:
+      - alertname: KvdCallsFail
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: etcd, namespace: bad, severity: critical}
+            exp_annotations:
+              summary: Calls fail at this member through no fault of their clients. Run kvsh status.
+              runbook: docs/alerts.md#kvdcallsfail
+          - exp_labels: {job: etcd, namespace: full, severity: critical}
+            exp_annotations:
+              summary: Calls fail at this member through no fault of their clients. Run kvsh status.
+              runbook: docs/alerts.md#kvdcallsfail
 
   # Few writes that all fail count; rare failures and a short outage do not.
   - interval: 1m
@@ -494,6 +529,9 @@ tests:
       - {series: 'etcd_server_proposals_applied_total{job="kvd", instance="bad"}', values: 7x60}
       - {series: 'etcd_server_proposals_pending{job="kvd", instance="good"}', values: 9x60}
       - {series: 'etcd_server_proposals_applied_total{job="kvd", instance="good"}', values: 0+1x60}
+      - {series: 'etcd_server_proposals_pending{job="kvd", instance="new"}', values: 1x60}
+      - {series: 'etcd_server_proposals_applied_total{job="kvd", instance="new"}', values: 0x60}
+      - {series: 'kvd_server_learner_state{job="kvd", instance="new", state="joining"}', values: 1x60}
     alert_rule_test:
       - alertname: KvdWritesStall
         eval_time: 20m

@@ -31,7 +31,8 @@ groups:
           absent(up{job=~"kvd|.*etcd.*"})
           or on () (
             count by (job, namespace) (
-              last_over_time(up{job=~"kvd|.*etcd.*"}[1h]) unless on (instance) up)
+              last_over_time(up{job=~"kvd|.*etcd.*"}[1h])
+              unless on (namespace, instance) up{job=~"kvd|.*etcd.*"})
             unless on (job, namespace) up)
         for: 3m
         labels: {severity: critical}
@@ -50,7 +51,9 @@ groups:
           runbook: docs/alerts.md#kvdalarm
 
       # By type, so that many reads do not hide failing writes. etcd and earlier releases of kvd
-      # have only gRPC's codes, of which clients can cause all but two.
+      # have only gRPC's codes, of which clients can cause all but two. The last part finds a
+      # NOSPACE that etcd's gauge has forgotten at a restart: no put succeeds, and unlike too large
+      # requests, the refused ones fail in the log or meet a full quota.
       - alert: KvdCallsFail
         expr: |
           sum without (type) (
@@ -64,17 +67,27 @@ groups:
               > ignoring (grpc_code) group_left ()
                 0.05 * rate(grpc_server_handled_total{job=~"kvd|.*etcd.*", grpc_code="OK"}[2m]))
             unless ignoring (type) kvd_server_failed_calls_total)
+          or sum without (grpc_code, grpc_method, grpc_service, grpc_type) (
+            rate(grpc_server_handled_total{job=~"kvd|.*etcd.*", grpc_method=~"Put|Txn",
+              grpc_code="ResourceExhausted"}[2m]) > 0
+            and on (job, namespace, instance) (
+              rate(etcd_server_apply_duration_seconds_count{op=~"Put|Txn", success="false"}[2m]) > 0
+              or etcd_mvcc_db_total_size_in_bytes > 0.9 * (etcd_server_quota_backend_bytes > 0))
+            unless on (job, namespace, instance) (
+              rate(etcd_mvcc_put_total[2m]) > 0 or kvd_data_limit_bytes))
         for: 3m
         labels: {severity: critical}
         annotations:
           summary: Calls fail at this member through no fault of their clients. Run kvsh status.
           runbook: docs/alerts.md#kvdcallsfail
 
-      # Calls that never end are not counted as failed.
+      # Calls that never end are not counted as failed. A member that joins waits for a write of
+      # its own for as long as its snapshot takes.
       - alert: KvdWritesStall
         expr: |
           etcd_server_proposals_pending{job=~"kvd|.*etcd.*"} > 0
             and changes(etcd_server_proposals_applied_total[2m]) == 0
+            unless ignoring (state) kvd_server_learner_state{state="joining"} == 1
         for: 1m
         labels: {severity: critical}
         annotations:
