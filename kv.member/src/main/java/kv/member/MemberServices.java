@@ -35,6 +35,7 @@ import kv.member.call.limit.ClientLimits;
 import kv.member.call.limit.LimitCalls;
 import kv.member.call.local.LocalCall;
 import kv.member.call.local.LocalCallHandler;
+import kv.member.call.local.UserCall;
 import kv.member.call.traffic.TrafficMeter;
 import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.peer.ApplyRulesAgreement;
@@ -245,6 +246,7 @@ public final class MemberServices {
         calls.add(LocalCall.forRoot("clients",
                 (_, _) -> gate.traffic().clientsReport(watch.count())));
         calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slowRequestsReport()));
+        calls.add(LocalCall.forRoot("user", new UserCall(() -> context.view().get().users())));
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(config.member().dataDirectory()), gate.limits())
                 .calls().forEach(calls::add);

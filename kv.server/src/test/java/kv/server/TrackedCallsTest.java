@@ -232,7 +232,7 @@ class TrackedCallsTest {
 
     @Test
     void onlyRootGetsReports() {
-        for (String name : List.of("clients", "slow", "audit", "events")) {
+        for (String name : List.of("clients", "slow", "audit", "events", "user")) {
             assertEquals(List.of(ErrorCode.USER_EMPTY, ErrorCode.INVALID_AUTH_TOKEN,
                     ErrorCode.PERMISSION_DENIED, ErrorCode.PERMISSION_DENIED,
                     ErrorCode.AUTH_FAILED, ErrorCode.AUTH_FAILED),

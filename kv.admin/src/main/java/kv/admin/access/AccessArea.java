@@ -14,6 +14,7 @@ import kv.api.pb.etcdserverpb.AuthUserGetRequest;
 import kv.api.service.AuthService;
 import kv.client.access.AccessReader;
 import kv.client.access.Logins;
+import kv.client.access.PasswordlessUsers;
 import kv.client.access.Rights;
 import kv.client.keys.KeyRange;
 
@@ -73,7 +74,7 @@ public final class AccessArea {
                                 + " meant.")
                         .returns(Answer.class, AccessArea::test),
                 Call.query("access/users/password-check", "Tells whether a user can have a"
-                        + " password. The member may log a refused login.")
+                        + " password. A member of etcd may log a refused login.")
                         .needs("user", Type.STRING, "The user.")
                         .returns(PasswordCheck.class, AccessArea::checkPassword),
                 AccessChanges.addUser(), AccessChanges.deleteUser(), AccessChanges.setPassword(),
@@ -101,7 +102,7 @@ public final class AccessArea {
     /// Why a password has no effect for the user that the parameter `user` names.
     static Optional<String> passwordRefusal(Visit visit) {
         return Optional.of(visit.values().text("user"))
-                .filter(new AccessReader(visit.cluster())::isPasswordless)
+                .filter(user -> PasswordlessUsers.includes(visit.members(), user))
                 .map(Logins::passwordlessAdvice);
     }
 

@@ -66,7 +66,7 @@ async function setPassword(user) {
   if (refusal) throw new Error(refusal);
   const password = element("input", { type: "password", autocomplete: "new-password" });
   const doubt = element("p", { class: "quiet" }, access.enabled ? ""
-    : "It has no effect for a user created with --no-password. That cannot be checked while authentication is off.");
+    : "It has no effect for a user created with --no-password. At etcd, that cannot be checked while authentication is off.");
   if (await askUser("New password for " + user.name, [element("label", {}, "Password", password), doubt],
     { accept: "Change", ready: () => password.value !== "" })) {
     await apply(change("access/users/password", { user: user.name, password: password.value }));

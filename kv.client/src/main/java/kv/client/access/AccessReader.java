@@ -54,19 +54,6 @@ public record AccessReader(Caller caller) {
         }
     }
 
-    /// Whether a user is known to be one that can have no password. etcd's API tells that only by
-    /// the way it refuses a login, so this tries one, and learns nothing while authentication is
-    /// off.
-    public boolean isPasswordless(String user) {
-        try {
-            caller.ask(AuthService.class, AuthService::authenticate,
-                    AuthenticateRequest.newBuilder().setName(user).build());
-            return false;
-        } catch (KvException refusal) {
-            return Logins.isPasswordless(refusal);
-        }
-    }
-
     /// All users, with the roles of the first `limit` ones.
     ///
     /// @throws KvException if the caller may not read them

@@ -14,7 +14,7 @@ public record CommandTimeout(Duration limit, boolean setByUser) {
     public static final CommandTimeout DEFAULT = new CommandTimeout(Duration.ofSeconds(5), false);
 
     /// Creates the context of a call.
-    public ClientCall call() {
+    ClientCall call() {
         return ClientCall.within(limit);
     }
 

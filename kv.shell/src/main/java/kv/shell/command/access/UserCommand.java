@@ -1,6 +1,7 @@
 package kv.shell.command.access;
 
 import java.util.List;
+import kv.api.KvException;
 import kv.api.pb.authpb.UserAddOptions;
 import kv.api.pb.etcdserverpb.AuthRoleGetRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
@@ -17,11 +18,11 @@ import kv.api.pb.etcdserverpb.AuthUserListRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import kv.api.service.AuthService;
-import kv.client.access.AccessReader;
 import kv.client.access.Logins;
+import kv.client.access.PasswordlessUsers;
 import kv.client.access.Rights;
-import kv.client.call.Caller;
 import kv.client.safety.GraveAction;
+import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
@@ -141,11 +142,15 @@ public final class UserCommand {
         return 0;
     }
 
-    /// Asks without the caller's token, which a new password may have ended.
+    /// Does not ask about the caller, who has a password, and whose login has just ended.
     private boolean isPasswordless(String name) {
         Connection connection = kvsh.connection();
-        return connection.read(true, signed -> new AccessReader(
-                new Caller(signed.services(), connection.timeout()::call)).isPasswordless(name));
+        try {
+            return connection.login().filter(login -> login.user().equals(name)).isEmpty()
+                    && connection.atMembers(calls -> PasswordlessUsers.includes(calls, name));
+        } catch (KvException | CommandFailure _) {
+            return false; // the change itself has succeeded
+        }
     }
 
     private void warnOfUnusedPassword(String name) {

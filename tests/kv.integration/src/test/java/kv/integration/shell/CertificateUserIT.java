@@ -74,6 +74,18 @@ class CertificateUserIT {
     }
 
     @Test
+    void kvshAlsoWarnsWhileAuthenticationIsOff() {
+        assertEquals(0, run("root", "auth disable").exitCode());
+        try {
+            assertTrue(run("root", "user passwd app --interactive=false").err()
+                    .startsWith("Warning: app was added with --no-password"));
+            assertEquals("", run("root", "user passwd root --interactive=false").err());
+        } finally {
+            run("root", "auth enable");
+        }
+    }
+
+    @Test
     void theConsoleSaysThatNoPasswordWorks() throws IOException {
         try (var http = HttpClient.newHttpClient()) {
             var console = new ConsoleClient(http, member.consoleUrl(), "");
