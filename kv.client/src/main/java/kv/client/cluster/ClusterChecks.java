@@ -38,7 +38,9 @@ public record ClusterChecks(Map<String, String> failedReads, List<String> differ
             probe.flatMap(MemberProbe::failure).ifPresent(failure ->
                     (isInconclusive(failure) ? unchecked : failedReads)
                             .put(member.shownName(), failure.getMessage()));
-            if (member.isUnchecked() || probe.isEmpty() && member.status().isPresent()) {
+            if (member.id() == ProbeRound.PROXY_ID) {
+                unchecked.put("the members", "a proxy hides them");
+            } else if (member.isUnchecked() || probe.isEmpty() && member.status().isPresent()) {
                 unchecked.put(member.shownName(),
                         member.silence().orElse("it has responded only once"));
             }

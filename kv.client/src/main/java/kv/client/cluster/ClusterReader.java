@@ -139,7 +139,10 @@ public final class ClusterReader {
     }
 
     private MemberView view(Member member, ProbeRound round, StatusResponse first) {
-        Optional<StatusResponse> status = round.from(member.getID()).flatMap(MemberProbe::status)
+        Optional<MemberProbe> probe = member.getID() == ProbeRound.PROXY_ID
+                ? urls(member).stream().findFirst().map(round.probes()::get)
+                : round.from(member.getID());
+        Optional<StatusResponse> status = probe.flatMap(MemberProbe::status)
                 .or(() -> Optional.of(first)
                         .filter(_ -> first.getHeader().getMemberId() == member.getID()));
         return new MemberView(member.getID(), member.getName(), member.getIsLearner(), urls(member),

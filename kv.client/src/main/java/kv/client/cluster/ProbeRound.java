@@ -21,6 +21,8 @@ record ProbeRound(Map<String, MemberProbe> probes) {
 
     /// Stands for whichever endpoint the session uses.
     static final String ANY_ENDPOINT = "the endpoint";
+    /// The id with which etcd's gRPC proxies list themselves in place of the members.
+    static final long PROXY_ID = 0;
 
     /// Probes all addresses in parallel, and waits for them.
     static ProbeRound read(
@@ -55,6 +57,7 @@ record ProbeRound(Map<String, MemberProbe> probes) {
         probes.forEach((address, probe) -> probe.members().ifPresent(list -> groups.computeIfAbsent(
                 list.getMembersList().stream().map(Member::getID).collect(Collectors.toSet()),
                 _ -> new ArrayList<>()).add(address)));
+        groups.remove(Set.of(PROXY_ID));
         return groups;
     }
 

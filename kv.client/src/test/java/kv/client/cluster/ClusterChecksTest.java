@@ -136,6 +136,15 @@ class ClusterChecksTest {
     }
 
     @Test
+    void aProxyThatListsItselfIsNoOtherCluster() {
+        servers.put("m0", new Server(1));
+        servers.get("m0").members = () -> List.of(0);
+        assertVerdict(Level.HEALTHY, "3 members", "m0");
+        first.members = () -> List.of(0);
+        assertVerdict(Level.CONCERN, "Unchecked: the members (a proxy hides them)", "m2");
+    }
+
+    @Test
     void aJoinBetweenTwoReadsIsNoDisagreement() {
         var answers = List.of(List.of(1, 2), List.of(1, 2, 3)).iterator();
         third.members = answers::next;
