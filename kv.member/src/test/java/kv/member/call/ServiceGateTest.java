@@ -64,14 +64,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceGateTest {
 
     private static final String REQUESTS = "etcd_server_request_duration_seconds";
+    private static final String FAILED = "kvd_server_failed_calls_total";
     private static final String SENDING = "etcd_debugging_server_watch_send_loop_";
     private static final long SECOND_NS = 1_000_000_000L;
     private static final ClientCall ANY = ClientCall.unlimited();
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
-    private final Map<String, Double> seconds = new TreeMap<>();
-    private final Map<String, Double> counts = new TreeMap<>();
+    private final Map<String, Double> sums = new TreeMap<>();
     private final List<String> audited = new ArrayList<>();
     private final List<String> traced = new ArrayList<>();
     /// The calls that wait for this member to apply their login.
@@ -180,30 +180,30 @@ class ServiceGateTest {
                 REQUESTS + "{type=Put, success=true}", 2.0,
                 REQUESTS + "{type=ReadonlyTxn, success=true}", 2.0,
                 REQUESTS + "{type=Alarm, success=true}", 2.0,
-                REQUESTS + "{type=AuthUserAdd, success=true}", 2.0), seconds);
+                REQUESTS + "{type=AuthUserAdd, success=true}", 2.0), sums);
     }
 
     @Test
     void countsErrorsSeparately() {
-        refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        refusal = new KvException(ErrorCode.PERMISSION_DENIED);
         put(CallOrigin.CLIENT, ANY);
         serviceThrows = true;
         assertThrows(KvException.class, () -> put(CallOrigin.CLIENT, ANY));
         assertThrows(KvException.class, () -> guardedSlowService(AuthService.class)
                 .userAdd(ANY, AuthUserAddRequest.getDefaultInstance(), new AwaitedReply<>()));
         assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 4.0,
-                REQUESTS + "{type=AuthUserAdd, success=false}", 2.0), seconds);
+                REQUESTS + "{type=AuthUserAdd, success=false}", 2.0), sums);
     }
 
     @Test
     void countsTheFailuresThatClientsHaveNotCaused() {
         for (ErrorCode code : List.of(ErrorCode.NO_SPACE, ErrorCode.CORRUPT, ErrorCode.NO_LEADER,
                 ErrorCode.TIMEOUT, ErrorCode.CANCELED, ErrorCode.TOO_MANY_REQUESTS)) {
-            counts.clear();
+            sums.clear();
             refusal = new KvException(code);
             put(CallOrigin.CLIENT, ANY);
             put(CallOrigin.PROCESS, ANY);
-            assertEquals(1.0, counts.get("kvd_server_failed_calls_total{type=Put}"), code.name());
+            assertEquals(1.0, sums.get(FAILED + "{type=Put}"), code.name());
         }
     }
 
@@ -222,7 +222,7 @@ class ServiceGateTest {
     void ignoresRequestsThatNeedNoLog() {
         guardedSlowService(MaintenanceService.class)
                 .status(ANY, StatusRequest.getDefaultInstance(), new AwaitedReply<>());
-        assertEquals(Map.of(), seconds);
+        assertEquals(Map.of(), sums);
     }
 
     @Test
@@ -234,7 +234,7 @@ class ServiceGateTest {
             return null;
         }, CallOrigin.CLIENT).watch(ANY, new SlowStream<>(SECOND_NS));
         assertEquals(Map.of(SENDING + "control_stream_duration_seconds{}", 1.0,
-                SENDING + "progress_duration_seconds{}", 2.0), seconds);
+                SENDING + "progress_duration_seconds{}", 2.0), sums);
     }
 
     @Test
@@ -243,7 +243,7 @@ class ServiceGateTest {
         put(CallOrigin.CLIENT, ANY);
         nowNs += 3 * SECOND_NS;
         waiting.remove().run();
-        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 5.0), seconds);
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 5.0), sums);
     }
 
     @Test
@@ -256,7 +256,8 @@ class ServiceGateTest {
         waiting.remove().run();
 
         assertRefused(ErrorCode.TOO_MANY_REQUESTS, reply::await);
-        assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 2.0), seconds);
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=false}", 2.0,
+                FAILED + "{type=Put}", 1.0), sums);
         assertEquals(List.of("KV/Put: " + refusal.getMessage()), audited);
         assertEquals(List.of("request", "end: " + refusal.getMessage()), traced);
     }
@@ -269,7 +270,7 @@ class ServiceGateTest {
         String text = ErrorCode.NOT_SUPPORTED_FOR_LEARNER.text();
         assertEquals(List.of("KV/Put: " + text), audited);
         assertEquals(List.of("end: " + text), traced);
-        assertEquals(Map.of(), seconds);
+        assertEquals(Map.of(), sums);
     }
 
     @Test
@@ -284,7 +285,7 @@ class ServiceGateTest {
     void callsOfTheProcessAreCheckedAndAuditedButNeitherTimedNorTraced() {
         put(CallOrigin.PROCESS, ANY);
         assertEquals(List.of("KV/Put: ok"), audited);
-        assertEquals(Map.of(), seconds);
+        assertEquals(Map.of(), sums);
         assertEquals(List.of(), traced);
         learner = true;
         assertRefused(ErrorCode.NOT_SUPPORTED_FOR_LEARNER, () -> put(CallOrigin.PROCESS, ANY));
@@ -295,7 +296,7 @@ class ServiceGateTest {
         learner = true;
         put(CallOrigin.LOCK, ANY);
         assertEquals(List.of("Lock/Put: ok"), audited);
-        assertEquals(Map.of(), seconds);
+        assertEquals(Map.of(), sums);
     }
 
     @Test
@@ -346,7 +347,7 @@ class ServiceGateTest {
                     parts.complete();
                 });
         assertEquals("end: ok", traced.getLast());
-        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 0.0), seconds);
+        assertEquals(Map.of(REQUESTS + "{type=Put, success=true}", 0.0), sums);
     }
 
     private void enableUsers() {
@@ -489,7 +490,8 @@ class ServiceGateTest {
 
         @Override
         public Counter counter(String name, String help, Map<String, String> labels) {
-            return amount -> counts.merge(name + labels, amount, Double::sum);
+            return name.equals(FAILED) ? amount -> sums.merge(name + labels, amount, Double::sum)
+                    : MetricRegistry.none().counter(name, help, labels);
         }
 
         @Override
@@ -512,7 +514,7 @@ class ServiceGateTest {
         @Override
         public Histogram histogram(
                 String name, String help, Map<String, String> labels, double... buckets) {
-            return value -> seconds.merge(name + labels, value, Double::sum);
+            return value -> sums.merge(name + labels, value, Double::sum);
         }
     }
 }
