@@ -558,6 +558,7 @@ tests:
     input_series:
       - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="bad"}', values: 60x60}
       - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="good"}', values: 9000x60}
+      - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="none"}', values: 0x60}
     alert_rule_test:
       - alertname: KvdCertificateExpired
         eval_time: 20m

@@ -207,15 +207,18 @@ groups:
           runbook: docs/alerts.md#kvdfewfiledescriptors
 
       - alert: KvdCertificateExpires
-        expr: kvd_tls_certificate_expiry_timestamp_seconds{job=~"kvd|.*etcd.*"} - time() < 7 * 86400
+        expr: |
+          (kvd_tls_certificate_expiry_timestamp_seconds{job=~"kvd|.*etcd.*"} > 0)
+            - time() < 7 * 86400
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: A certificate expires within a week. Replace its files.
           runbook: docs/alerts.md#kvdcertificateexpires
 
+      # A port that has an authority, but no certificate, reports 0.
       - alert: KvdCertificateExpired
-        expr: kvd_tls_certificate_expiry_timestamp_seconds{job=~"kvd|.*etcd.*"} < time()
+        expr: kvd_tls_certificate_expiry_timestamp_seconds{job=~"kvd|.*etcd.*"} > 0 < time()
         for: 1m
         labels: {severity: critical}
         annotations:

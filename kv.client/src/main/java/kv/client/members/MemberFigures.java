@@ -33,7 +33,9 @@ public record MemberFigures(
         now.by("To", TRIP + "_count", _ -> true).keySet().forEach(peer ->
                 trip(peer, now, earlier).ifPresent(mean -> trips.put(peer, mean)));
         return new MemberFigures(slowest(SYNC, now, earlier), slowest(COMMIT, now, earlier), trips,
-                now.by("port", EXPIRY, _ -> true).values().stream().min(Double::compare)
+                now.by("port", EXPIRY, _ -> true).values().stream()
+                        .filter(seconds -> seconds > 0) // 0 for a port without a certificate
+                        .min(Double::compare)
                         .map(seconds -> Instant.ofEpochSecond(seconds.longValue())));
     }
 

@@ -171,6 +171,7 @@ class AdvisorTest {
         assertAdvice(Level.WARNING, "expires in 10 days", local(expiry + "1864000\n"));
         assertAdvice(Level.PROBLEM, "has expired", local(expiry + "999999\n"));
         assertEquals(List.of(), Advisor.advise(local(expiry + "9000000\n")));
+        assertEquals(List.of(), Advisor.advise(local(expiry + "0\n")));
     }
 
     @Test
