@@ -11,7 +11,7 @@ import kv.harness.ExternalProgram;
 import kv.harness.ProcessMember;
 
 /// Delays the syncs of a member while it runs, through `slow-syncs.py`. Used by one thread.
-final class SlowDisk {
+public final class SlowDisk {
 
     private static final Path SCRIPT = Path.of(System.getProperty("kvd.root"),
             "tests/kv.integration/src/test/resources/kv/integration/sick/slow-syncs.py");
@@ -20,7 +20,7 @@ final class SlowDisk {
     private final Path waitLog;
 
     /// Makes a member that is not yet started run under the script that delays syncs.
-    SlowDisk(ProcessMember member) throws IOException {
+    public SlowDisk(ProcessMember member) throws IOException {
         delayFile = member.directory().resolveSibling(member.name() + ".delay");
         waitLog = Path.of(delayFile + ".held");
         Files.writeString(waitLog, "");
@@ -30,7 +30,7 @@ final class SlowDisk {
     }
 
     /// Sets the delay, also for the syncs that wait already.
-    void setSyncDelay(Duration delay) throws IOException {
+    public void setSyncDelay(Duration delay) throws IOException {
         Path next = Files.writeString(Path.of(delayFile + ".new"), Long.toString(delay.toMillis()));
         Files.move(next, delayFile, StandardCopyOption.ATOMIC_MOVE);
     }
