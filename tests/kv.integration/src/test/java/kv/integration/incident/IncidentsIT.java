@@ -79,7 +79,8 @@ class IncidentsIT {
         operator.repeatUntil("put /config/mode live", "OK");
         operator.run("user add root:secret; user grant-role root root; user add app:secret;"
                 + " role add app; role grant-permission app readwrite / --prefix;"
-                + " user grant-role app app; auth enable", "Authentication Enabled");
+                + " user grant-role app app", "granted to user app");
+        operator.run("auth enable", "Authentication Enabled");
         app = new IncidentClient(cluster.member(1).rpc());
         app.logIn();
         tab = browser.tab();
