@@ -36,6 +36,8 @@ enum ExitCode {
     CORRUPT(70),
     /// The storage engine failed, and not for a [ResourceShortage].
     ENGINE_FAILED(71),
+    /// A directory or the lock was moved, replaced or deleted under the member.
+    DISPLACED(72),
     /// Memory or threads are exhausted. If it is the Java heap, the JVM of the image itself exits
     /// with this code, and none of our code runs.
     OUT_OF_MEMORY(ThreadShortage.EXIT_CODE);
@@ -79,6 +81,7 @@ enum ExitCode {
             case READ_FAILED -> READ_FAILED;
             case NAME_FAILED -> FILE_NAME_FAILED;
             case CORRUPT -> CORRUPT;
+            case DISPLACED -> DISPLACED;
         };
     }
 }

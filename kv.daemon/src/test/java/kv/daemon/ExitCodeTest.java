@@ -40,6 +40,7 @@ class ExitCodeTest {
         assertCode(70, BrokenStore.corrupt(FILE, 0, "a checksum differs"));
         assertCode(70, InconsistentStore.missingRow(2, 0));
         assertCode(71, new StorageException("the engine has failed", FAILED));
+        assertCode(72, BrokenStore.displaced(FILE, "was deleted"));
     }
 
     @Test

@@ -26,7 +26,9 @@ public final class BrokenStore extends Error {
         /// A file could not be created, renamed or deleted.
         NAME_FAILED,
         /// The data read is not the data that was written.
-        CORRUPT
+        CORRUPT,
+        /// A directory or the lock was moved, replaced or deleted under the member.
+        DISPLACED
     }
 
     /// Value of [#offset()] if the failure has no position.
@@ -99,7 +101,7 @@ public final class BrokenStore extends Error {
 
     /// Creates the error for a directory or lock file that was taken from a running member.
     public static BrokenStore displaced(Path path, String what) {
-        return new BrokenStore(Cause.NAME_FAILED, path, NO_OFFSET, path + " " + what + ".",
+        return new BrokenStore(Cause.DISPLACED, path, NO_OFFSET, path + " " + what + ".",
                 "check that the data directory and the log are the ones that you want, and that no"
                         + " other server uses them, then start again.", null);
     }

@@ -88,7 +88,7 @@ class KubernetesRestoresIT {
         Path restored = restore(LinkedImage.BUILT.kvd(), member, beside(member, "restored"));
         Files.move(data(member), beside(member, "former"));
         Files.move(restored, data(member));
-        assertEquals(69, member.process().awaitExit());
+        assertEquals(72, member.process().awaitExit());
         assertTrue(member.log().contains("is now at " + beside(member, "former")), member::log);
         assertFalse(member.log().contains("/proc/self"), member::log);
     }
