@@ -135,7 +135,7 @@ commands() {
     printf 'txn\nvalue("key1") = "value1"\n\nput t 1\nget t\ndel key2\n\nget t\n\n'
     printf 'member list\nmember list -w table\nendpoint status -w table\nendpoint health\n'
     printf 'status\nlog key1\nget key1 --endpoints %s\n' "$client"
-    printf 'endpoint hashkv\nlease list\ncompaction 2\ndefrag\nhelp\nexit\n'
+    printf 'endpoint hashkv\nlease list\ncompaction 2 --yes\ndefrag --yes\nhelp\nexit\n'
 }
 commands | KVSH_JVM_OPTS="-XX:AOTCacheOutput=$work/kvsh.aot -Dkvsh.terminal=true" \
     HOME="$work" timeout 120 "$image/bin/kvsh" --endpoints "$secure" --command-timeout 60s \
