@@ -86,7 +86,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "kv.member.storage.ReadOnlyEngine"),
             ban("java.nio.file.Files", "move", UNSYNCED, "kv.api.process.DurableFile",
                     "kv.store.file.DiskFiles", "kv.member.log.RotatingFile", "kv.plugin.storage.*",
-                    "kv.plugin.backup.file.*"),
+                    "kv.plugin.backup.file.*", "kv.harness.*"),
             ban("java.util.Timer", "*", "creates a thread: use the deadlines of a loop"),
             ban("java.lang.Object", "finalize", "finalization is deprecated: close resources"
                     + " explicitly"),
