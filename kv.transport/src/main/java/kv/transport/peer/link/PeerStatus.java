@@ -26,6 +26,9 @@ final class PeerStatus {
     private long reportedNs;
     private String reported = "";
     private boolean conflictReported;
+    /// Whether the last change repeats a logged one. A peer that takes posts but refuses streams
+    /// changes many times a second.
+    private boolean flapping;
 
     /// @param lost called when the peer becomes unreachable
     PeerStatus(long id, Runnable lost) {
@@ -48,7 +51,8 @@ final class PeerStatus {
         synchronized (this) {
             if (activeSinceNs == PeerLinks.NEVER) {
                 activeSinceNs = nowNs.getAsLong();
-                LOG.log(System.Logger.Level.INFO, "peer became active: " + peer);
+                LOG.log(flapping ? System.Logger.Level.DEBUG : System.Logger.Level.INFO,
+                        "peer became active: " + peer);
             }
         }
     }
@@ -62,12 +66,16 @@ final class PeerStatus {
                     "failed to reach peer " + peer + " by " + way + ": " + reason);
             return;
         }
+        flapping = Objects.equals(reason, reported)
+                && nowNs.getAsLong() - inactiveSinceNs < SILENCE_NS && !isNews(reason);
         inactiveSinceNs = nowNs.getAsLong();
         activeSinceNs = PeerLinks.NEVER;
-        LOG.log(System.Logger.Level.WARNING,
+        LOG.log(flapping ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                 "peer became inactive: " + peer + ", by " + way + ": " + reason);
-        reportedNs = nowNs.getAsLong();
-        reported = reason;
+        if (!flapping) {
+            reportedNs = nowNs.getAsLong();
+            reported = reason;
+        }
         lost.run();
     }
 

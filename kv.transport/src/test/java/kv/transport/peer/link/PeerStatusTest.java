@@ -26,6 +26,22 @@ class PeerStatusTest {
     /// An inactive peer's failing connections would otherwise count as a connection fault, which
     /// forbids its restart.
     @Test
+    void aPeerThatFlapsIsLoggedOnceAMinute() {
+        List<String> lines = new ArrayList<>();
+        Logger log = Logger.getLogger(PeerStatus.class.getName());
+        log.setFilter(line -> !lines.add(line.getMessage()));
+        try {
+            for (seconds = 0; seconds < 90; seconds++) {
+                status.activate();
+                status.deactivate("streamMsg", "sender not found");
+            }
+        } finally {
+            log.setFilter(null);
+        }
+        assertEquals(5, lines.size(), lines::toString);
+    }
+
+    @Test
     void aPeerThatStaysInactiveIsSilent() {
         status.activate();
         seconds = 100;
