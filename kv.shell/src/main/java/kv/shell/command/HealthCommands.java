@@ -66,8 +66,7 @@ final class HealthCommands {
                     .filter(Status::isHealthy).ifPresent(this::print);
             health.warnings().forEach(warning -> kvsh.out().println(text(kvsh, warning)));
             health.unchecked().ifPresent(kvsh.out()::println);
-            return health.verdict().level().compareTo(Level.DEGRADED) < 0
-                    ? 0 : ExitCode.ERROR.number();
+            return exitCode(health);
         }
 
         private static boolean isHealthy(Verdict verdict) {
@@ -99,8 +98,12 @@ final class HealthCommands {
                 kvsh.err().println("Unchecked: the metrics of "
                         + String.join(", ", evidence.membersWithoutMetrics()) + ".");
             }
-            return 0;
+            return exitCode(ClusterHealth.of(evidence));
         }
+    }
+
+    private static int exitCode(ClusterHealth health) {
+        return health.verdict().level().compareTo(Level.DEGRADED) < 0 ? 0 : ExitCode.ERROR.number();
     }
 
     private static String text(Kvsh kvsh, Advice advice) {

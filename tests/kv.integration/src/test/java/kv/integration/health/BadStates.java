@@ -51,6 +51,7 @@ final class BadStates {
         }
         watched.start();
         watched.cluster().members().forEach(one -> network.introduce(one.id(), one.name()));
+        network.heal(true); // connections from before the introductions could not be cut
         network.isolate(watched.first().name());
         return () -> network.heal(true);
     }

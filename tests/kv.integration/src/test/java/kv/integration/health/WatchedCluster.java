@@ -69,7 +69,7 @@ final class WatchedCluster implements AutoCloseable {
     void join() throws IOException {
         add(1, "--join", first().clientUrl());
         updateTargets();
-        last().start();
+        last().start().awaitLeader();
         Await.until("the new member votes", () -> !last().status().getIsLearner());
     }
 
