@@ -60,7 +60,8 @@ public final class EtcdGuard {
     public static void write(FileAccess files, Path dataDirectory) throws IOException {
         Path guard = path(dataDirectory);
         if (!isGuard(files, guard)) {
-            files.replaceText(guard, TEXT);
+            // Not in `snap`, which is still etcd's if a takeover is interrupted.
+            files.replaceText(guard, TEXT, guard.getParent().resolveSibling("guard.tmp"));
         }
     }
 

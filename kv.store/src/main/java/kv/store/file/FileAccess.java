@@ -61,7 +61,11 @@ public interface FileAccess {
 
     /// Creates or replaces a small file atomically and durably, by way of `NAME.tmp` beside it.
     default void replaceText(Path path, String text) throws IOException {
-        Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
+        replaceText(path, text, path.resolveSibling(path.getFileName() + ".tmp"));
+    }
+
+    /// The same by way of another temporary file, which a crash may leave behind.
+    default void replaceText(Path path, String text, Path unfinished) throws IOException {
         delete(unfinished);
         try (StoreFile file = open(unfinished, OpenMode.CREATE_NEW)) {
             file.write(StandardCharsets.UTF_8.encode(text), 0);

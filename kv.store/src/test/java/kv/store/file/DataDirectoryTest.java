@@ -134,7 +134,8 @@ class DataDirectoryTest {
     void rejectsAFileInsteadOfAParentDirectory() throws IOException {
         Files.writeString(root.getParent(), "a file");
         StoreRefusal refusal = assertThrows(StoreRefusal.class, this::open);
-        assertTrue(refusal.getMessage().contains("Not a directory"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(root.getParent() + " is not a directory"),
+                refusal.getMessage());
     }
 
     @Test
