@@ -5,6 +5,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -61,6 +62,9 @@ public final class DurableFile {
                     attributes(part, permissions))) {
                 result = content.write(file);
                 file.force(true);
+            }
+            if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(target); // fails unless it is empty; a rename replaces no folder
             }
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             syncName(target);

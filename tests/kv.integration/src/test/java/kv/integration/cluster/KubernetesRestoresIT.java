@@ -118,7 +118,7 @@ class KubernetesRestoresIT {
     }
 
     private static void join(ProcessMember member, ProcessMember known) throws IOException {
-        // A joining member turns clients away until this record, which follows the one of readiness.
+        // A joining member turns clients away until this record, which follows that of readiness.
         member.start("--join", known.clientUrl()).process().awaitLine("serving client traffic");
         Await.until(member.name() + " votes", () -> !member.status().getIsLearner());
     }
