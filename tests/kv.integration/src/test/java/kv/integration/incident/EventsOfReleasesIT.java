@@ -25,15 +25,14 @@ class EventsOfReleasesIT {
         List<LinkedImage> images =
                 List.of(LinkedImage.released(), LinkedImage.BUILT, LinkedImage.released());
         Path data = folder.resolve("data");
+        Path events = data.resolve("member/events.log");
         try (ProcessMember member = ProcessMember.kvd(data).with("--backup-url",
                 Files.createDirectory(folder.resolve("backup")).toUri())) {
             for (int run = 0; run < images.size(); run++) {
                 member.switchProgram(ServerProgram.kvd(images.get(run)));
                 member.start();
-                if (run == 1) {
-                    Await.until("a kind is stored that 0.5.0 lacks", () -> Files
-                            .readString(data.resolve("member/events.log")).contains("-written"));
-                }
+                Await.until("the backup's event is stored",
+                        () -> Files.readString(events).contains("-written"));
                 for (LinkedImage client : images.subList(0, 2)) {
                     String told =
                             client.kvsh().succeed("--endpoints", member.clientUrl(), "events");
@@ -41,6 +40,9 @@ class EventsOfReleasesIT {
                     assertTrue(told.contains("has recorded no earlier start"), told);
                 }
                 member.stop();
+                // A kind that neither release knows.
+                Files.writeString(events,
+                        Files.readString(events).replace("backup-written", "invented-written"));
             }
         }
     }
