@@ -1,5 +1,5 @@
 /*
- * How a member forwards and repeats proposals, and how a Lock call cleans up. docs/consensus.md
+ * How a member forwards and repeats proposals, and how a Lock call cleans up. docs/internals/consensus.md
  * has the rules in words, and ModelTest runs this model with Spin.
  *
  * Raft is taken as correct: there is one log, and an entry is in it only if it will be committed.

@@ -424,8 +424,8 @@ class BackupProgramTest {
         assertHas(run(1, "list"), "there is no backup");
     }
 
-    /// Marks a snapshot as withdrawn, as docs/backup-format.md describes, and returns the marker
-    /// file.
+    /// Marks a snapshot as withdrawn, as docs/internals/backup-format.md describes, and returns the
+    /// marker file.
     private static Path withdraw(Path snapshot) throws IOException {
         return Files.createFile(Path.of(snapshot + ".withdrawn"));
     }

@@ -17,7 +17,7 @@ import kv.raft.model.NodeIds;
 /// takes over.
 ///
 /// A false report of the leader's exit does no harm; see "Elections and transfers" in
-/// `docs/consensus.md`.
+/// `docs/internals/consensus.md`.
 final class FastFailover {
 
     private static final Log LOG = Log.of(FastFailover.class);

@@ -4,7 +4,8 @@ import java.util.List;
 import kv.raft.model.Payload;
 
 /// Commands that a follower forwards for one term. Only the leader of that term may append them,
-/// and nobody passes them on. See "Lost writes are proposed again" in `docs/consensus.md`.
+/// and nobody passes them on. See "Lost writes are proposed again" in
+/// `docs/internals/consensus.md`.
 ///
 /// @param to the leader of the term
 /// @param from the follower

@@ -12,7 +12,7 @@ import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalRegistry;
 
 /// Decides when proposals without a result fail, or are made again. Confined to kvd-raft. See "Lost
-/// writes are proposed again" in `docs/consensus.md`.
+/// writes are proposed again" in `docs/internals/consensus.md`.
 ///
 /// 1. A proposal fails at its deadline.
 /// 2. When an entry of a later term is applied, a [repeatable][PendingProposal#repeatable()]
@@ -99,7 +99,7 @@ final class WaitingProposals {
     }
 
     /// Fails the clean-ups, because the leader cannot be reached. etcd loses them then, so they
-    /// must not arrive later. See "Locks and elections" in `docs/consensus.md`.
+    /// must not arrive later. See "Locks and elections" in `docs/internals/consensus.md`.
     ///
     /// @param refused receives each failed proposal
     void failCleanUps(Consumer<PendingProposal> refused) {

@@ -14,7 +14,7 @@
 /// members that are behind. [RaftEvent] is the input from other packages, [RaftOutputs] the output
 /// to them; [RaftView] is for all threads.
 ///
-/// `docs/consensus.md` lists where this differs from etcd, and why that is safe.
+/// `docs/internals/consensus.md` lists where this differs from etcd, and why that is safe.
 ///
 /// A proposal waits in the `ProposalQueue` until the Raft core takes it: for a leader, a link to
 /// it, the end of a transfer or an earlier change of members. `ProposalFlow.offer` is the one way

@@ -432,7 +432,7 @@ final class Leader implements Role {
 
     /// A leader that is no longer a voter steps down (thesis §4.2.2), but only when a quorum of
     /// the others knows that the removal is committed. Until then they may need its vote; see
-    /// "Members" in `docs/consensus.md`.
+    /// "Members" in `docs/internals/consensus.md`.
     ///
     /// So append an empty entry. Its append message carries the commit index of the removal. When a
     /// quorum of the others holds the entry, they know that the removal is committed.

@@ -11,8 +11,8 @@ import kv.raft.model.Message.PreVote;
 
 /// Coalesces outgoing messages. A message replaces an earlier one to the same member if it contains
 /// all of its information, and consecutive appends are joined. So a member gets one message for all
-/// inputs of one turn of the raft thread. `docs/consensus.md` says why this is safe. Confined to
-/// the raft thread.
+/// inputs of one turn of the raft thread. `docs/internals/consensus.md` says why this is safe.
+/// Confined to the raft thread.
 ///
 /// ```
 ///   append after 7 [8 9] commit 5   append after 9 [] commit 7   append after 9 [10] commit 7

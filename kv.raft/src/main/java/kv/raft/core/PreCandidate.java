@@ -14,7 +14,7 @@ import kv.raft.quorum.VoteTally;
 /// thread.
 ///
 /// Unlike etcd's, it repeats its request, and still counts the votes of its term if it was a
-/// candidate: see "Elections and transfers" in `docs/consensus.md`.
+/// candidate: see "Elections and transfers" in `docs/internals/consensus.md`.
 final class PreCandidate implements Campaigner {
 
     private static final int MAX_REPEATS = 2;

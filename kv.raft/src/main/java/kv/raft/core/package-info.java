@@ -7,7 +7,7 @@
 /// reads, [Uncommitted] its limit for uncommitted data. [PendingOutput] contains the output that
 /// was not returned yet, [PendingWrites] the writes that are not yet durable.
 ///
-/// `docs/consensus.md` lists the departures from etcd's Raft, and says why each is safe.
+/// `docs/internals/consensus.md` lists the departures from etcd's Raft, and says why each is safe.
 ///
 /// Not here: what a majority is (`kv.raft.quorum`), the replication progress of followers
 /// (`kv.raft.tracker`), how a membership changes (`kv.raft.confchange`). The core has no clock,

@@ -19,8 +19,8 @@ import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
 import org.junit.jupiter.api.Test;
 
-/// Compares the flags and metrics of etcd 3.7.1 with kvd's, and checks that `docs/etcd-table.md`
-/// shows the result. `-Dkvd.rewrite=true` writes that file.
+/// Compares the flags and metrics of etcd 3.7.1 with kvd's, and checks that
+/// `docs/reference/etcd-table.md` shows the result. `-Dkvd.rewrite=true` writes that file.
 ///
 /// A row says "same" only if `tested-effects.tsv` names a test that shows the effect.
 class EtcdTableTest {
@@ -98,7 +98,7 @@ class EtcdTableTest {
                 # Flags and metrics of etcd 3.7
 
                 Written by `EtcdTableTest`. kvd's own flags are in \
-                [Configuration](configuration.md).
+                [Configuration](../configuration.md).
 
                 Search this page for a name. "Same" means that a test shows the effect of the flag \
                 or the value of the metric.
@@ -158,7 +158,7 @@ class EtcdTableTest {
 
     @Test
     void theDocumentedTableIsCurrent() throws IOException {
-        Path file = ROOT.resolve("docs/etcd-table.md");
+        Path file = ROOT.resolve("docs/reference/etcd-table.md");
         if (Boolean.getBoolean("kvd.rewrite")) {
             Files.writeString(file, table());
         }

@@ -7,15 +7,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that `docs/consensus.md` names a test for each departure from etcd, and for each safety
-/// check ("guard") of the Spin model.
+/// Checks that `docs/internals/consensus.md` names a test for each departure from etcd, and for
+/// each safety check ("guard") of the Spin model.
 class ConsensusPageTest {
 
-    private static final String PAGE = text(Repository.root().resolve("docs/consensus.md"));
+    private static final String PAGE =
+            text(Repository.root().resolve("docs/internals/consensus.md"));
 
     @Test
     void theTestsThatItNamesExist() {
-        Findings findings = new Findings("docs/consensus.md names a test that does not exist");
+        Findings findings =
+                new Findings("docs/internals/consensus.md names a test that does not exist");
         for (MatchResult test : matches("`(\\w+Test)(?:\\.(\\w+))?`", PAGE)) {
             String method = test.group(2) == null ? "" : " " + test.group(2) + "(";
             findings.addIf(Source.ALL.stream().map(Source::file).noneMatch(file ->
@@ -31,7 +33,8 @@ class ConsensusPageTest {
 
     @Test
     void eachGuardOfTheModelHasAScenarioOnTheRealCode() {
-        Findings findings = new Findings("add the guard and its test to docs/consensus.md");
+        Findings findings =
+                new Findings("add the guard and its test to docs/internals/consensus.md");
         String model = text(Repository.root().resolve("tests/kv.mutation/model/proposals.pml"));
         for (MatchResult guard : matches("#define (\\w+) [1-9]", model)) {
             findings.addIf(matches("`" + guard.group(1) + "`.*Test\\.", PAGE).isEmpty(),

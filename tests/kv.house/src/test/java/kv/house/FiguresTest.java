@@ -6,12 +6,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that measured figures are in `docs/performance.md`. Another page may repeat a figure only
-/// as the text of a link to the figure's section.
+/// Checks that measured figures are in `docs/internals/performance.md`. Another page may repeat a
+/// figure only as the text of a link to the figure's section.
 class FiguresTest {
 
     private static final Pattern LINK =
-            Pattern.compile("\\[([^\\]]*)]\\((?:docs/)?performance\\.md#([^)]+)\\)");
+            Pattern.compile("\\[([^\\]]*)]\\((?:[\\w.]+/)*performance\\.md#([^)]+)\\)");
     private static final Pattern FIGURE =
             Pattern.compile("[0-9]+(?:[,.][0-9]+)*(?: (?:µs|ms|s|KB|MB|GB)\\b)?");
 
@@ -20,7 +20,8 @@ class FiguresTest {
         Findings findings = new Findings("a figure is outdated: copy it from performance.md");
         for (Path page : Repository.files(Repository.root(), LinksTest::isMarkdown)) {
             for (MatchResult link : LINK.matcher(text(page)).results().toList()) {
-                List<String> measured = figures(section("docs/performance.md", link.group(2)));
+                List<String> measured =
+                        figures(section("docs/internals/performance.md", link.group(2)));
                 findings.addIf(!measured.containsAll(figures(link.group(1))),
                         Repository.name(page) + ": " + link.group());
             }

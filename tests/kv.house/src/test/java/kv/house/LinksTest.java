@@ -14,7 +14,7 @@ class LinksTest {
     /// Matches a manual page that a message names. The groups are the optional section and the page
     /// in "see SECTION in docs/PAGE".
     private static final Pattern PAGE = Pattern.compile(
-            "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w-]+\\.md)");
+            "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
     @Test
     void linksOfMarkdownFilesLeadToAFileAndAHeading() {
@@ -42,6 +42,19 @@ class LinksTest {
                         || named.group(1) != null && !hasHeading(page, anchor(named.group(1))),
                         Repository.name(file) + ": " + named.group());
             }
+        }
+        findings.assertNone();
+    }
+
+    @Test
+    void theIndexListsEveryPageOfTheManual() {
+        Findings findings = new Findings("add the page to docs/README.md");
+        Path docs = Repository.root().resolve("docs");
+        Path index = docs.resolve("README.md");
+        String text = String.join("\n", Repository.lines(index));
+        for (Path page : Repository.files(docs, LinksTest::isMarkdown)) {
+            findings.addIf(!page.equals(index) && !text.contains("](" + docs.relativize(page)),
+                    Repository.name(page));
         }
         findings.assertNone();
     }

@@ -68,8 +68,9 @@ class ModuleGraphTest {
 
     @Test
     void modulesRequireOnlyAllowedModules() {
-        Findings findings = new Findings("docs/architecture.md defines the allowed dependencies:"
-                + " move the code to another module, or add an interface to kv.api.spi");
+        Findings findings = new Findings("docs/internals/architecture.md defines the allowed"
+                + " dependencies: move the code to another module, or add an interface to"
+                + " kv.api.spi");
         for (ModuleFolder module : PRODUCT) {
             Set<String> ours = new TreeSet<>(requires(module));
             ours.removeIf(name -> !name.startsWith("kv."));

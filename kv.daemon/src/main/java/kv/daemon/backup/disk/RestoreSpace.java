@@ -20,7 +20,7 @@ import kv.member.backup.archive.PieceHeader;
 public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
 
     /// The disk space that a running member needs on top of twice its data; see
-    /// docs/maintenance.md.
+    /// docs/reference/storage.md.
     private static final long MEMBER_RESERVE_BYTES = 256_000_000;
 
     /// The inputs for estimating the disk space of a restore.

@@ -120,7 +120,7 @@ public final class PendingProposal implements Runnable {
 
     /// Whether the proposal is made again if it has no result when an entry of a later term than
     /// [#handedTerm()] is applied. It must then be certainly lost, and a client must wait for it;
-    /// see `docs/consensus.md`. Called on kvd-raft.
+    /// see `docs/internals/consensus.md`. Called on kvd-raft.
     public boolean repeatable() {
         return handing.repeatable() && call != null && !call.isCleanUp();
     }

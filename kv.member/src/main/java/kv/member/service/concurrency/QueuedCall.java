@@ -17,7 +17,8 @@ import kv.api.service.Reply;
 /// event loop.
 ///
 /// The client may meanwhile have called again, at any member. "Locks and elections" in
-/// `docs/consensus.md` shows why the removal never takes a key that such a call was granted.
+/// `docs/internals/consensus.md` shows why the removal never takes a key that such a call was
+/// granted.
 ///
 /// @param <R> the response of the call
 abstract class QueuedCall<R extends MessageLite> {

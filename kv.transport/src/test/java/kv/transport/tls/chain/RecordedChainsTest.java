@@ -107,7 +107,7 @@ class RecordedChainsTest {
         }
         assertEquals("", String.join("\n", wrong));
         assertEquals(new TreeSet<>(DIFFERENCES.keySet()), listed);
-        String manual = Files.readString(ROOT.resolve("docs/differences.md"));
+        String manual = Files.readString(ROOT.resolve("docs/reference/differences.md"));
         DIFFERENCES.values().forEach(row -> assertTrue(manual.contains("| " + row), row));
     }
 

@@ -40,7 +40,8 @@ class MovingPageIT {
     @Test
     void allCommandsWork() throws IOException {
         try (var commands = new PageCommands("docs/moving.md", folder)
-                        .with("docs/old-releases.md", "Delete the guard");
+                        .with("docs/reference/moving.md", "To a new directory", "The guard")
+                .with("docs/reference/old-releases.md", "Delete the guard");
                 var cluster = new ProcessCluster(folder)) {
             m1 = cluster.add(ServerProgram.debianEtcd());
             configure(m1, "new", cluster);

@@ -138,7 +138,7 @@ class ChartFoundingIT {
     }
 
     private void applyRenderings(Path directory) throws IOException {
-        try (var page = new PageCommands("docs/kubernetes.md", directory)) {
+        try (var page = new PageCommands("docs/reference/kubernetes.md", directory)) {
             page.replace("$NAMESPACE", "default").replace("--values values.yaml", "--set "
                     + ChartCluster.VALUES
                     + ",members=1,podSecurityContext.runAsUser=54321,clusterState=$STATE");

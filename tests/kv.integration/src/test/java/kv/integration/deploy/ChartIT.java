@@ -238,7 +238,7 @@ class ChartIT {
     void theManualsPluginIsThereBeforeTheRestore(@TempDir Path directory) throws IOException {
         Path values = Files.writeString(directory.resolve("values.yaml"),
                 firstGroup("(?s)## Add a storage plugin.*?```yaml(.*?)```", Files.readString(
-                        ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md"))));
+                        ContainerSpec.JLINK.resolveSibling("docs/reference/kubernetes.md"))));
         RenderedChart release = RenderedChart.render(
                 "image=kvd,backup.url=s3://b,backup.restore=--to-index 5", "--values=" + values);
 

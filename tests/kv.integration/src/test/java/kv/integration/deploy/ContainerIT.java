@@ -86,7 +86,8 @@ class ContainerIT {
 
     @Test
     void kubeadmsPodIsBackedUpAndRestored(@TempDir Path directory) throws IOException {
-        String page = Files.readString(ContainerSpec.JLINK.resolveSibling("docs/kubernetes.md"));
+        String page = Files.readString(
+                ContainerSpec.JLINK.resolveSibling("docs/reference/kubernetes.md"));
         ManifestPart container = ManifestPart.parse(page.substring(page.indexOf("apiVersion: v1\n"))
                 .split("```")[0]).getFirst().list("spec.containers").getFirst();
         ContainerSpec pod = ContainerSpec.of("etcd").running(container.texts("command"))

@@ -39,7 +39,8 @@ class BackupPageIT {
     void everyCommandDoesWhatThePageSays() throws IOException {
         try (ProcessCluster cluster = new ProcessCluster(temp).add(2, ServerProgram.KVD);
                 PageCommands commands = new PageCommands("docs/backup.md", temp)) {
-            commands.with("docs/recovery.md", KEYS, CLUSTER);
+            commands.with("docs/recovery.md", KEYS, CLUSTER)
+                    .with("docs/reference/backup.md", "Damage");
             ProcessMember member = cluster.member(1);
             ProcessMember copy = cluster.member(2);
             page = commands.set("DIR", member.directory()).set("ETCD_BACKUP_MAX_LAG", "1s")

@@ -80,11 +80,9 @@ class PackagesIT {
         run("tar", "-C", unpacked, "--strip-components=1", "-xf", tarball);
         Path root = directory.resolve("manual-of-package");
         run("dpkg-deb", "--extract", debian, root);
-        List<Path> pages = files(JLINK.resolveSibling("docs"));
         for (Path home : List.of(LinkedImage.BUILT.home(), unpacked, root.resolve("usr/lib/kvd"))) {
             Path docs = home.resolve("docs");
-            assertEquals(pages.stream().map(page -> docs.resolve(page.getFileName())).toList(),
-                    files(docs));
+            run("diff", "--recursive", "--brief", JLINK.resolveSibling("docs"), docs);
             for (String linked : List.of("../CHANGELOG.md", "../jlink/deploy/alerts.yaml")) {
                 assertTrue(Files.exists(docs.resolve(linked)), docs + " lacks " + linked);
             }

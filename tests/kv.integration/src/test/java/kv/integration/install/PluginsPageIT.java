@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Follows docs/plugins.md in an empty folder. [OutsideMaven] stands for the page's `install`.
+/// Follows docs/reference/plugins.md in an empty folder. [OutsideMaven] stands for the page's
+/// `install`.
 @Tag("long")
 class PluginsPageIT {
 
@@ -29,7 +30,8 @@ class PluginsPageIT {
 
     @Test
     void everyCommandDoesWhatThePageSays() throws IOException {
-        page = new PageCommands("docs/plugins.md", Files.createDirectory(temp.resolve("empty")));
+        page = new PageCommands("docs/reference/plugins.md",
+                Files.createDirectory(temp.resolve("empty")));
         try (PageCommands _ = page;
                 ProcessCluster cluster = ProcessCluster.ofThree(temp)) {
             ProcessMember first = cluster.member(1);

@@ -35,7 +35,6 @@ class RecoveryPageIT {
     private static final String QUORUM = "Force a new cluster";
     private static final String REPLACE = "Replace a member";
     private static final String RESTORE = "Restore from a snapshot";
-    private static final String TRUST = "If the member is the right one";
     private static final String CHANGE = "Change the engine";
 
     @TempDir
@@ -53,7 +52,8 @@ class RecoveryPageIT {
         directory = temp.resolve("m1");
         try (ProcessCluster cluster = new ProcessCluster(temp);
                 PageCommands commands = new PageCommands("docs/recovery.md", temp)) {
-            commands.with("docs/maintenance.md", CHANGE)
+            commands.with("docs/reference/storage.md", CHANGE)
+                    .with("docs/reference/recovery.md", LOG, ENGINE)
                     .without("After a compaction", "Restore from the backup")
                     .without("A member is down or hangs", "Lost quorum", "No space",
                             "A client floods", "Keys were deleted", "Members differ");
@@ -77,8 +77,6 @@ class RecoveryPageIT {
 
             recoverFromDamagedLog();
             recoverFromDamagedEngine();
-            assertTrue(page.replace("http://10.0.0.1:2379", member.clientUrl()).run(TRUST)
-                    .contains("\"contradicted\":false"));
             recoverFromLostQuorum();
             restore(member.clientUrl());
             page.requireAllRun();

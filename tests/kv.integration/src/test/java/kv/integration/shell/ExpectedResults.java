@@ -21,8 +21,8 @@ record ExpectedResults(List<Row> etcdctlRows, List<Row> kvshRules) {
 
     /// One line of `etcdctl.tsv` or `kvsh.tsv`.
     ///
-    /// @param reason the quotation from `docs/differences.md` that explains a difference; empty for
-    ///     a command that etcdctl does not have
+    /// @param reason the quotation from `docs/reference/differences.md` that explains a difference;
+    ///     empty for a command that etcdctl does not have
     record Row(String faultPattern, String usePattern, String result, String reason) {
         boolean covers(CommandFault trouble, CommandUse use) {
             return trouble.name().matches(faultPattern) && use.name().matches(usePattern);

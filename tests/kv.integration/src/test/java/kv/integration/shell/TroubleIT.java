@@ -81,7 +81,7 @@ class TroubleIT {
         }
         assertEquals(Set.of(), unused);
         String manual = Files.readString(Path.of(System.getProperty("kvd.root"),
-                "docs/differences.md")).replaceAll("\\s+", " ");
+                "docs/reference/differences.md")).replaceAll("\\s+", " ");
         record.kvshRules().forEach(rule ->
                 assertTrue(manual.contains(rule.reason()), rule.reason()));
     }

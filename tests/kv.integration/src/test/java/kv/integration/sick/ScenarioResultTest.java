@@ -72,7 +72,8 @@ class ScenarioResultTest {
 
     @Test
     void theManualListsExactlyTheLargerAllowances() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("kvd.root"), "docs/testing.md"));
+        String page = Files.readString(
+                Path.of(System.getProperty("kvd.root"), "docs/internals/testing.md"));
         String section = page.split("### Sick parts")[1].split("\n#")[0];
         Map<String, Duration> listed = ALLOWANCE.matcher(section).results()
                 .collect(Collectors.toMap(row -> row.group(1),

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member with the auto-compaction mode `space` and a backup gets seeded kinds of data. Its files
-/// must stay within the bounds of docs/maintenance.md and docs/backup.md, and a restore must equal
-/// the model. `kvd.seed`, `kvd.engines` and `kvd.quota.mb` choose other large rounds.
+/// must stay within the bounds of docs/reference/storage.md and docs/reference/backup.md, and a
+/// restore must equal the model. `kvd.seed`, `kvd.engines` and `kvd.quota.mb` choose other large
+/// rounds.
 class SpaceBoundsIT {
 
     private static final long MB = 1 << 20;

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the disk bounds of docs/maintenance.md and docs/monitoring.md that need a whole member.
+/// Tests the disk bounds of docs/reference/storage.md and docs/reference/monitoring.md that need a
+/// whole member.
 @Tag("long")
 class DiskBoundsIT {
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Counts the syncs with which a member loads a snapshot, as docs/clusters.md states them.
+/// Counts the syncs with which a member loads a snapshot, as docs/reference/clusters.md states
+/// them.
 @Tag("long")
 class SnapshotSyncsIT {
 

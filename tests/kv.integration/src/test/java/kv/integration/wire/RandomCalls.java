@@ -248,7 +248,7 @@ public final class RandomCalls {
 
     /// A lock or an election. Each name is always used with the same lease, so no call waits for
     /// another session. The names change with each compaction, after which kvd writes a key again
-    /// that etcd leaves as it is; see docs/differences.md.
+    /// that etcd leaves as it is; see docs/reference/differences.md.
     private JsonObject session() {
         int session = random.nextInt(SESSIONS);
         String queue = "k/" + (char) ('a' + session) + "-session" + compactions;

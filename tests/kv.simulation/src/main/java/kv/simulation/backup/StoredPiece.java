@@ -1,7 +1,7 @@
 package kv.simulation.backup;
 
-/// The fields in the name of a backup object, parsed according to `docs/backup-format.md`. The
-/// checkers do not use the members' parser.
+/// The fields in the name of a backup object, parsed according to
+/// `docs/internals/backup-format.md`. The checkers do not use the members' parser.
 record StoredPiece(String name, String history, long firstIndex, long lastIndex, long timeMs) {
 
     static final String WITHDRAWN_SUFFIX = ".withdrawn";

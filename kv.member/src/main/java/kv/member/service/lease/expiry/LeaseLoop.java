@@ -28,7 +28,7 @@ import kv.store.lease.Lessor;
 ///
 /// It starts when an entry of the leader's own term is applied, and gives each lease at least the
 /// time that the previous leader has promised. Its proposals are valid only in that term. See
-/// "Writes that a member makes by itself" and "Reads and leases" in `docs/consensus.md`.
+/// "Writes that a member makes by itself" and "Reads and leases" in `docs/internals/consensus.md`.
 ///
 /// The loop has a thread of its own, so the time runs and renewals are answered whatever apply is
 /// doing. It learns of revocations when they enter the log ([#appended]).

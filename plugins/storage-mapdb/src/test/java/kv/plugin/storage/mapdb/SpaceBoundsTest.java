@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the bounds on disk space in docs/maintenance.md, under seeded mixes of sizes and
+/// Tests the bounds on disk space in docs/reference/storage.md, under seeded mixes of sizes and
 /// lifetimes. `kvd.seed` repeats one mix.
 class SpaceBoundsTest {
 

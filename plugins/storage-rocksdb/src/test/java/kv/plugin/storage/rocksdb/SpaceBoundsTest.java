@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the bounds on disk space in docs/maintenance.md, under seeded mixes of sizes and
+/// Tests the bounds on disk space in docs/reference/storage.md, under seeded mixes of sizes and
 /// lifetimes. Their constants are multiples of the size of a file. `kvd.seed` repeats one mix, and
 /// `kvd.space.seeds` sets the number of small ones.
 @EnabledOnOs(OS.LINUX)
