@@ -13,7 +13,8 @@
 /// - `SickPartsIT`: slow, hanging and full disks, broken links and careless clients cost the
 ///   clients of healthy members little, and no more than on etcd 3.7.
 /// - `LeaderKillsIT`: through kills of the leader, no put is lost or applied twice, and none fails
-///   at another member.
+///   at another member. No lock or election has two holders, although clients give up and retry.
+/// - `TimelineDrillIT`: `kvsh events` reports each injected fault once, in order, and nothing else.
 /// - `KubernetesIT`: kube-apiserver serves lists and watches from its cache, also after a failover.
 /// - `DrillIT`: a cluster with a past under etcd moves to kvd and back under load, and all members
 ///   agree after each step.
