@@ -1,6 +1,7 @@
 package kv.transport.tls.file;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -12,16 +13,25 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
 
 /// A certificate authority that issues only leaf certificates. Any thread.
 ///
@@ -71,12 +81,40 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
                     KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
         usage.addExtension(
                 Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId(owner)));
-        usage.addExtension(Extension.authorityKeyIdentifier, false,
-                new AuthorityKeyIdentifier(keyId(certificate.getPublicKey())));
+        usage.addExtension(Extension.authorityKeyIdentifier, false, ownKeyId());
         Instant end = certificate.getNotAfter().toInstant();
         return new NewCertificate(
                 subject, hosts, Instant.now().minus(BACKDATED), until.isAfter(end) ? end : until)
                 .sign(owner, certificate.getSubjectX500Principal(), key, usage);
+    }
+
+    /// Signs a revocation list, which is valid as long as the authority.
+    ///
+    /// @param revoked the times of revocation by serial number
+    /// @return the list in PEM format
+    public String signRevocationList(Map<BigInteger, Instant> revoked)
+            throws GeneralSecurityException, IOException {
+        Instant now = Instant.now();
+        var fields = new V2TBSCertListGenerator();
+        fields.setSignature(NewCertificate.SIGNATURE);
+        fields.setIssuer(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
+        fields.setThisUpdate(new Time(Date.from(now.minus(BACKDATED)), Locale.ROOT));
+        fields.setNextUpdate(new Time(certificate.getNotAfter(), Locale.ROOT));
+        revoked.forEach((serial, time) -> fields.addCRLEntry(new ASN1Integer(serial),
+                new Time(Date.from(time), Locale.ROOT), CRLReason.unspecified));
+        var extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.authorityKeyIdentifier, false, ownKeyId());
+        extensions.addExtension(Extension.cRLNumber, false, new ASN1Integer(now.toEpochMilli()));
+        fields.setExtensions(extensions.generate());
+        return new Pem("X509 CRL", NewCertificate.signed(fields.generateTBSCertList(), key)).text();
+    }
+
+    /// Copies the identifier from the certificate, because other tools compute it in other ways.
+    private AuthorityKeyIdentifier ownKeyId() throws GeneralSecurityException {
+        byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        return new AuthorityKeyIdentifier(extension == null ? keyId(certificate.getPublicKey())
+                : SubjectKeyIdentifier.getInstance(
+                        ASN1OctetString.getInstance(extension).getOctets()).getKeyIdentifier());
     }
 
     private static byte[] keyId(PublicKey key) throws GeneralSecurityException {

@@ -16,12 +16,13 @@ import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.Certificate;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
@@ -44,7 +45,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 /// @param until end of the validity
 record NewCertificate(X500Principal subject, List<String> hosts, Instant from, Instant until) {
 
-    private static final AlgorithmIdentifier SIGNATURE =
+    static final AlgorithmIdentifier SIGNATURE =
             new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     private static final int SERIAL_BITS = 127;
 
@@ -71,12 +72,18 @@ record NewCertificate(X500Principal subject, List<String> hosts, Instant from, I
         fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
         fields.setExtensions(withHosts(usage));
         TBSCertificate content = fields.generateTBSCertificate();
+        return CertificateParser.parse(signed(content, issuerKey));
+    }
+
+    /// Encodes the content of a certificate or of a revocation list together with its signature.
+    static byte[] signed(ASN1Object content, PrivateKey issuerKey)
+            throws GeneralSecurityException, IOException {
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(issuerKey);
         signature.update(content.getEncoded(ASN1Encoding.DER));
-        return CertificateParser.parse(
-                new Certificate(content, SIGNATURE, new DERBitString(signature.sign()))
-                        .getEncoded(ASN1Encoding.DER));
+        return new DERSequence(
+                new ASN1Object[] {content, SIGNATURE, new DERBitString(signature.sign())})
+                .getEncoded(ASN1Encoding.DER);
     }
 
     private static ExtensionsGenerator anyUsage() throws IOException {
