@@ -7,47 +7,105 @@ import com.google.gson.JsonParseException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The settings given to `kvd init`, saved in `cluster.json` for its later subcommands. Immutable.
+/// The content of `cluster.json`. All files of members and users follow from it and from the keys.
+/// A command changes its collections in place.
 ///
 /// @param token the initial cluster token, which distinguishes clusters with the same members
 /// @param configDir the parent directory of each member's installed folder
 /// @param dataDir the parent directory of each member's data directory
-record ClusterSettings(String token, int clientPort, int peerPort, int consolePort,
-        String configDir, String dataDir, List<MemberAddress> members) {
+/// @param days the validity of a name's first certificate, unless its command has another
+/// @param settings the flags that all members share, by name
+/// @param issued null in a file of kvd 0.6.0, which ends after the members
+record ClusterDescription(String token, int clientPort, int peerPort, int consolePort,
+        String configDir, String dataDir, List<MemberEntry> members, Set<String> users, int days,
+        Map<String, String> settings, IssuedCertificates issued, WrittenFiles written) {
 
-    private static final Gson JSON = new GsonBuilder().setPrettyPrinting()
+    static final String ROOT = "root";
+    static final int DEFAULT_DAYS = 365;
+
+    private static final Gson JSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_DASHES).create();
-    private static final int MAX_PORT = 65_535;
 
-    static ClusterSettings read(Path file) throws IOException {
+    /// Describes a cluster that has only the user `root` so far.
+    ///
+    /// @param ports those for clients, peers and the console
+    static ClusterDescription empty(
+            String token, List<Integer> ports, String configDir, String dataDir, int days) {
+        return new ClusterDescription(token, ports.get(0), ports.get(1), ports.get(2), configDir,
+                dataDir, new ArrayList<>(), new TreeSet<>(Set.of(ROOT)), days, new TreeMap<>(),
+                new IssuedCertificates(), new WrittenFiles());
+    }
+
+    static ClusterDescription read(Path file) throws IOException {
         try {
-            var settings = JSON.fromJson(Files.readString(file), ClusterSettings.class);
-            if (settings == null || settings.members() == null) {
-                throw new JsonParseException("it lists no members");
+            var cluster = JSON.fromJson(Files.readString(file), ClusterDescription.class);
+            if (cluster == null || !cluster.isComplete()) {
+                throw new JsonParseException("a part is missing");
             }
-            return settings;
+            // Names and hosts become parts of paths and scripts.
+            cluster.members.forEach(member ->
+                    MemberEntry.parse(member.name() + "=" + String.join(",", member.hosts())));
+            if (cluster.issued != null) {
+                cluster.users.forEach(ClusterDescription::requireUserName);
+            }
+            return cluster;
         } catch (JsonParseException damaged) {
-            throw new InitRefusal(file + " is damaged: " + damaged.getMessage());
+            throw new InitRefusal(file + " is damaged: " + damaged.getMessage()
+                    + ". Restore it from a copy");
         }
+    }
+
+    private boolean isComplete() {
+        boolean earlier = issued == null;
+        return arePresent(token, configDir, dataDir, members)
+                && Stream.of(users, settings, written).allMatch(part -> earlier == (part == null))
+                && !members.isEmpty() && members.stream().allMatch(member -> member != null
+                        && arePresent(member.name(), member.hosts()))
+                && (earlier || members.stream().map(MemberEntry::firstStart).allMatch(start ->
+                                start != null && arePresent(start.founders(), start.join()))
+                        && issued.all().allMatch(entry -> entry != null
+                                && arePresent(entry.owner(), entry.role(), entry.der())));
+    }
+
+    private static boolean arePresent(Object... parts) {
+        return Stream.of(parts).allMatch(Objects::nonNull);
+    }
+
+    static void requireUserName(String name) {
+        if (name == null || !name.matches("[A-Za-z0-9][A-Za-z0-9._@:-]{0,63}")) {
+            throw new InitRefusal("the user's name \"" + name + "\" must have up to 64 letters,"
+                    + " digits and . _ - @ :");
+        }
+    }
+
+    static String newToken() {
+        return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     }
 
     String json() {
         return JSON.toJson(this) + "\n";
     }
 
-    /// @throws InitRefusal if a port is invalid, or the member's name or host is taken
-    ClusterSettings with(MemberAddress added) {
-        if (IntStream.of(clientPort, peerPort, consolePort).filter(port -> port > 0
-                && port <= MAX_PORT).distinct().count() < 3) {
-            throw new InitRefusal("the three ports must differ, and lie between 1 and " + MAX_PORT);
-        }
-        for (MemberAddress member : members) {
+    Optional<MemberEntry> member(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    /// @throws InitRefusal if the member's name or host is taken
+    void add(MemberEntry added) {
+        for (MemberEntry member : members) {
             if (member.name().equalsIgnoreCase(added.name())
                     || member.url(peerPort).equalsIgnoreCase(added.url(peerPort))) {
                 throw new InitRefusal("each member needs a name and a first host of its own, and "
@@ -55,32 +113,31 @@ record ClusterSettings(String token, int clientPort, int peerPort, int consolePo
                         + " on the host of a removed one needs --replaces");
             }
         }
-        return withMembers(Stream.concat(members.stream(), Stream.of(added)));
+        members.add(added);
     }
 
-    ClusterSettings without(String name) {
-        if (members.size() < 2 || members.stream().noneMatch(one -> one.name().equals(name))) {
-            throw new InitRefusal(name + " is no member that another can replace");
-        }
-        return withMembers(members.stream().filter(one -> !one.name().equals(name)));
-    }
-
-    private ClusterSettings withMembers(Stream<MemberAddress> others) {
-        return new ClusterSettings(
-                token, clientPort, peerPort, consolePort, configDir, dataDir, others.toList());
-    }
-
-    /// Maps each member to a text, and joins the texts with commas.
-    String joinMembers(Function<MemberAddress, String> text) {
-        return members.stream().map(text).collect(Collectors.joining(","));
-    }
-
+    /// The client URLs of all members.
     String endpoints() {
-        return joinMembers(member -> member.url(clientPort));
+        return members.stream().map(member -> member.url(clientPort))
+                .collect(Collectors.joining(","));
+    }
+
+    /// All members in the notation of `--initial-cluster`.
+    String peers() {
+        return members.stream().map(member -> member.name() + "=" + member.url(peerPort))
+                .collect(Collectors.joining(","));
     }
 
     /// Where the folder of a member is on its machine.
-    Path installedFolder(MemberAddress member) {
+    Path installedFolder(MemberEntry member) {
         return Path.of(configDir, member.name());
+    }
+
+    static String memberFolder(String name) {
+        return "members/" + name;
+    }
+
+    static String userFolder(String name) {
+        return name.equals(ROOT) ? "admin" : "users/" + name;
     }
 }

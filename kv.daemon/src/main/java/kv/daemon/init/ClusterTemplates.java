@@ -1,43 +1,120 @@
 package kv.daemon.init;
 
-import com.google.gson.JsonPrimitive;
+import static kv.server.flags.FileLines.quote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.TreeMap;
+import kv.server.flags.FileLines;
+import kv.transport.tls.file.CertificateAuthority;
 
-/// Generates the configuration files, scripts and instructions of `kvd init` for a cluster.
-record ClusterTemplates(ClusterSettings cluster) {
+/// Generates the files of all members and users. The same description always gives the same texts.
+record ClusterTemplates(ClusterDescription cluster, AuthorityFolder authorities) {
 
-    /// The script `enable-auth` in the administrator's folder.
-    static final String ENABLE_AUTH = """
-            #!/bin/sh
-            # Adds the user root, asks for its password, and turns authentication on.
-            run=$(dirname -- "$0")/run
-            "$run" kvsh user get root >/dev/null 2>&1 || "$run" kvsh user add root || exit
-            exec "$run" kvsh auth enable
-            """;
+    /// Settings that differ between members, or that must not outlast one start.
+    private static final String NOT_SHARED = "name|data-dir|config-file|force-new-cluster"
+            + "|(join|discovery|initial-cluster).*|.*(client|peer|admin)-urls"
+            + "|admin-(cert|key)-file|.*crl-file";
 
-    /// The configuration file of a founding member.
-    String founderConfig(MemberAddress member) {
-        return config(member, """
+    /// The texts by their paths below the cluster's folder.
+    Map<String, String> files() throws IOException, GeneralSecurityException {
+        Map<String, String> files = new TreeMap<>();
+        String clientAuthority = authorities.bundle("ca", cluster.issued());
+        String peerAuthority = authorities.bundle("peer-ca", cluster.issued());
+        for (MemberEntry member : cluster.members()) {
+            String folder = ClusterDescription.memberFolder(member.name()) + "/";
+            files.put(folder + "ca.pem", clientAuthority);
+            files.put(folder + "peer-ca.pem", peerAuthority);
+            cluster.issued().lists().forEach((name, list) ->
+                    files.put(folder + name + ".crl", list));
+            for (var role : EnumSet.complementOf(EnumSet.of(CertificateRole.USER))) {
+                addCertificate(files, member.name(), role);
+            }
+            boolean joins = !member.firstStart().join().isEmpty();
+            if (joins) {
+                files.put(folder + "kvd.yml", config(member, joining(member)));
+            }
+            if (!member.firstStart().founders().isEmpty()) {
+                files.put(folder + (joins ? "founding.yml" : "kvd.yml"),
+                        config(member, founding(member)));
+            }
+        }
+        for (String user : cluster.users()) {
+            String folder = ClusterDescription.userFolder(user) + "/";
+            files.put(folder + "ca.pem", clientAuthority);
+            files.put(folder + "run", script("run").replace("@ENDPOINTS@", cluster.endpoints()));
+            addCertificate(files, user, CertificateRole.USER);
+        }
+        files.put("admin/enable-auth", script("enable-auth"));
+        return files;
+    }
+
+    private void addCertificate(Map<String, String> files, String owner, CertificateRole role)
+            throws IOException, GeneralSecurityException {
+        var latest = cluster.issued().latest(owner, role);
+        if (latest.isPresent()) {
+            X509Certificate certificate = latest.get().certificate();
+            files.put(role.file(owner) + ".pem", CertificateAuthority.pem(certificate));
+            authorities.privateKey(certificate.getPublicKey())
+                    .ifPresent(key -> files.put(role.file(owner) + ".key", key));
+        }
+    }
+
+    private static String script(String name) throws IOException {
+        try (InputStream script = ClusterTemplates.class.getResourceAsStream(name + ".sh")) {
+            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private String founding(MemberEntry member) {
+        return """
                 # The founding members. These lines count only at the first start.
                 initial-cluster: %s
                 initial-cluster-token: %s
-                """.formatted(quoteForYaml(cluster.joinMembers(one -> one.name() + "="
-                        + one.url(cluster.peerPort()))), quoteForYaml(cluster.token())));
+                """.formatted(quote(member.firstStart().founders()), quote(cluster.token()));
     }
 
-    /// The configuration file of a new member that joins the existing members.
-    String joinerConfig(MemberAddress member) {
-        return config(member, """
+    private String joining(MemberEntry member) {
+        String target = "join: %s\njoin-cacert: %s\n"
+                .formatted(quote(member.firstStart().join()), file(member, "ca.pem"));
+        if (cluster.issued().latest(member.name(), CertificateRole.JOIN).isEmpty()) {
+            return "# Without its data, the member must not found the cluster again.\n" + target;
+        }
+        return """
                 # The member adds itself at its first start, as root. join.pem lasts a week.
-                join: %s
-                join-cacert: %s
-                join-cert: %s
+                %sjoin-cert: %s
                 join-key: %s
-                """.formatted(quoteForYaml(cluster.endpoints()), file(member, "ca.pem"),
-                        file(member, "join.pem"), file(member, "join.key")));
+                """.formatted(target, file(member, "join.pem"), file(member, "join.key"))
+                + (member.firstStart().replaces() ? "join-replace: true\n" : "");
     }
 
-    private String config(MemberAddress member, String firstStart) {
+    /// The configuration without the lines that count only at the first start.
+    String runningConfig(MemberEntry member) {
+        return config(member, "");
+    }
+
+    /// The lines of the settings that all members share.
+    String sharedSettings() {
+        for (String name : cluster.settings().keySet()) {
+            if (name.matches(NOT_SHARED)) {
+                throw new InitRefusal(name + " is no setting that all members can share");
+            }
+        }
+        return cluster.settings().isEmpty() ? "" : "# From kvd init set. Add settings of this"
+                + " member alone at the end of the file.\n" + FileLines.of(cluster.settings())
+                + "\n";
+    }
+
+    private String config(MemberEntry member, String firstStart) {
+        String lists = cluster.issued().lists().isEmpty() ? ""
+                : "client-crl-file: %s\npeer-crl-file: %s\n\n"
+                        .formatted(file(member, "ca.crl"), file(member, "peer-ca.crl"));
         String server = file(member, "server.pem");
         String key = file(member, "server.key");
         return """
@@ -62,61 +139,22 @@ record ClusterTemplates(ClusterSettings cluster) {
                   trusted-ca-file: %s
                   client-cert-auth: true
 
-                # The console asks for a password, and admits nobody until authentication is on.
+                %s# The console asks for a password, and admits nobody until authentication is on.
                 listen-admin-urls: %s
                 admin-cert-file: %s
                 admin-key-file: %s
-                """.formatted(quoteForYaml(member.name()),
-                        quoteForYaml(Path.of(cluster.dataDir(), member.name())), firstStart,
-                        quoteForYaml(member.listenUrl(cluster.clientPort())),
-                        quoteForYaml(member.url(cluster.clientPort())), server, key,
-                        file(member, "ca.pem"), quoteForYaml(member.listenUrl(cluster.peerPort())),
-                        quoteForYaml(member.url(cluster.peerPort())), file(member, "peer.pem"),
+                """.formatted(quote(member.name()),
+                        quote(Path.of(cluster.dataDir(), member.name()).toString()), firstStart,
+                        quote(member.listenUrl(cluster.clientPort())),
+                        quote(member.url(cluster.clientPort())), server, key,
+                        file(member, "ca.pem"), quote(member.listenUrl(cluster.peerPort())),
+                        quote(member.url(cluster.peerPort())), file(member, "peer.pem"),
                         file(member, "peer.key"), file(member, "peer-ca.pem"),
-                        quoteForYaml(member.listenUrl(cluster.consolePort())), server, key);
+                        lists + sharedSettings(),
+                        quote(member.listenUrl(cluster.consolePort())), server, key);
     }
 
-    private String file(MemberAddress member, String name) {
-        return quoteForYaml(cluster.installedFolder(member).resolve(name));
-    }
-
-    /// Quotes a value as a JSON string, which is also a valid YAML string.
-    private static String quoteForYaml(Object value) {
-        return new JsonPrimitive(value.toString()).toString();
-    }
-
-    /// The script `run` in the folder of a user.
-    String userScript() {
-        return """
-                #!/bin/sh
-                # Runs kvsh or etcdctl with the certificate in this folder, as in: ./run kvsh status
-                here=$(dirname -- "$(readlink -f -- "$0")")
-                export ETCDCTL_ENDPOINTS="${ETCDCTL_ENDPOINTS:-%s}"
-                export ETCDCTL_CACERT="$here/ca.pem"
-                export ETCDCTL_CERT="$here/user.pem" ETCDCTL_KEY="$here/user.key"
-                [ $# -gt 0 ] || set -- kvsh
-                exec "$@"
-                """.formatted(cluster.endpoints());
-    }
-
-    /// The instructions for installing a member from its generated folder.
-    String installInstructions(MemberAddress member, Path folder) {
-        Path installed = cluster.installedFolder(member);
-        return """
-                Copy %1$s to %2$s on %3$s. With the Debian package, run there as root:
-                     chown -R kvd: %2$s
-                     echo ETCD_CONFIG_FILE=%4$s >>/etc/default/kvd
-                     systemctl restart --no-block kvd
-                   The data goes to %5$s, apart from what the package has founded.
-                   Without the package, create that folder for the owner of the files, who runs:
-                     kvd --config-file %4$s
-                """.formatted(quoteForShell(folder), quoteForShell(installed),
-                        member.hosts().getFirst(), quoteForShell(installed.resolve("kvd.yml")),
-                        quoteForShell(Path.of(cluster.dataDir(), member.name())));
-    }
-
-    static String quoteForShell(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./:@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    private String file(MemberEntry member, String name) {
+        return quote(cluster.installedFolder(member).resolve(name).toString());
     }
 }

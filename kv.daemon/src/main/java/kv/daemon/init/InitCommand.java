@@ -1,27 +1,28 @@
 package kv.daemon.init;
 
-import static kv.daemon.init.ClusterTemplates.quoteForShell;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.CommandErrors;
+import kv.daemon.init.IssuedCertificates.Step;
 import kv.transport.tls.file.BadTlsFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
-/// The command line of `kvd init`, and what it prints.
+/// The command line of `kvd init`.
 @Command(name = "init", description = "Writes certificates and configuration files for a cluster"
         + " with TLS, and prints how to install them.",
         footer = "Example: kvd init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3")
@@ -29,20 +30,22 @@ public final class InitCommand implements Callable<Integer> {
 
     private static final String MEMBER = "NAME=HOST[,HOST]";
     private static final int MAX_DAYS = 3_650;
+    private static final int MAX_PORT = 65_535;
 
     private final PrintStream out;
+    private final Instant now;
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT,
-            description = "show this help")
-    private boolean help;
+    @Spec
+    private CommandSpec spec;
 
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT,
             description = "the folder with all files (default: kvd-cluster)")
     private Path root = Path.of("kvd-cluster");
 
     @Option(names = "--days", paramLabel = "N", scope = ScopeType.INHERIT,
-            description = "validity of the certificates of members and users (default: 365)")
-    private int days = 365;
+            description = "validity of the certificates of members and users (default: as"
+                    + " before, at first 365)")
+    private Integer days;
 
     @Option(names = "--client-port", paramLabel = "PORT", description = "default: 2379")
     private int clientPort = 2379;
@@ -61,17 +64,30 @@ public final class InitCommand implements Callable<Integer> {
             description = "a member keeps its data in DIR/NAME (default: /var/lib/kvd)")
     private Path dataDir = Path.of("/var/lib/kvd");
 
+    @Option(names = "--backup-url", paramLabel = "URL",
+            description = "where all members keep the continuous backup")
+    private String backupUrl = "";
+
     @Parameters(paramLabel = MEMBER, description = "a member with its IP address or host name, and"
             + " further ones that its certificates must have")
     private List<String> members = List.of();
 
-    private InitCommand(PrintStream out) {
+    private InitCommand(PrintStream out, Instant now) {
         this.out = out;
+        this.now = now;
     }
 
     /// Creates the command, which can be run or described.
     public static CommandLine create(PrintStream out, PrintStream err) {
-        var line = new CommandLine(new InitCommand(out));
+        return create(out, err, Instant.now());
+    }
+
+    /// @param now the time from which new certificates count their days
+    static CommandLine create(PrintStream out, PrintStream err, Instant now) {
+        var line = new CommandLine(new InitCommand(out, now));
+        line.setCaseInsensitiveEnumValuesAllowed(true).getCommandSpec().addOption(
+                OptionSpec.builder("-h", "--help").usageHelp(true).scopeType(ScopeType.INHERIT)
+                        .description("show this help").build());
         CommandErrors.explainOn(err, line);
         var usual = line.getExecutionExceptionHandler();
         return line.setExecutionExceptionHandler((failure, at, parsed) -> {
@@ -84,10 +100,33 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private ClusterFolder folder() {
-        if (days < 1 || days > MAX_DAYS) {
+        if (days != null && (days < 1 || days > MAX_DAYS)) {
             throw new InitRefusal("--days must lie between 1 and " + MAX_DAYS);
         }
-        return new ClusterFolder(root, Instant.now().plus(Duration.ofDays(days)));
+        return new ClusterFolder(root,
+                "init " + String.join(" ", spec.commandLine().getParseResult().originalArgs()),
+                Optional.ofNullable(days), now, out);
+    }
+
+    /// Changes an existing cluster. The flags for a new one must not contradict it.
+    private void change(ClusterFolder.Change change) throws IOException, GeneralSecurityException {
+        folder().change(changes -> {
+            ClusterDescription cluster = changes.cluster();
+            requireSame("--client-port", clientPort, cluster.clientPort());
+            requireSame("--peer-port", peerPort, cluster.peerPort());
+            requireSame("--console-port", consolePort, cluster.consolePort());
+            requireSame("--config-dir", configDir.toAbsolutePath(), Path.of(cluster.configDir()));
+            requireSame("--data-dir", dataDir.toAbsolutePath(), Path.of(cluster.dataDir()));
+            requireSame("--backup-url", backupUrl, cluster.settings().get("backup-url"));
+            return change.apply(changes);
+        });
+    }
+
+    private void requireSame(String flag, Object given, Object saved) {
+        if (spec.commandLine().getParseResult().hasMatchedOption(flag) && !given.equals(saved)) {
+            throw new InitRefusal(flag + " is only for a new cluster; leave it out. kvd init set"
+                    + " changes the shared settings");
+        }
     }
 
     @Override
@@ -96,80 +135,83 @@ public final class InitCommand implements Callable<Integer> {
             throw new InitRefusal("name the members, as in: kvd init m1=10.0.0.1 m2=10.0.0.2"
                     + " m3=10.0.0.3. kvd init --help tells more");
         }
-        var cluster = new ClusterSettings(HexFormat.of().toHexDigits(new SecureRandom().nextLong()),
-                clientPort, peerPort, consolePort, configDir.toAbsolutePath().toString(),
-                dataDir.toAbsolutePath().toString(), List.of());
-        for (String member : members) {
-            cluster = cluster.with(MemberAddress.parse(member));
+        List<Integer> ports = List.of(clientPort, peerPort, consolePort);
+        if (ports.stream().filter(port -> port > 0 && port <= MAX_PORT).distinct().count() < 3) {
+            throw new InitRefusal("the three ports must differ, and lie between 1 and " + MAX_PORT);
         }
-        ClusterFolder folder = folder();
-        folder.create(cluster);
-        MemberAddress first = cluster.members().getFirst();
-        out.print("""
-                Wrote %s. Keep it safe: %s has the keys that sign all certificates.
-
-                1. Install each member, such as %s.
-                   %s
-                2. Turn authentication on. This asks for the password of root:
-                     %s
-
-                3. Log in as root at %s, whose certificate %s has signed.
-                """.formatted(quoteForShell(root), quoteForShell(folder.authoritiesFolder()),
-                        first.name(), new ClusterTemplates(cluster)
-                                .installInstructions(first, folder.memberFolder(first.name())),
-                        quoteForShell(folder.userFolder("root").resolve("enable-auth")),
-                        first.url(consolePort),
-                        quoteForShell(folder.userFolder("root").resolve("ca.pem"))));
+        var cluster = ClusterDescription.empty(ClusterDescription.newToken(), ports,
+                configDir.toAbsolutePath().toString(), dataDir.toAbsolutePath().toString(),
+                Objects.requireNonNullElse(days, ClusterDescription.DEFAULT_DAYS));
+        members.forEach(member -> cluster.add(MemberEntry.parse(member)));
+        cluster.settings().put("auto-compaction-mode", "space");
+        if (!backupUrl.isEmpty()) {
+            cluster.settings().put("backup-url", backupUrl);
+        }
+        folder().create(cluster);
         return 0;
     }
 
-    @Command(name = "member", description = "Writes the folder of a member that joins.")
+    @Command(name = "member", description = "Adds a member that joins, or changes its hosts.")
     void member(@Parameters(paramLabel = MEMBER) String text,
-            @Option(names = "--replaces", paramLabel = "NAME", description = "a member that was"
-                    + " removed from the cluster; its folder stays") Optional<String> removed)
+            @Option(names = "--replaces", paramLabel = "NAME", description = "the member to remove"
+                    + " first; after a lost disk, the member's own name") Optional<String> replaced)
             throws IOException, GeneralSecurityException {
-        MemberAddress member = MemberAddress.parse(text);
-        ClusterFolder folder = folder();
-        ClusterSettings cluster = folder.settings();
-        folder.addMember(removed.map(cluster::without).orElse(cluster), member);
-        out.print("Start " + member.name() + " within a week, and it joins the cluster.\n   "
-                + new ClusterTemplates(cluster)
-                        .installInstructions(member, folder.memberFolder(member.name())));
+        change(changes -> changes.member(MemberEntry.parse(text), replaced));
+    }
+
+    @Command(name = "remove", description = "Removes a member, and revokes its certificates.")
+    void remove(@Parameters(paramLabel = "NAME") String name)
+            throws IOException, GeneralSecurityException {
+        change(changes -> changes.removeMember(name));
     }
 
     @Command(name = "user", description = "Writes a folder with the certificate of a user.")
     void user(@Parameters(paramLabel = "NAME") String name)
             throws IOException, GeneralSecurityException {
-        ClusterFolder folder = folder();
-        folder.addUser(name);
-        out.print("""
-                Wrote %s. The cluster must know the user too, and give it roles:
-                  %s kvsh user add %s
-                That asks for a password, which the console and the JSON gateway need. For a
-                program that uses only the certificate, add --no-password: it can never get one.
-                """.formatted(quoteForShell(folder.userFolder(name)),
-                        quoteForShell(folder.userFolder("root").resolve("run")), name));
+        change(changes -> changes.addUser(name));
+    }
+
+    @Command(name = "revoke", description = "Shuts out every certificate of a user or member. A"
+            + " member and root get new keys.")
+    void revoke(@Parameters(paramLabel = "NAME") String name)
+            throws IOException, GeneralSecurityException {
+        change(changes -> changes.revoke(name));
     }
 
     @Command(name = "renew", description = "Renews the certificates of members and users, or all.")
     void renew(@Parameters(paramLabel = "NAME", arity = "0..*") List<String> names)
             throws IOException, GeneralSecurityException {
-        printExpiry(folder().renew(names == null ? List.of() : names));
-        out.println("Copy these files over the installed ones. Members need no restart, and the"
-                + " keys stay the same.");
+        change(changes -> changes.renew(Objects.requireNonNullElse(names, List.of())));
+    }
+
+    @Command(name = "set", description = "Changes settings that all members share, and writes"
+            + " missing files again.")
+    void set(@Parameters(paramLabel = "FLAG=VALUE", arity = "0..*", description = "a flag of the"
+            + " server without its dashes; an empty value removes it") Map<String, String> settings)
+            throws IOException, GeneralSecurityException {
+        change(changes -> changes.set(Objects.requireNonNullElse(settings, Map.of())));
+    }
+
+    @Command(name = "authority", description = "Replaces the authorities, in three steps.")
+    void authority(@Parameters(paramLabel = "STEP", arity = "0..1", description = "trust, issue or"
+            + " drop; without one, the next step is shown") Step step)
+            throws IOException, GeneralSecurityException {
+        if (step == null) {
+            out.print(OperatorSteps.next(Optional.ofNullable(folder().read().issued())
+                    .map(IssuedCertificates::nextStep).orElse(Step.TRUST)));
+        } else {
+            change(changes -> changes.replaceAuthorities(step));
+        }
+    }
+
+    @Command(name = "restore", description = "Prints the commands that restore all members, with a"
+            + " new token.")
+    void restore() throws IOException {
+        out.print(new OperatorSteps(root, folder().read()).restoring());
     }
 
     @Command(name = "list", description = "Shows when the certificates expire.")
     void list() throws IOException {
-        printExpiry(folder().certificates());
-    }
-
-    private void printExpiry(List<Path> certificates) throws IOException {
-        for (Path file : certificates) {
-            Instant end = ClusterFolder.read(file).getNotAfter().toInstant();
-            Duration left = Duration.between(Instant.now(), end);
-            out.println(end + String.format("  %-13s ",
-                    left.isNegative() ? "expired" : "in " + left.toDays() + " days") + file);
-        }
+        folder().list();
     }
 }

@@ -6,16 +6,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kv.net.IpAddresses;
 
-/// A member as the command line names it: `NAME=HOST[,HOST...]`.
+/// A member in the description of a cluster. The command line names it as `NAME=HOST[,HOST...]`.
 ///
 /// @param hosts IP addresses and host names; the member advertises the first
-record MemberAddress(String name, List<String> hosts) {
+record MemberEntry(String name, List<String> hosts, FirstStart firstStart) {
 
     private static final String DNS_LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final int MAX_HOST_CHARS = 253;
 
+    /// What a member does if it starts without data. The sole founder of a cluster that has grown
+    /// has both lists, and joins.
+    ///
+    /// @param founders the value of `initial-cluster`; empty if the member was added later
+    /// @param join the client URLs at which it joins; empty if it founds the cluster
+    /// @param replaces whether it first removes its former entry from the cluster
+    record FirstStart(String founders, String join, boolean replaces) {
+    }
+
     /// @throws InitRefusal if the text is not a valid `NAME=HOST[,HOST...]`
-    static MemberAddress parse(String text) {
+    static MemberEntry parse(String text) {
         String[] parts = text.split("=", 2);
         if (parts.length < 2) {
             throw new InitRefusal("\"" + text + "\" is neither a command nor a member; write a"
@@ -26,8 +35,13 @@ record MemberAddress(String name, List<String> hosts) {
             throw new InitRefusal("the member's name \"" + parts[0] + "\" must have up to 63"
                     + " letters, digits and . _ -, and must not be \"default\"");
         }
-        return new MemberAddress(parts[0], Stream.of(parts[1].split(",", -1))
-                .map(host -> requireValidHost(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList());
+        return new MemberEntry(parts[0], Stream.of(parts[1].split(",", -1))
+                .map(host -> requireValidHost(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList(),
+                new FirstStart("", "", false));
+    }
+
+    MemberEntry with(FirstStart start) {
+        return new MemberEntry(name, hosts, start);
     }
 
     private static String requireValidHost(String host) {

@@ -5,20 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,26 +29,15 @@ class InitCommandTest {
     private Path root;
 
     private String init(int exitCode, String line) {
-        var printed = new ByteArrayOutputStream();
-        var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int code = InitCommand.create(out, out).execute(Stream.concat(
-                Stream.of(line.split(" ")), Stream.of("--dir=" + root)).toArray(String[]::new));
-        assertEquals(exitCode, code, printed::toString);
-        return printed.toString(StandardCharsets.UTF_8);
+        return new InitRunner(root, Instant.now()).run(exitCode, line);
     }
 
     private Map<String, String> files() throws IOException {
-        Map<String, String> all = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                all.put(root.relativize(file).toString(), Files.readString(file));
-            }
-        }
-        return all;
+        return new InitRunner(root, Instant.now()).files();
     }
 
     private X509Certificate certificate(String file) throws IOException {
-        return ClusterFolder.read(root.resolve(file));
+        return AuthorityFolder.read(root.resolve(file));
     }
 
     @Test
@@ -71,7 +56,7 @@ class InitCommandTest {
             if (file.endsWith(".key")) {
                 assertEquals("rw-------", PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(root.resolve(file))), file);
-                assertEquals(file.startsWith("authorities/"), file.endsWith("ca.key"), file);
+                assertEquals(file.matches("authorities/[^/]*"), file.matches(".*[/-]ca.key"), file);
             } else if (file.endsWith(".pem")) {
                 boolean authority = file.endsWith("ca.pem");
                 assertEquals(authority ? 0 : -1, certificate(file).getBasicConstraints(), file);
@@ -101,6 +86,7 @@ class InitCommandTest {
 
         Map<String, String> after = files();
         assertEquals(before.keySet(), after.keySet());
+        before.remove("cluster.json");
         before.forEach((file, text) -> assertEquals(file.matches(".*(server|peer|user)\\.pem"),
                 !text.equals(after.get(file)), file));
         assertEquals(certificate("authorities/ca.pem").getNotAfter(),
@@ -135,6 +121,17 @@ class InitCommandTest {
             user root               | exists
             user a,O=b              | the user's name
             renew m1 nobody         | no member or user nobody
+            revoke nobody           | no certificate of nobody
+            member m1=10.0.0.1      | add --replaces m1
+            remove m1               | the only member
+            remove root             | no member
+            authority issue         | Next: kvd init authority trust
+            authority drop          | Next: kvd init authority trust
+            set name=x              | no setting that all members can share
+            set max-learners=few    | invalid value
+            set backup-ulr=x        | not defined
+            set cert-file=x         | cert-file
+            --data-dir=x user app   | only for a new cluster
             renew --days=0          | --days must
             lst                     | neither a command nor a member
             a=b --peer-port=2379    | ports must differ
@@ -170,7 +167,7 @@ class InitCommandTest {
             text.insert(random.nextInt(text.length()),
                     noise.charAt(random.nextInt(noise.length())));
             try {
-                MemberAddress member = MemberAddress.parse(text.toString());
+                MemberEntry member = MemberEntry.parse(text.toString());
                 assertTrue((member.name() + member.hosts()).matches("[\\w.-]+\\[[\\w.:, -]+]"));
                 accepted++;
             } catch (InitRefusal refusal) {

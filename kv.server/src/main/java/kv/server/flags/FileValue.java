@@ -20,13 +20,13 @@ import kv.server.flags.yaml.Node;
 /// @param key the key with its sections, for messages
 record FileValue(Flag flag, String key, Node node) {
 
-    private static final Set<String> WORDS_IN_ONE_TEXT = Set.of("host-whitelist");
+    static final Set<String> WORDS_IN_ONE_TEXT = Set.of("host-whitelist");
 
     /// Flags for which an empty text in the file stands for the default.
     private static final Set<String> EMPTY_IS_DEFAULT =
             Set.of("cors", "host-whitelist", "initial-cluster-state", "feature-gates");
 
-    private static final Set<String> OWN_DURATIONS = Set.of("verify-files-interval",
+    static final Set<String> OWN_DURATIONS = Set.of("verify-files-interval",
             "backup-max-lag", "backup-snapshot-interval", "backup-retention");
 
     /// Whether a valid value is a duration so short that its writer probably meant another unit.

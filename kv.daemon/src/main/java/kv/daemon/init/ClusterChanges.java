@@ -1,0 +1,177 @@
+package kv.daemon.init;
+
+import static kv.daemon.init.ClusterDescription.ROOT;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kv.daemon.init.IssuedCertificates.Step;
+import kv.daemon.init.MemberEntry.FirstStart;
+
+/// What each command changes in the description. Each method returns the operator's next steps.
+record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, OperatorSteps steps) {
+
+    String found() throws IOException, GeneralSecurityException {
+        var start = new FirstStart(cluster.peers(), "", false);
+        cluster.members().replaceAll(member -> member.with(start));
+        issuer.createAuthorities();
+        return steps.founding();
+    }
+
+    String member(MemberEntry member, Optional<String> replaced)
+            throws IOException, GeneralSecurityException {
+        Optional<MemberEntry> former = cluster.member(member.name());
+        if (replaced.isEmpty() && former.isPresent()) {
+            return changeHosts(former.get(), member);
+        }
+        String removal = replaced.isEmpty() ? "" : removeMember(replaced.get());
+        cluster.add(member.with(new FirstStart("", cluster.endpoints(), former.isPresent())));
+        issuer.issueNewKey(member.name(), CertificateRole.JOIN);
+        return removal + steps.joining(member);
+    }
+
+    private String changeHosts(MemberEntry former, MemberEntry member)
+            throws IOException, GeneralSecurityException {
+        if (former.hosts().equals(member.hosts())) {
+            throw new InitRefusal(member.name() + " has these hosts already. If it has lost its"
+                    + " data or has not joined in time, add --replaces " + member.name());
+        }
+        int place = cluster.members().indexOf(former);
+        cluster.members().remove(place);
+        cluster.add(member.with(former.firstStart()));
+        cluster.members().add(place, cluster.members().removeLast());
+        // Members that have not started yet must find the new address.
+        int peerPort = cluster.peerPort();
+        int clientPort = cluster.clientPort();
+        cluster.members().replaceAll(one -> one.with(new FirstStart(
+                one.firstStart().founders().replace(former.name() + "=" + former.url(peerPort),
+                        member.name() + "=" + member.url(peerPort)),
+                one.firstStart().join().replace(former.url(clientPort), member.url(clientPort)),
+                one.firstStart().replaces())));
+        issuer.renew(member.name(), CertificateRole.SERVER);
+        issuer.renew(member.name(), CertificateRole.PEER);
+        return former.url(peerPort).equals(member.url(peerPort)) ? ""
+                : steps.moving(former, member);
+    }
+
+    String removeMember(String name) throws IOException, GeneralSecurityException {
+        MemberEntry member = cluster.member(name).orElseThrow(() -> new InitRefusal(
+                name + " is no member; kvd init revoke shuts out a user or a former member"));
+        if (cluster.members().size() == 1) {
+            throw new InitRefusal(name + " is the only member. Add another one first; if its data"
+                    + " is lost, see kvd init restore");
+        }
+        cluster.members().remove(member);
+        issuer.revoke(entry -> entry.owner().equals(name) && entry.role() != CertificateRole.USER);
+        return steps.removing(name) + steps.uncertainty();
+    }
+
+    String addUser(String name) throws IOException, GeneralSecurityException {
+        ClusterDescription.requireUserName(name);
+        Path folder = steps.root().resolve(ClusterDescription.userFolder(name));
+        if (cluster.users().stream().anyMatch(name::equalsIgnoreCase) && Files.exists(folder)) {
+            throw new InitRefusal(folder + " exists; kvd init renew renews its certificate, and"
+                    + " kvd init revoke shuts its key out");
+        }
+        boolean known = !cluster.users().add(name);
+        issuer.issueNewKey(name, CertificateRole.USER);
+        return steps.newUser(name)
+                + (known ? "Its former key works too, until: kvd init revoke " + name + "\n" : "");
+    }
+
+    /// A member and `root` cannot do without a key, so [#complete] gives them a new one.
+    String revoke(String given) throws IOException, GeneralSecurityException {
+        String name = owner(given);
+        boolean root = name.equals(ROOT);
+        if (!issuer.owners().contains(name) && !hasCertificates(name)) {
+            throw new InitRefusal((steps.root() + " has no certificate of " + name
+                    + "; kvd init list shows the names.\n" + steps.uncertainty()).strip());
+        }
+        issuer.revoke(entry ->
+                entry.owner().equals(name) || root && entry.role() == CertificateRole.JOIN);
+        boolean user = !root && cluster.users().remove(name);
+        return steps.revoking(name, user) + steps.uncertainty();
+    }
+
+    /// @param names the members and users; empty for all
+    String renew(List<String> names) throws IOException, GeneralSecurityException {
+        var lines = new StringBuilder();
+        for (String name : names.isEmpty() ? issuer.owners()
+                : names.stream().map(this::owner).distinct().toList()) {
+            if (issuer.roles(name).isEmpty()) {
+                throw new InitRefusal(steps.root() + " has no member or user " + name
+                        + ". A revoked name gets a new key from kvd init user or member");
+            }
+            for (CertificateRole role : issuer.roles(name)) {
+                lines.append(OperatorSteps.expiry(steps.root().resolve(role.file(name) + ".pem"),
+                        issuer.renew(name, role).certificate(), false));
+            }
+        }
+        return lines + "Copy these files over the installed ones. Members need no restart, and the"
+                + " keys stay the same.\n";
+    }
+
+    /// Accepts the name of root's folder for root.
+    private String owner(String name) {
+        return name.equals("admin") && !hasCertificates(name) ? ROOT : name;
+    }
+
+    private boolean hasCertificates(String name) {
+        return cluster.issued().all().anyMatch(entry -> entry.owner().equals(name));
+    }
+
+    /// @param settings an empty value removes a setting
+    String set(Map<String, String> settings) {
+        cluster.settings().putAll(settings);
+        cluster.settings().values().removeIf(String::isEmpty);
+        return "The members share these settings: " + cluster.settings().keySet() + "\n";
+    }
+
+    /// The step that was taken last can be repeated, and changes nothing then.
+    String replaceAuthorities(Step step) throws IOException, GeneralSecurityException {
+        IssuedCertificates issued = cluster.issued();
+        if (step == issued.nextStep()) {
+            issued.takeNextStep();
+            if (step == Step.TRUST) {
+                issuer.createAuthorities();
+            }
+        } else if (step != issued.lastStep() || issued.trustedGenerations().getLast() == 1) {
+            throw new InitRefusal("the steps are trust, issue and drop. "
+                    + OperatorSteps.next(issued.nextStep()).strip());
+        }
+        return OperatorSteps.after(step);
+    }
+
+    /// Restores the rules that hold after every command.
+    String complete() throws IOException, GeneralSecurityException {
+        issuer.issueMissing();
+        return makeSoleFounderJoin() + warnOfExpiringAuthority();
+    }
+
+    /// With an empty disk, a sole founder would found the grown cluster a second time.
+    private String makeSoleFounderJoin() {
+        MemberEntry first = cluster.members().getFirst();
+        FirstStart start = first.firstStart();
+        if (cluster.members().size() == 1 || !start.join().isEmpty()
+                || start.founders().contains(",")) {
+            return "";
+        }
+        cluster.members().set(0,
+                first.with(new FirstStart(start.founders(), cluster.endpoints(), false)));
+        return steps.founderJoins(first);
+    }
+
+    private String warnOfExpiringAuthority() throws IOException {
+        Instant end = AuthorityFolder.read(issuer.authorities().file("ca",
+                cluster.issued().trustedGenerations().getLast(), ".pem")).getNotAfter().toInstant();
+        return Duration.between(issuer.now(), end).toDays() > ClusterDescription.DEFAULT_DAYS ? ""
+                : "No certificate outlasts the authority, which ends at " + end
+                        + ". Replace it with: kvd init authority\n";
+    }
+}

@@ -1,0 +1,217 @@
+package kv.daemon.init;
+
+import static kv.daemon.init.ClusterDescription.ROOT;
+import static kv.daemon.init.ClusterDescription.memberFolder;
+import static kv.daemon.init.ClusterDescription.userFolder;
+
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kv.daemon.init.IssuedCertificates.Step;
+
+/// The instructions that the commands print.
+record OperatorSteps(Path root, ClusterDescription cluster) {
+
+    String founding() {
+        MemberEntry first = cluster.members().getFirst();
+        return """
+                Wrote %s. Keep it safe: %s has the keys that sign all certificates.
+
+                1. Install each member, such as %s.
+                   %s
+                2. Turn authentication on. This asks for the password of root:
+                     %s
+
+                3. Log in as root at %s, whose certificate %s has signed.
+                """.formatted(quote(root), path("authorities"), first.name(), installing(first),
+                        path("admin/enable-auth"), first.url(cluster.consolePort()),
+                        path("admin/ca.pem"));
+    }
+
+    private String installing(MemberEntry member) {
+        return """
+                Copy %1$s to %2$s on %3$s. With the Debian package, run there as root:
+                     chown -R kvd: %2$s
+                     echo ETCD_CONFIG_FILE=%4$s >>/etc/default/kvd
+                     systemctl restart --no-block kvd
+                   The data goes to %5$s, apart from what the package has founded.
+                   Without the package, create that folder for the owner of the files, who runs:
+                     kvd --config-file %4$s
+                """.formatted(path(memberFolder(member.name())), installed(member, ""),
+                        member.hosts().getFirst(), installed(member, "kvd.yml"),
+                        data(member.name()));
+    }
+
+    String joining(MemberEntry member) {
+        return "Start " + member.name() + " within a week, and it joins the cluster.\n   "
+                + installing(member);
+    }
+
+    String founderJoins(MemberEntry founder) {
+        return """
+                The new kvd.yml of %1$s founds no second cluster if its disk is lost. If the cluster
+                has never run, first start %1$s once with:
+                  kvd --config-file %2$s
+                """.formatted(founder.name(), installed(founder, "founding.yml"));
+    }
+
+    String moving(MemberEntry former, MemberEntry member) {
+        return """
+                1. If the cluster has run, tell it the new address:
+                     %s kvsh --endpoints %s member update %s --peer-urls %s
+                2. Stop %3$s, and take %s along to the new machine.
+                3.\s""".formatted(path("admin/run"), quote(cluster.endpoints().replace(
+                                member.url(cluster.clientPort()),
+                                former.url(cluster.clientPort()))), member.name(),
+                        quote(member.url(cluster.peerPort())), data(member.name()))
+                + installing(member);
+    }
+
+    String removing(String name) {
+        return """
+                Revoked the former certificates of %1$s. If the cluster still lists it, first run:
+                  %2$s kvsh member remove %1$s
+                Then copy the files below. If %3$s still exists, move it away.
+                """.formatted(name, path("admin/run"), data(name));
+    }
+
+    String newUser(String name) {
+        return """
+                Wrote %s. The cluster must know the user too, and give it roles:
+                  %s kvsh user add %s
+                That asks for a password, which the console and the JSON gateway need. For a
+                program that uses only the certificate, add --no-password: it can never get one.
+                """.formatted(path(userFolder(name)), path("admin/run"), name);
+    }
+
+    /// @param user whether a user other than root has lost its key
+    String revoking(String name, boolean user) {
+        List<String> steps = new ArrayList<>();
+        if (cluster.member(name).isPresent()) {
+            steps.add("Copy the new keys and certificates to " + name + ", and wait two seconds.");
+        }
+        if (name.equals(ROOT)) {
+            steps.add("Give " + path("admin") + ", which has a new key, to all who act as root.");
+        }
+        steps.add("Copy the lists (.crl) to every member. Only they shut the former keys out.");
+        if (name.equals(ROOT)) {
+            steps.add("Check the users, roles and members, and change the password:\n     "
+                    + path("admin/run") + " kvsh user passwd root");
+        }
+        if (user) {
+            steps.add("""
+                    The console needs only a password. So if the user leaves, also run:
+                         %s kvsh user delete %s
+                       If it stays, give it a new key with: kvd init user %2$s"""
+                    .formatted(path("admin/run"), name));
+        }
+        return "Revoked the certificates of " + name + ".\n" + IntStream.range(0, steps.size())
+                .mapToObj(i -> i + 1 + ". " + steps.get(i) + "\n").collect(Collectors.joining());
+    }
+
+    String uncertainty() {
+        return !cluster.issued().isIncomplete() ? "" : """
+                kvd 0.6.0 kept no record of its certificates, so one from before a renewal may still
+                work. For a key of that time, only a new authority is certain: kvd init authority
+                """;
+    }
+
+    static String after(Step step) {
+        return switch (step) {
+            case TRUST -> """
+                    The files now trust the new authorities beside the old ones. Install them at
+                    every member and client, and restart clients that read ca.pem only once.
+                    """ + next(Step.ISSUE);
+            case ISSUE -> """
+                    All members and users have new keys from the new authorities. Install them
+                    everywhere, and restart clients that read their key only once.
+                    """ + next(Step.DROP);
+            case DROP -> """
+                    The files no longer trust the old authorities. Install them everywhere.
+                    Next: restart one member after the other, which ends the open connections of old
+                    keys. Each time, wait until kvsh status says Healthy.
+                    """;
+        };
+    }
+
+    static String next(Step step) {
+        return "Next: kvd init authority " + step.name().toLowerCase(Locale.ROOT) + "\n";
+    }
+
+    String restoring() {
+        String token = ClusterDescription.newToken();
+        return """
+                1. Stop all members, and move their data directories away.
+                2. Restore each as the owner of its files. Give the others the --to-index that the
+                   first one prints. For a file, write snapshot restore FILE for backup restore.
+                %s3. Start all members.
+                """.formatted(cluster.members().stream().map(member -> """
+                           On %s:
+                             kvd backup restore --config-file %s --initial-cluster %s \
+                        --initial-cluster-token %s
+                        """.formatted(member.hosts().getFirst(), installed(member, "kvd.yml"),
+                                quote(cluster.peers()), token)).collect(Collectors.joining()));
+    }
+
+    /// Says where the changed files go, and who must restart to use them.
+    String copies(List<String> changed, List<MemberEntry> restarts) {
+        var text = new StringBuilder();
+        for (MemberEntry member : cluster.members()) {
+            text.append(copy(changed, memberFolder(member.name()),
+                    installed(member, "") + " on " + member.hosts().getFirst()));
+        }
+        cluster.users().forEach(user ->
+                text.append(copy(changed, userFolder(user), "the user " + user)));
+        if (text.isEmpty()) {
+            return "No file has changed.\n";
+        }
+        return "\nFiles to copy:\n" + text + (restarts.isEmpty()
+                ? "A running member needs no restart to use them.\n"
+                : "Then restart these members, one at a time: " + restarts.stream()
+                        .map(MemberEntry::name).collect(Collectors.joining(", ")) + "\n");
+    }
+
+    private String copy(List<String> changed, String folder, String target) {
+        String names = changed.stream().filter(path -> path.startsWith(folder + "/"))
+                .map(path -> path.substring(folder.length() + 1)).collect(Collectors.joining(" "));
+        return names.isEmpty() ? "" : "  " + path(folder) + " to " + target + ": " + names + "\n";
+    }
+
+    String conflict(String path) {
+        return """
+                Warning: %s was edited by hand, and is NOT up to date. Before you copy it,
+                take over the changes from %s, and delete that file.
+                """.formatted(path(path), path(path + ".new"));
+    }
+
+    static String expiry(Path file, X509Certificate certificate, boolean revoked) {
+        Instant end = certificate.getNotAfter().toInstant();
+        Duration left = Duration.between(Instant.now(), end);
+        String state = left.isNegative() ? "expired" : "in " + left.toDays() + " days";
+        return "%s  %-13s %s\n".formatted(end, revoked ? "revoked" : state, file);
+    }
+
+    private String path(String below) {
+        return quote(root.resolve(below));
+    }
+
+    private String installed(MemberEntry member, String file) {
+        return quote(cluster.installedFolder(member).resolve(file));
+    }
+
+    private String data(String member) {
+        return quote(Path.of(cluster.dataDir(), member));
+    }
+
+    /// Quotes a word for the shell.
+    private static String quote(Object word) {
+        String text = word.toString();
+        return text.matches("[\\w./:@=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,114 @@
+package kv.daemon.init;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import kv.api.process.DurableFile;
+
+/// The part of the description that tells generated files from edits by hand. It overwrites only
+/// what it has written itself.
+final class WrittenFiles {
+
+    private static final int CHECKSUM_BYTES = 12;
+
+    /// A command whose change is saved in the description, but perhaps not yet in all files.
+    ///
+    /// @param steps what it tells the operator when it has finished
+    record Unfinished(String command, String steps) {
+    }
+
+    /// The checksums of the generated texts as of the last finished command, by path.
+    private Map<String, String> files = new TreeMap<>();
+    /// The checksums of the settings whose change needs a restart, by member.
+    private Map<String, String> settings = new TreeMap<>();
+    private Unfinished unfinished;
+
+    Optional<Unfinished> unfinished() {
+        return Optional.ofNullable(unfinished);
+    }
+
+    void setUnfinished(Optional<Unfinished> command) {
+        unfinished = command.orElse(null);
+    }
+
+    /// @return whether the text differs from the one that was recorded before
+    boolean record(String path, String text) {
+        return !checksum(text).equals(files.put(path, checksum(text)));
+    }
+
+    /// @return whether the member had other settings before
+    boolean recordSettings(String member, String text) {
+        String former = settings.put(member, checksum(text));
+        return former != null && !former.equals(checksum(text));
+    }
+
+    /// Brings a file up to date. If that would undo an edit, it writes `NAME.new` instead.
+    ///
+    /// @return whether the generated text has changed, or the file was missing
+    boolean update(Path root, String path, String text) throws IOException {
+        Path file = root.resolve(path);
+        Path aside = root.resolve(path + ".new");
+        String former = files.get(path);
+        boolean changed = record(path, text);
+        if (!Files.exists(file)) {
+            DurableFile.createFolder(file.getParent());
+            DurableFile.write(file, permissions(path), text);
+            return true;
+        }
+        if (changed) {
+            Optional<String> added = addedLines(file, former, text);
+            DurableFile.write(added.isPresent() ? file : aside, permissions(path),
+                    text + added.orElse(""));
+        }
+        return changed;
+    }
+
+    /// Finds the lines that were added at the end of a configuration file.
+    ///
+    /// @return empty if the file was edited in another way, or a line overrides the new text
+    private static Optional<String> addedLines(Path file, String formerChecksum, String text)
+            throws IOException {
+        String present = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        for (int end = present.length(); end > 0; end = present.lastIndexOf('\n', end - 2) + 1) {
+            String start = present.substring(0, end);
+            if (start.equals(text) || checksum(start).equals(formerChecksum)) {
+                return Optional.of(present.substring(end)).filter(added -> added.isEmpty()
+                        || file.toString().endsWith(".yml")
+                                && Collections.disjoint(keys(added), keys(text)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> keys(String yaml) {
+        return Pattern.compile("(?m)^[\"']?([\\w-]+)").matcher(yaml.toLowerCase(Locale.ROOT))
+                .results().map(key -> key.group(1)).toList();
+    }
+
+    private static String permissions(String path) {
+        if (path.endsWith(".key")) {
+            return DurableFile.PRIVATE;
+        }
+        return path.matches(".*\\.(pem|crl|yml)") ? DurableFile.PUBLIC : "rwxr-xr-x";
+    }
+
+    static String checksum(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256")
+                    .digest(text.getBytes(StandardCharsets.UTF_8)), 0, CHECKSUM_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

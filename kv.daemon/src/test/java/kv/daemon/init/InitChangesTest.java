@@ -1,0 +1,204 @@
+package kv.daemon.init;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import kv.server.flags.Flags;
+import kv.transport.tls.file.Certificates;
+import kv.transport.tls.file.TlsFile;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The commands that change an existing cluster, and its files.
+class InitChangesTest {
+
+    private static final String CONFIG = "members/m1/kvd.yml";
+
+    @TempDir
+    private Path root;
+    private InitRunner init;
+
+    @BeforeEach
+    void createRunner() {
+        init = new InitRunner(root, Instant.now());
+    }
+
+    private String text(String file) throws IOException {
+        return Files.readString(root.resolve(file));
+    }
+
+    private static void assertHas(String text, String... partsInOrder) {
+        assertTrue(Pattern.compile(Stream.of(partsInOrder).map(Pattern::quote)
+                .collect(Collectors.joining(".*")), Pattern.DOTALL).matcher(text).find(), text);
+    }
+
+    private void assertServerAccepts(String file) {
+        var run = (Flags.Request.Run)
+                Flags.read(List.of("--config-file=" + root.resolve(file)), Map.of());
+        assertEquals(List.of(), run.notices().stream()
+                .filter(notice -> notice.level() == System.Logger.Level.WARNING).toList());
+    }
+
+    @Test
+    void aLaterMemberGetsTheSharedSettings() throws IOException {
+        init.run(0, "m1=10.0.0.1 --backup-url=s3://bucket/a");
+        assertHas(init.run(0, "set auto-compaction-retention=1 max-learners=0x2 pre-vote=t"
+                + " grpc-keepalive-timeout=9s backup-retention=48h log-outputs=stderr,a\"\n#\""),
+                "kvd.yml", "restart these members, one at a time: m1");
+        init.run(0, "member m2=10.0.0.2");
+        assertHas(text("members/m2/kvd.yml"), "auto-compaction-mode: \"space\"",
+                "backup-url: \"s3://bucket/a\"", "max-learners: 2", "timeout: 9000000000");
+        assertServerAccepts("members/m2/kvd.yml");
+        init.run(0, "set backup-url=");
+        assertFalse(text(CONFIG).contains("backup-url"));
+    }
+
+    @Test
+    void aSoleFounderJoinsWithoutACertificateOfRoot() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        String founding = text(CONFIG);
+        assertHas(init.run(0, "member m2=10.0.0.2"), "never run", "founding.yml", "no restart");
+        assertEquals(founding, text("members/m1/founding.yml"));
+        assertHas(text(CONFIG), "\njoin: ");
+        assertFalse(text(CONFIG).contains("initial-cluster") || text(CONFIG).contains("join.pem"));
+        assertServerAccepts(CONFIG);
+    }
+
+    @Test
+    void aMemberKeepsItsKeyAtAnotherAddress() throws IOException {
+        init.run(0, "m1=10.0.0.1 m2=10.0.0.2");
+        String key = text("members/m2/peer.key");
+        assertHas(init.run(0, "member m2=10.0.0.2,lb.example.org"), "server.pem", "no restart");
+        assertHas(init.run(0, "member m2=10.0.0.7"), "10.0.0.2:2379 member update m2",
+                "one at a time: m2\n");
+        assertEquals(key, text("members/m2/peer.key"));
+        assertHas(text(CONFIG), "m2=https://10.0.0.7:2380");
+        assertHas(init.run(0, "restore"), "m1/kvd.yml", "m2=https://10.0.0.7:2380", "m2/kvd.yml");
+        assertNotEquals(init.run(0, "restore"), init.run(0, "restore"));
+    }
+
+    @Test
+    void newKeysAreInstalledBeforeTheLists() {
+        init.run(0, "m1=10.0.0.1");
+        assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy the lists");
+        assertHas(init.run(0, "revoke admin"), "has a new key", "2. Copy the lists", "passwd");
+        init.run(0, "user app");
+        assertHas(init.run(0, "revoke app"), "user delete app", ": ca.crl\n", "no restart");
+        assertTrue(init.run(0, "list").matches("(?s).*revoked +\\S*app/user.pem.*"));
+        assertHas(init.run(1, "renew app"), "gets a new key");
+    }
+
+    @Test
+    void addedLinesStayAndOtherEditsAreReported() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        Files.writeString(root.resolve(CONFIG), text(CONFIG) + "memory-limit: 1g\n");
+        assertFalse(init.run(0, "set max-learners=2").contains("Warning"));
+        assertHas(text(CONFIG), "max-learners: 2", "memory-limit: 1g");
+
+        String edited = text(CONFIG);
+        assertHas(init.run(0, "set memory-limit=2g"), "edited by hand", "kvd.yml.new");
+        assertEquals(edited, text(CONFIG));
+        assertHas(text(CONFIG + ".new"), "memory-limit: \"2g\"");
+        assertHas(init.run(0, "user app"), "kvd.yml.new");
+
+        Files.writeString(root.resolve("admin/user.key"), "a key of my own");
+        assertHas(init.run(0, "revoke root"), "user.key.new");
+        assertEquals("a key of my own", text("admin/user.key"));
+    }
+
+    @Test
+    void missingFilesAreWrittenAgain() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        Map<String, String> before = init.files();
+        Files.move(root.resolve("members/m1"), root.resolve("away"));
+        init.run(0, "set");
+        assertTrue(init.files().entrySet().containsAll(before.entrySet()));
+    }
+
+    @Test
+    void anInterruptedCommandIsFinishedByItsRepetitionOrTheNextOne() throws IOException {
+        assertEquals(1, init.interruptAt("authorities/peer-ca.key", "m1=10.0.0.1").exitCode());
+        assertEquals(1, init.interruptAt("cluster.json", "m1=10.0.0.1").exitCode());
+        init.run(0, "m1=10.0.0.1");
+        assertEquals(1, init.interruptAt("admin/user.pem", "revoke root").exitCode());
+        assertHas(init.run(0, "user app"), "interrupted", "Revoked", "user.key user.pem", "Wrote");
+    }
+
+    @Test
+    void anExpiredOrLostAuthorityCanBeReplaced() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        assertHas(new InitRunner(root, init.now().plus(Duration.ofDays(3_600))).run(0, "renew"),
+                "No certificate outlasts the authority");
+        var late = new InitRunner(root, init.now().plus(Duration.ofDays(3_700)));
+        assertHas(late.run(1, "renew"), "has expired", "kvd init authority");
+        Files.delete(root.resolve("authorities/ca.key"));
+        for (String step : List.of("trust", "issue", "drop")) {
+            assertEquals("Next: kvd init authority " + step + "\n", late.run(0, "authority"));
+            late.run(0, "authority " + step);
+            assertHas(late.run(0, "authority " + step), "No file has changed");
+        }
+        late.run(0, "renew");
+    }
+
+    @Test
+    void anAuthorityThatWasSwappedByHandIsRefused() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        for (String file : List.of("ca.pem", "ca.key")) {
+            Files.writeString(
+                    root.resolve("authorities/" + file), text("authorities/peer-" + file));
+        }
+        assertHas(init.run(1, "renew"), "has not signed", "kvd init authority");
+    }
+
+    @Test
+    void aFolderOfTheFirstReleaseIsTakenIn() throws IOException {
+        try (var zip = new ZipFile("../tests/golden/released/init/a5dbaf4e.zip")) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                Files.createDirectories(root.resolve(entry.getName()).getParent());
+                Files.copy(zip.getInputStream(entry), root.resolve(entry.getName()));
+            }
+        }
+        Map<String, String> before = init.files();
+        assertFalse(init.run(0, "renew").contains("Warning"));
+        assertEquals(before.get(CONFIG), text(CONFIG));
+        assertHas(text("users/app/run"), "KVD_RUN");
+
+        String said = init.run(0, "revoke root");
+        assertHas(said, "only a new authority is certain", "restart these members");
+        assertFalse(said.contains("Warning") || text(CONFIG).contains("compaction"), said);
+        assertTrue(init.files().containsValue(before.get("admin/user.key")));
+        assertEquals(2, Certificates.revoked(
+                new TlsFile("the list", root.resolve("members/m1/ca.crl"))).size());
+        Stream.of("trust", "issue", "drop").forEach(step -> init.run(0, "authority " + step));
+        assertFalse(init.run(0, "revoke app").contains("is certain"));
+    }
+
+    @Test
+    void aDescriptionThatLacksALineIsRefusedOrUsable() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        List<String> lines = text("cluster.json").lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            List<String> damaged = new ArrayList<>(lines);
+            String lost = damaged.remove(i);
+            Files.write(root.resolve("cluster.json"), damaged);
+            var result = init.attempt("set");
+            assertTrue(result.exitCode() == 0 || result.printed().startsWith("Error: "), lost);
+        }
+    }
+}
