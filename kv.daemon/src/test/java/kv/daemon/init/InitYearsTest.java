@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// admit exactly those of all certificates ever written that a plain model admits.
 ///
 /// The members get only the files that the command says to copy. Java's validator judges the
-/// certificates; `SecureClusterIT` has such a life with real members.
+/// certificates; `ClusterLifeIT` has such a life with real members.
 class InitYearsTest {
 
     private static final int COMMANDS = 40;

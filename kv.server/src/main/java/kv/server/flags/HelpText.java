@@ -20,9 +20,9 @@ final class HelpText {
               kvd -h | --help
                 Show all flags.
 
-              kvd init NAME=HOST... | kvd init member | user | renew | list
-                Write certificates and configuration files for a cluster with TLS, add a member
-                or a user to it, or renew its certificates.
+              kvd init NAME=HOST... | kvd init member | user | renew | revoke | ...
+                Write certificates and configuration files for a cluster with TLS, and change its
+                members, users, keys and settings. kvd init --help lists the commands.
 
               kvd check [flags]
                 Tell whether kvd can take over the member of etcd that has these flags. Changes

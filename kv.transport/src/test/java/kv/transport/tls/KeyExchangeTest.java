@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests which client gets which key exchange, as docs/security.md describes. The group is read
+/// Tests which client gets which key exchange, as the manual describes. The group is read
 /// from the ServerHello.
 @EnabledIf("kv.transport.tls.MemberCall#hasLibrary")
 class KeyExchangeTest {

@@ -48,6 +48,7 @@ class GuidePagesIT {
             page.repeat(CHANGE);
             page.repeat(CHANGE);
             assertEquals(0, added.awaitExit());
+            page.run(CHANGE);
             page.requireAllRun();
         } finally {
             members.forEach(RunningProcess::kill);

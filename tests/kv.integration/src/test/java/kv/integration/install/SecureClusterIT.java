@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecureClusterIT {
 
     private static final String FOUNDING = "A secure cluster";
-    private static final String LATER = "Users, members and renewals";
+    private static final String LATER = "Users and renewals";
     private static final String ENABLE = "kvd-cluster/admin/enable-auth";
     private static final Map<Integer, String> AUTHORITIES =
             Map.of(2379, "authorities/ca.pem", 2380, "authorities/peer-ca.pem");
@@ -48,21 +48,17 @@ class SecureClusterIT {
     void everyCommandDoesWhatThePageSays(@TempDir Path temp) throws IOException {
         folder = temp;
         // On one machine all members connect from one address, which their certificates must have.
-        shell("for i in 1 2 3 4; do ip address add 10.0.0.$i/32 dev lo; done; ip address add"
-                + " 10.0.0.9/32 dev lo; for i in 1 2 3 4; do ip route replace local 10.0.0.$i dev"
+        shell("for i in 1 2 3; do ip address add 10.0.0.$i/32 dev lo; done; ip address add"
+                + " 10.0.0.9/32 dev lo; for i in 1 2 3; do ip route replace local 10.0.0.$i dev"
                 + " lo src 10.0.0.9 table local; done").succeed();
         try (var page = new PageCommands("docs/security.md", temp)) {
             page.replace("kvd init m1", "kvd init --config-dir etc --data-dir data m1")
                     .replace(ENABLE, "printf 'secret\\nsecret\\n' | " + ENABLE);
-            for (int i = 1; i <= 4; i++) {
+            for (int i = 1; i <= 3; i++) {
                 page.replace("=10.0.0." + i, "=10.0.0." + i + ",10.0.0.9");
             }
             foundCluster(page);
             addUser(page);
-            page.run(LATER);
-            install("m4").awaitReady();
-            Await.until("m4 has a vote", () -> admin("kvsh member list").succeed()
-                    .matches("(?s).*m4, [^\n]*false.*"));
             renewUnderWrites(page);
             page.requireAllRun(FOUNDING);
             page.requireAllRun(LATER);
@@ -87,6 +83,11 @@ class SecureClusterIT {
     }
 
     private void foundCluster(PageCommands page) throws IOException {
+        // init takes an authority that it finds. OpenSSL has key identifiers of its own kind.
+        shell("mkdir -p kvd-cluster/authorities; cd kvd-cluster/authorities; openssl req -x509"
+                + " -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 999 -subj /CN=own"
+                + " -addext keyUsage=keyCertSign,cRLSign -keyout peer-ca.key -out peer-ca.pem")
+                .succeed();
         page.run(FOUNDING);
         startCommand = page.take(FOUNDING);
         for (String name : List.of("m1", "m2", "m3")) {
@@ -130,7 +131,7 @@ class SecureClusterIT {
         shell("""
                 cd kvd-cluster
                 verify='openssl verify -x509_strict -CAfile admin/ca.pem -purpose'
-                $verify sslclient users/app/user.pem
+                $verify sslclient -crl_check -CRLfile members/m1/ca.crl users/app/user.pem
                 $verify sslserver members/m1/server.pem
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc \
                     -CA users/app/user.pem -CAkey users/app/user.key -config /dev/null \
@@ -149,7 +150,7 @@ class SecureClusterIT {
             writer.awaitLine("OK");
             page.run(LATER);
             page.run(LATER);
-            for (int i = 1; i <= 4; i++) {
+            for (int i = 1; i <= 3; i++) {
                 shell("cp kvd-cluster/members/m$1/*.pem etc/m$1").succeed(i);
                 awaitServed(i, 2379, "server.pem");
                 awaitServed(i, 2380, "peer.pem");

@@ -32,6 +32,8 @@ class SecurityPageIT {
                     .replace(ADD_ROOT, "printf 'secret\\nsecret\\n' | " + ADD_ROOT)
                     .replace("10.0.0.1", "127.0.0.1");
             run(page, 3);
+            ExternalCommand.script("openssl verify -x509_strict -CAfile ca.pem m1.pem root.pem")
+                    .inDirectory(temp).succeed();
             page.start(SET_UP).awaitReady();
             run(page, 7);
             page.run(SET_UP, 1);
