@@ -102,7 +102,10 @@ final class FileReader {
     }
 
     private void warnOfUnknown(Place place) {
-        String name = place.key().substring(place.key().lastIndexOf('.') + 1);
+        // Unlike the other TLS files, revocation lists are outside the sections.
+        String meant = place.key()
+                .replaceFirst("^(client|peer)-transport-security\\..*crl.*", "$1-crl-file");
+        String name = meant.substring(meant.lastIndexOf('.') + 1);
         String known = FlagTable.find(name).map(flag -> FileKeys.of(name))
                 .filter(key -> !key.equals(place.key()))
                 .or(() -> NameSuggestion.closest(place.key(), Stream.concat(

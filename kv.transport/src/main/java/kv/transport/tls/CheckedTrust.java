@@ -107,7 +107,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         }
     }
 
-    void checkNotRevoked(X509Certificate... chain) throws CertificateRefusal {
+    private void checkNotRevoked(X509Certificate... chain) throws CertificateRefusal {
         for (X509Certificate certificate : chain) {
             if (content.revokedSerials().contains(certificate.getSerialNumber())) {
                 throw new CertificateRefusal(chain[0], "certificate serial "

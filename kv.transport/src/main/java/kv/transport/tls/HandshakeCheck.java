@@ -22,7 +22,6 @@ import kv.net.RefusalLog;
 final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
     static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
-    private static final String PEER_ENDPOINT = "peer";
 
     private final String endpoint;
     private final boolean checksAddress;
@@ -46,8 +45,8 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             refuse(ctx, handshake.cause());
         } else {
             JavaTls.disableRenegotiation(ctx.pipeline().get(SslHandler.class).engine());
-            if (endpoint.equals(PEER_ENDPOINT)) {
-                context.closeWhenRevoked(ctx.channel());
+            if (context.closeWhenRevoked(ctx.channel()).isCompletedExceptionally()) {
+                return; // stays in the pipeline, to discard what the client has already sent
             }
             Optional<X509Certificate> certificate = checksAddress
                     ? TlsConnections.certificate(ctx.channel()) : Optional.empty();

@@ -37,6 +37,7 @@ public final class TlsContext {
     private final InstantSource clock;
     private final TlsProvider provider;
     private final TlsFiles files;
+    private final Optional<RevocationWatch> revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
     /// The number of the reading that is in use.
     private long seen;
@@ -53,6 +54,8 @@ public final class TlsContext {
         this.clock = clock;
         this.provider = provider;
         files = new TlsFiles(settings);
+        revocations = settings.revoked()
+                .map(file -> new RevocationWatch(file, files.revocationList()));
         use(files.latest().content());
         if (!server) {
             expectCertificates();
@@ -195,13 +198,8 @@ public final class TlsContext {
     ///
     /// @return the connection; fails if the list names such a certificate already
     public CompletableFuture<Channel> closeWhenRevoked(Channel connection) {
-        return settings.revoked().isEmpty() ? CompletableFuture.completedFuture(connection)
-                : new RevocationWatch(connection, this::currentTrust).start();
-    }
-
-    private synchronized CheckedTrust currentTrust() {
-        current();
-        return trust;
+        return revocations.map(watch -> watch.add(connection))
+                .orElseGet(() -> CompletableFuture.completedFuture(connection));
     }
 
     private boolean trustsServer(X509Certificate[] chain, Instant time) {

@@ -87,6 +87,10 @@ final class TlsFiles {
         return new LatestReads(identity.latest(), authorities.latest(), revoked.latest());
     }
 
+    WatchedFiles<Set<BigInteger>> revocationList() {
+        return revoked;
+    }
+
     void close() {
         identity.close();
         authorities.close();

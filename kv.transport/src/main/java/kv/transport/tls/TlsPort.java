@@ -20,7 +20,8 @@ public record TlsPort(
     }
 
     /// Adds the TLS handlers to the end of an accepted channel's pipeline. Must be called on the
-    /// channel's event loop.
+    /// channel's event loop. The connection is [closed when its certificate is
+    /// revoked][TlsContext#closeWhenRevoked].
     ///
     /// @param applicationProtocols protocols offered by ALPN, the preferred one first
     /// @param refused called when a handshake fails or the client is rejected
@@ -30,8 +31,7 @@ public record TlsPort(
 
     /// Like [#secure(Channel, List, Runnable)], for any kind of port.
     ///
-    /// @param endpoint the port in the log, such as `client` or `peer`. A connection of a
-    ///     `peer` is [closed when its certificate is revoked][TlsContext#closeWhenRevoked]
+    /// @param endpoint the port in the log, such as `client` or `peer`
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
         channel.pipeline().addLast(new FirstTlsRecordDecoder(takesPlain,

@@ -334,12 +334,13 @@ class TlsPortTest {
         }
     }
 
-    @Test
-    void aRevocationEndsTheOpenConnectionsOfThatPeerAlone() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRevocationEndsTheOpenConnectionsOfThatCertificateAlone(boolean peers) throws IOException {
         var revoked = authority.issue("alice", "alice");
         authority.issue("bob", "bob");
         var tls = new TlsPort(server(authority.settings("server")), true, false, false);
-        try (TestPort port = unopened(tls).forPeers().open();
+        try (TestPort port = (peers ? unopened(tls).forPeers() : unopened(tls)).open();
                 SSLSocket bob = socket(port, authority.settings("bob"));
                 SSLSocket alice = socket(port, authority.settings("alice"))) {
             askAndStay(bob);

@@ -40,6 +40,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private long missedTicks;
     private volatile Version<T> latest;
     private volatile boolean closed;
+    private volatile Runnable afterRead = () -> { };
     /// The attributes of the files before the newest read; empty if that read must be repeated.
     /// This object's lock guards this field and [#readCount], and is never held during file I/O.
     private List<Object> lastSeenState;
@@ -80,6 +81,11 @@ public final class WatchedFiles<T> implements AutoCloseable {
         return this;
     }
 
+    /// Sets the action that runs on the reading thread whenever [#latest] may have changed.
+    public void afterEachRead(Runnable action) {
+        afterRead = action;
+    }
+
     /// The latest read result. It is the same object until a read has a new result. Never waits.
     public Version<T> latest() {
         return latest;
@@ -117,6 +123,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
                     .exceptionally(_ -> warnOfHang());
             read(number);
             ended.complete(null);
+            afterRead.run();
         }
     }
 

@@ -113,7 +113,8 @@ public final class TestAuthority {
         Files.move(next, file(file), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /// Writes a revocation list with exactly these certificates.
+    /// Writes a revocation list with exactly these certificates. It is overdue at once, which must
+    /// not matter.
     public void revoke(X509Certificate... revoked) throws IOException {
         var algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA512);
         var now = new Time(Date.from(Instant.now()));
@@ -121,6 +122,7 @@ public final class TestAuthority {
         list.setSignature(algorithm);
         list.setIssuer(X500Name.getInstance(name.getEncoded()));
         list.setThisUpdate(now);
+        list.setNextUpdate(now);
         for (X509Certificate certificate : revoked) {
             list.addCRLEntry(new ASN1Integer(certificate.getSerialNumber()), now, 0);
         }
