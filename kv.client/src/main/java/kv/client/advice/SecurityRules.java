@@ -35,7 +35,9 @@ final class SecurityRules {
         return namesByEnd.entrySet().stream().map(end -> Advice.of(
                 end.getKey().equals(EXPIRED) ? Level.PROBLEM : Level.WARNING,
                 "A certificate of " + String.join(", ", end.getValue()) + end.getKey(),
-                "Replace the files; the server reads them again by itself.", Advice.MEMBERS));
+                "Replace the files; the server reads them again by itself. If kvd init has made"
+                        + " them, use kvd init renew, or kvd init authority if their authority"
+                        + " expires too.", Advice.MEMBERS));
     }
 
     static Stream<Advice> callerCertificate(Evidence evidence) {

@@ -3,6 +3,7 @@ package kv.member.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import kv.member.config.ClusterState;
+import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
@@ -80,8 +81,9 @@ public record SoleFounding(FileAccess files, Path path) {
                 + " clients have written here since then is only in this data directory")
                 .advise("check --data-dir and its disk. If the former data is lost, join anew: move"
                         + " the data directory aside, and start with --join-replace and the client"
-                        + " URL of another member in --join. To go on alone for good with the data"
-                        + " here, start once with --force-new-cluster");
+                        + " URL of another member in --join. " + Discovery.Join.INIT_ADVICE
+                        + ". To go on alone for good with the data here, start once with"
+                        + " --force-new-cluster");
     }
 
     private void write(String text) {

@@ -47,6 +47,10 @@ public sealed interface Discovery {
     /// @param replaces whether it may remove the entry that it had before it lost its data
     record Join(List<URI> endpoints, ClientTls tls, String user, Optional<Path> passwordFile,
             boolean replaces) implements Discovery {
+
+        /// How a member from `kvd init` gets the settings and the certificate to join anew.
+        public static final String INIT_ADVICE = "In a cluster from kvd init, run"
+                + " `kvd init member NAME=HOST --replaces NAME`, and install that folder again";
     }
 
     /// The initial members register at a URL with the discovery protocol of etcd 2.

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 import kv.server.join.JoinIntentFile.Intent;
@@ -38,7 +39,8 @@ record JoinAdmission(MemberRow self, MemberApi cluster, PeerPortClient peers,
         if (entry.isPresent() && replacement.isEmpty()) {
             throw JoinCoordinator.refusal("member " + Long.toHexString(entry.get().id())
                     + " has already been bootstrapped", "check --data-dir and --wal-dir. If its"
-                    + " files are lost, add --join-replace, or remove it from the cluster");
+                    + " files are lost, add --join-replace, or remove it from the cluster. "
+                    + Discovery.Join.INIT_ADVICE);
         }
         peers.requireUsable(roster);
         limits.checkNew(roster);

@@ -89,7 +89,8 @@ final class JoinClusterCheck implements AutoCloseable {
             return false;
         } catch (RefusedStart refusal) { // not repeated, because wrong passwords lock a user out
             LOG.warn("cannot tell whether --join names the cluster of the data", "endpoint", url,
-                    "reason", refusal.reason(), "next-step", refusal.nextStep().orElse(""));
+                    "reason", refusal.reason(), "next-step", "none while this member has its data;"
+                            + " to join again, it needs valid credentials for --join");
             return true;
         }
     }

@@ -3,7 +3,9 @@ package kv.server.join;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
@@ -33,7 +36,11 @@ import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
 import kv.api.text.TextFileReader;
 import kv.member.config.Discovery;
+import kv.member.config.RefusedStart;
 import kv.store.schema.MemberRow;
+import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.Certificates;
+import kv.transport.tls.file.TlsFile;
 
 /// Calls the cluster as an etcd client. It uses one endpoint of `--join` until a call fails there,
 /// and then the next. The password is sent only to these endpoints.
@@ -41,6 +48,8 @@ final class RemoteMemberApi implements MemberApi {
 
     private static final String CREDENTIALS_ADVICE = "give --join-user and --join-password-file, or"
             + " --join-cert and --join-key, of a user with the role root";
+    private static final String CERTIFICATE_ADVICE =
+            "correct --join or its certificates. " + Discovery.Join.INIT_ADVICE;
 
     private final Discovery.Join settings;
     private final Supplier<ClientProvider> clients;
@@ -87,7 +96,9 @@ final class RemoteMemberApi implements MemberApi {
         try {
             return status().getHeader().getClusterId();
         } catch (KvException failure) {
-            throw translateFailure("cannot get the status", failure);
+            // A member with data outlives its certificate for joining, so it does not ask again.
+            throw isAboutCertificate(failure) ? certificateRefusal(failure)
+                    : translateFailure("cannot get the status", failure);
         }
     }
 
@@ -208,6 +219,9 @@ final class RemoteMemberApi implements MemberApi {
         if (reason.endsWith("no password user")) {
             return switchEndpoint(reason, CREDENTIALS_ADVICE);
         }
+        if (isAboutCertificate(failure)) {
+            return switchEndpoint(reason, CERTIFICATE_ADVICE);
+        }
         if (hasCode(failure, ErrorCode.TOO_MANY_LEARNERS)) {
             return new JoinObstacle(reason, "wait for the member that joins; or promote or remove a"
                     + " learner, or raise --max-learners on all members");
@@ -231,6 +245,14 @@ final class RemoteMemberApi implements MemberApi {
         return !hasCode(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle
                 : JoinCoordinator.refusal(obstacle.getMessage(),
                         "correct --initial-advertise-peer-urls");
+    }
+
+    private static boolean isAboutCertificate(KvException failure) {
+        return failure.code().isEmpty() && failure.getMessage().contains("certificate");
+    }
+
+    private static RefusedStart certificateRefusal(Exception failure) {
+        return JoinCoordinator.refusal(withJoinFlags(failure.getMessage()), CERTIFICATE_ADVICE);
     }
 
     /// The client names its files by the flags of kvsh.
@@ -262,13 +284,31 @@ final class RemoteMemberApi implements MemberApi {
         }
         try {
             if (session == null) {
+                settings.tls().certificate().ifPresent(this::refuseRetryIfExpired);
                 session = clients.get()
                         .connect(ClientOptions.to(List.of(endpoint())).with(settings.tls()));
             }
             return session;
         } catch (IllegalArgumentException unusable) {
-            throw JoinCoordinator.refusal(withJoinFlags(unusable.getMessage()),
-                    "correct --join or its certificates");
+            throw certificateRefusal(unusable);
+        }
+    }
+
+    /// Each new session would warn of an expired certificate. So once all endpoints have failed,
+    /// the next attempt waits for a new file.
+    private void refuseRetryIfExpired(Path certificate) {
+        if (failureCount < settings.endpoints().size()) {
+            return;
+        }
+        try {
+            var file = new TlsFile("--cert", certificate);
+            Instant expiry = Certificates.read(file).getFirst().getNotAfter().toInstant();
+            if (expiry.isBefore(Instant.now())) {
+                throw new KvException(StatusCode.UNAVAILABLE, "the certificate in " + file
+                        + ", valid until " + expiry + ", has expired: renew it");
+            }
+        } catch (BadTlsFile unusable) {
+            throw certificateRefusal(unusable);
         }
     }
 

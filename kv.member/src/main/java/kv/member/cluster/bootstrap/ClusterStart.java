@@ -16,6 +16,7 @@ import kv.member.cluster.peer.RemoteCluster.Described;
 import kv.member.cluster.version.EtcdVersions;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
+import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.store.file.FileAccess;
@@ -86,7 +87,7 @@ public final class ClusterStart {
                     + " has already been bootstrapped")
                     .advise("check --data-dir and --wal-dir. If its files are lost, restore its"
                             + " data directory, or start it with --join-replace and the client URL"
-                            + " of another member in --join");
+                            + " of another member in --join. " + Discovery.Join.INIT_ADVICE);
         }
     }
 
