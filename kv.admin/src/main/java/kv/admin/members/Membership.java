@@ -1,7 +1,7 @@
 package kv.admin.members;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kv.admin.cluster.Ids;
 import kv.admin.cluster.Readings;
@@ -11,6 +11,8 @@ import kv.admin.frame.Visit;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
@@ -26,7 +28,8 @@ final class Membership {
     /// A new member.
     ///
     /// @param command how to start it
-    record Added(String id, String command) {
+    /// @param preparation what to do before the command, or instead of it; only with TLS
+    record Added(String id, String command, Optional<String> preparation) {
     }
 
     /// The members after a change.
@@ -54,32 +57,24 @@ final class Membership {
         }
         List<String> urls = Stream.of(visit.values().text("peerUrls").split("[,\\s]+"))
                 .filter(url -> !url.isEmpty()).toList();
+        MemberListResponse present = visit.ask(ClusterService.class, ClusterService::memberList,
+                MemberListRequest.getDefaultInstance());
+        requireFittingScheme(urls, present.getMembersList());
         MemberAddResponse added = visit.ask(ClusterService.class, ClusterService::memberAdd,
                 MemberAddRequest.newBuilder().addAllPeerURLs(urls)
                         .setIsLearner(visit.values().flag("learner")).build());
-        return new Added(Long.toHexString(added.getMember().getID()), command(name, added));
+        var steps = new StartSteps(name, added.getMember(), added.getMembersList());
+        return new Added(Long.toHexString(added.getMember().getID()), steps.command(),
+                steps.preparation());
     }
 
-    /// The command that starts a new member. Members that have not started yet have no name in the
-    /// list.
-    static String command(String name, MemberAddResponse added) {
-        String cluster = added.getMembersList().stream()
-                .flatMap(member -> urls(name, member, added.getMember().getID()))
-                .collect(Collectors.joining(","));
-        String own = quoted(String.join(",", added.getMember().getPeerURLsList()));
-        return "kvd --name " + name + " --initial-advertise-peer-urls " + own
-                + " --listen-peer-urls " + own + " --initial-cluster " + quoted(cluster)
-                + " --initial-cluster-state existing";
-    }
-
-    /// Makes a text one word for a shell. Names and URLs may contain any characters.
-    private static String quoted(String text) {
-        return text.matches("[\\w.,:/=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
-
-    private static Stream<String> urls(String name, Member member, long added) {
-        String shown = member.getID() == added ? name : member.getName();
-        return member.getPeerURLsList().stream().map(url -> shown + "=" + url);
+    /// Refuses a member without TLS if all others have it: it would have no certificate for them.
+    static void requireFittingScheme(List<String> peerUrls, List<Member> members) {
+        if (peerUrls.stream().anyMatch(url -> url.startsWith("http://"))
+                && members.stream().flatMap(member -> member.getPeerURLsList().stream())
+                        .allMatch(StartSteps::isHttps)) {
+            throw Refusal.invalid("All members use TLS, so give a peer URL with https://.");
+        }
     }
 
     static Changed promote(Visit visit) {

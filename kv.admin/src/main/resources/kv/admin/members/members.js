@@ -84,7 +84,11 @@ const columns = [
 ];
 
 const refresh = keepFresh(async () => {
+  /** @type {{members: Member[]}} */
   const { members } = await ask("members");
+  const secure = members.some(member => member.clientUrls.some(url => url.startsWith("https:")));
+  at("with-init").hidden = !secure;
+  input("urls").placeholder = (secure ? "https" : "http") + "://10.0.0.4:2380";
   drawTable(at("members"), columns, byName(members), { key: member => member.id, none: "no members" });
 });
 
@@ -94,6 +98,7 @@ onSubmit("add", async () => {
   });
   if (!added) return;
   at("added").hidden = false;
+  say("preparation", added.preparation ?? "");
   say("command", added.command);
   await refresh();
 });

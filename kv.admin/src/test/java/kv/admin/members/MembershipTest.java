@@ -1,12 +1,18 @@
 package kv.admin.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import kv.admin.frame.Refusal;
 import kv.api.pb.etcdserverpb.Member;
-import kv.api.pb.etcdserverpb.MemberAddResponse;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
+
+    private static final Member SECURE = Member.newBuilder().setName("b")
+            .addPeerURLs("https://b:1").addClientURLs("https://b:2").build();
 
     @Test
     void quotesNamesAndUrlsForTheShell() {
@@ -16,7 +22,27 @@ class MembershipTest {
                 + " --listen-peer-urls 'http://[::1]:1'"
                 + " --initial-cluster 'a=http://[::1]:1,it'\\''s $x=http://b:1'"
                 + " --initial-cluster-state existing",
-                Membership.command("a", MemberAddResponse.newBuilder().setMember(added)
-                        .addMembers(added).addMembers(other).build()));
+                new StartSteps("a", added, List.of(added, other)).command());
+    }
+
+    @Test
+    void aClusterWithTlsGetsCertificatesAndClientUrls() {
+        Member added = Member.newBuilder().setID(1).addPeerURLs("https://a.test:1").build();
+        var steps = new StartSteps("a", added, List.of(added, SECURE));
+
+        for (String flag : List.of("--listen-peer-urls https://0.0.0.0:1 ", "--peer-cert-file",
+                "--advertise-client-urls https://a.test:2 ", "--client-cert-auth")) {
+            assertTrue(steps.command().contains(flag), steps.command());
+        }
+        assertTrue(steps.preparation().orElseThrow().contains("kvd init member a=a.test"));
+    }
+
+    @Test
+    void aPeerWithoutTlsIsRefusedOnlyIfAllOthersHaveIt() {
+        List<String> plain = List.of("http://a:1");
+        assertThrows(Refusal.class, () -> Membership.requireFittingScheme(plain, List.of(SECURE)));
+        Membership.requireFittingScheme(List.of("https://a:1"), List.of(SECURE));
+        Membership.requireFittingScheme(plain,
+                List.of(SECURE, Member.newBuilder().addPeerURLs("http://c:1").build()));
     }
 }
