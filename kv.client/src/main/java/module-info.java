@@ -4,8 +4,8 @@
 /// Read the overview of [kv.client.cluster], then [kv.client.keys] and [kv.client.history].
 /// [kv.client.copy], [kv.client.diff] and [kv.client.usage] work on many keys. [kv.client.call]
 /// makes single calls, on which the views of members, leases and users are built.
-/// Two packages also serve the program `kvd`: [kv.client.file] saves snapshots, and
-/// [kv.client.manual] writes man pages and shell completions.
+/// Three packages also serve the program `kvd`: [kv.client.file] saves snapshots, [kv.client.run]
+/// follows the script `run`, and [kv.client.manual] writes man pages and shell completions.
 ///
 /// Not here: the client protocol, which is a plugin (`kv.api.spi.client`), and the output of shell
 /// and console.
@@ -37,6 +37,8 @@ module kv.client {
     exports kv.client.events to kv.shell, kv.admin;
     // `kvsh snapshot save` and `kvd snapshot save`.
     exports kv.client.file to kv.shell, kv.daemon;
+    // Both programs under the script `run` from `kvd init`.
+    exports kv.client.run to kv.shell, kv.daemon;
     // The commands `completion` and `manual` of both programs.
     exports kv.client.manual to kv.shell, kv.daemon;
     // The pages of the console: members, leases, access and advice.

@@ -8,11 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
+import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
+import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.client.file.SnapshotFile;
+import kv.client.run.HealthyEndpoint;
+import kv.client.run.RunScript;
 import kv.daemon.backup.progress.ProgressLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,6 +34,7 @@ final class SaveCommand implements Callable<Integer> {
     private static final int RECEIVE_BYTES = 64 << 20;
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
     private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(5);
     /// etcdctl's exit code for a snapshot that could not be saved.
     private static final int INTERRUPTED = 5;
 
@@ -85,7 +92,8 @@ final class SaveCommand implements Callable<Integer> {
     /// @return the storage version of the snapshot
     private String save(Path target) throws IOException {
         endpoints = endpoints.stream().filter(url -> !url.isBlank()).toList();
-        if (endpoints.size() != 1) {
+        boolean underRun = RunScript.ofProcess().isActive();
+        if (endpoints.isEmpty() || endpoints.size() > 1 && !underRun) {
             throw SnapshotFailure.of(INTERRUPTED, "snapshot must be requested to one selected node,"
                     + " not multiple [" + String.join(" ", endpoints) + "]");
         }
@@ -93,8 +101,8 @@ final class SaveCommand implements Callable<Integer> {
                 KEEP_ALIVE_TIMEOUT, RECEIVE_BYTES, tls.settings());
         try (ClientSession session = providers.client().connect(options)) {
             Map<String, String> token = login.logIn(session.services(), System.getenv());
-            return SnapshotFile.save(
-                    session.services().find(MaintenanceService.class).orElseThrow(),
+            Services member = underRun ? healthyMember(session, token) : session.services();
+            return SnapshotFile.save(member.find(MaintenanceService.class).orElseThrow(),
                     ClientCall.unlimited().with(token), target,
                     new ProgressLines(err, "saved")::onProgress);
         } catch (SnapshotFile.NotSaved e) {
@@ -102,5 +110,16 @@ final class SaveCommand implements Callable<Integer> {
             throw e.writeFailed() ? SnapshotFailure.because(e.getMessage())
                     : SnapshotFailure.of(INTERRUPTED, e.getMessage());
         }
+    }
+
+    private Services healthyMember(ClientSession session, Map<String, String> token) {
+        String endpoint = HealthyEndpoint.among(endpoints, (url, read) -> {
+            var reply = new AwaitedReply<RangeResponse>();
+            session.servicesOf(url).find(KvService.class).orElseThrow()
+                    .range(ClientCall.within(HEALTH_TIMEOUT).with(token), read, reply);
+            reply.await();
+        });
+        err.println("Saving the member at " + endpoint);
+        return session.servicesOf(endpoint);
     }
 }

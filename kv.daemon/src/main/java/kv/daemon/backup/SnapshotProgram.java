@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.client.run.RunScript;
 import kv.daemon.program.CommandFirst;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.SnapshotStatus;
@@ -17,6 +19,7 @@ import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -41,6 +44,9 @@ public final class SnapshotProgram implements Runnable {
         line.addSubcommand(new SaveCommand(providers, out, err));
         line.addSubcommand(new Status(out));
         line.addSubcommand(new RestoreCommand(providers, err));
+        Map<String, String> defaults = RunScript.ofProcess().flagDefaults();
+        line.setDefaultValueProvider(argument -> argument instanceof OptionSpec flag
+                ? defaults.get(flag.longestName().substring("--".length())) : null);
         line.setOverwrittenOptionsAllowed(true);
         CommandErrors.explainOn(err, line);
     }

@@ -10,6 +10,7 @@ import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.text.SecretRedactor;
 import kv.api.text.TerminalDetector;
+import kv.client.run.RunScript;
 import kv.daemon.process.ServiceNotifier;
 import kv.daemon.process.SignalExit;
 import kv.daemon.process.SystemdWatchdog;
@@ -61,7 +62,7 @@ public final class ProgramProcess {
             Optional<ProgramValues> values =
                     ProgramLine.read(start ? program.flags() : List.of(), rest);
             if (start && values.isPresent()) {
-                return serve(values.get(), arguments);
+                return serve(values.get().under(new RunScript(environment)), arguments);
             }
             out.print(start ? ProgramHelp.start(program) : ProgramHelp.overview(program));
             return 0;

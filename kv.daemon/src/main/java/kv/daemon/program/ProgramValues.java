@@ -1,6 +1,7 @@
 package kv.daemon.program;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
 import kv.api.spi.program.ProgramFlags;
 import kv.api.text.GoDuration;
+import kv.client.run.RunScript;
 
 /// The values of a program's flags.
 ///
@@ -46,6 +48,15 @@ record ProgramValues(Map<String, ProgramFlag> known, Map<String, String> given)
 
     private static String syntax(String function, String value) {
         return "strconv." + function + ": parsing \"" + value + "\": invalid syntax";
+    }
+
+    /// Adds the script's endpoints and certificates for a program that connects to a cluster.
+    ProgramValues under(RunScript script) {
+        Map<String, String> values = new HashMap<>(given);
+        if (known.containsKey("endpoints")) {
+            script.flagDefaults().forEach(values::putIfAbsent);
+        }
+        return new ProgramValues(known, Map.copyOf(values));
     }
 
     @Override

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
+import kv.client.run.RunScript;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,5 +67,15 @@ class ProgramLineTest {
     void refusesInvalidArgumentsInTheWordsOfEtcd(String argument, String message) {
         assertEquals(message.replace('~', '\n'),
                 assertThrows(BadProgramLine.class, () -> read(argument)).getMessage());
+    }
+
+    @Test
+    void onlyTheScriptRunSuppliesEndpointsAndFlagsWin() {
+        var run = new RunScript(Map.of("KVD_RUN", "1", "ETCDCTL_ENDPOINTS", "a:1"));
+        var leftover = new RunScript(Map.of("ETCDCTL_ENDPOINTS", "a:1"));
+
+        assertEquals("a:1", read().under(run).text("endpoints"));
+        assertEquals("b:1", read("--endpoints=b:1").under(run).text("endpoints"));
+        assertEquals("127.0.0.1:2379", read().under(leftover).text("endpoints"));
     }
 }

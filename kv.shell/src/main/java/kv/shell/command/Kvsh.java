@@ -17,6 +17,7 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientTls;
 import kv.api.text.TerminalDetector;
 import kv.api.text.TextFileReader;
+import kv.client.run.RunScript;
 import kv.shell.command.access.Invocation;
 import kv.shell.flags.EndpointOptions;
 import kv.shell.render.Format;
@@ -170,7 +171,12 @@ public final class Kvsh implements Invocation {
 
     List<String> endpoints() {
         ClientTls chosen = tls.certificates();
-        return endpoints.urls(chosen.named() || chosen.trustsAnybody());
+        List<String> urls = endpoints.urls(chosen.named() || chosen.trustsAnybody());
+        if (RunScript.ofProcess().forbids(urls, chosen)) {
+            throw new CommandFailure(ExitCode.ERROR, "run reaches only https endpoints that its"
+                    + " authority verifies: for another server, start kvsh without run");
+        }
+        return urls;
     }
 
     @Override

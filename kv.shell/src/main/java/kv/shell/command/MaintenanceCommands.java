@@ -14,17 +14,22 @@ import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.DefragmentResponse;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderResponse;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.api.text.EtcdReleases;
 import kv.api.text.GoDuration;
 import kv.client.file.PrivateFile;
 import kv.client.file.SnapshotFile;
+import kv.client.run.HealthyEndpoint;
+import kv.client.run.RunScript;
 import kv.client.safety.BackupStatus;
 import kv.client.safety.GraveAction;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
+import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Progress;
 import picocli.CommandLine.Command;
@@ -166,17 +171,19 @@ final class MaintenanceCommands {
             if (arguments == null || arguments.size() != 1) {
                 throw Kvsh.badArguments("snapshot save expects one argument <filename>");
             }
-            if (kvsh.endpoints().size() != 1) {
+            boolean underRun = RunScript.ofProcess().isActive();
+            if (kvsh.endpoints().size() != 1 && !underRun) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, "snapshot must be requested to one"
                         + " selected node, not multiple ["
                         + String.join(" ", kvsh.endpoints()) + "]");
             }
             Path target = Path.of(arguments.getFirst());
             PrivateFile.requireRegular(target);
+            MaintenanceService member = underRun ? healthyMember()
+                    : kvsh.connection().service(MaintenanceService.class);
             String version;
             try (Progress progress = kvsh.progress()) {
-                version = SnapshotFile.save(kvsh.connection().service(MaintenanceService.class),
-                        kvsh.connection().openLong(), target,
+                version = SnapshotFile.save(member, kvsh.connection().openLong(), target,
                         (bytes, total) -> progress.show("snapshot", bytes, total));
             } catch (SnapshotFile.NotSaved e) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, e.getMessage());
@@ -189,6 +196,15 @@ final class MaintenanceCommands {
                 kvsh.streams().out().println("Server version " + version);
             }
             return 0;
+        }
+
+        private MaintenanceService healthyMember() {
+            Connection connection = kvsh.connection();
+            String endpoint = HealthyEndpoint.among(kvsh.endpoints(), (url, read) ->
+                    connection.<KvService, RangeResponse>callAt(url, KvService.class,
+                            (service, call, reply) -> service.range(call, read, reply)));
+            kvsh.err().println("Saving the member at " + endpoint);
+            return connection.servicesOf(endpoint).find(MaintenanceService.class).orElseThrow();
         }
     }
 
