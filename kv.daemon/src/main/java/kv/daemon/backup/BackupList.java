@@ -26,7 +26,7 @@ final class BackupList implements Callable<Integer> {
     private final PrintStream err;
 
     @Mixin
-    private final TargetOptions source = new TargetOptions();
+    private final TargetOptions source = new TargetOptions.RequiredUrl();
 
     BackupList(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;

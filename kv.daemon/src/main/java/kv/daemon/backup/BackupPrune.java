@@ -32,7 +32,7 @@ final class BackupPrune implements Callable<Integer> {
     private final PrintStream err;
 
     @Mixin
-    private final TargetOptions source = new TargetOptions();
+    private final TargetOptions source = new TargetOptions.RequiredUrl();
 
     @Option(names = "--before", paramLabel = "TIME", description = "keep what a restore to this"
             + " time or a later one needs (default: delete the whole history)")

@@ -38,7 +38,7 @@ final class BackupRestore implements Callable<Integer> {
     private final PrintStream err;
 
     @Mixin
-    private final TargetOptions source = new TargetOptions();
+    private final TargetOptions.OptionalUrl source = new TargetOptions.OptionalUrl();
 
     @Mixin
     private final RestoreGoalOptions moment = new RestoreGoalOptions();
@@ -80,6 +80,7 @@ final class BackupRestore implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkFlags();
+        member.configFile().apply(file.isEmpty()).ifPresent(source::fillFrom);
         RestoreGoal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);

@@ -38,7 +38,7 @@ final class BackupVerify implements Callable<Integer> {
     private boolean foundDamage;
 
     @Mixin
-    private final TargetOptions source = new TargetOptions();
+    private final TargetOptions source = new TargetOptions.RequiredUrl();
 
     BackupVerify(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;

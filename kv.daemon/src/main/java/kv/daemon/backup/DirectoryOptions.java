@@ -3,6 +3,7 @@ package kv.daemon.backup;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
+import kv.daemon.backup.config.ConfigFileOption;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.StorageConfig;
 import picocli.CommandLine.Mixin;
@@ -13,6 +14,9 @@ final class DirectoryOptions {
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final ConfigFileOption configFile = new ConfigFileOption();
 
     @Option(names = "--storage-engine", defaultValue = StorageConfig.DEFAULT_ENGINE,
             paramLabel = "NAME", description = "storage engine (default: ${DEFAULT-VALUE})")
@@ -28,6 +32,10 @@ final class DirectoryOptions {
     @Option(names = "--wal-dir", paramLabel = "DIR", description = "directory of the log"
             + " (default: in the data directory)")
     private Optional<Path> walDirectory = Optional.empty();
+
+    ConfigFileOption configFile() {
+        return configFile;
+    }
 
     /// Whether `--data-dir` or `--wal-dir` is set.
     boolean namesDirectory() {
@@ -60,6 +68,7 @@ final class DirectoryOptions {
 
     /// The instruction for starting the restored member, to print for the operator.
     String howToStart() {
-        return "start the member with --data-dir " + directory() + " --name " + cluster.name();
+        return configFile.howToStart().orElse(
+                "start the member with --data-dir " + directory() + " --name " + cluster.name());
     }
 }

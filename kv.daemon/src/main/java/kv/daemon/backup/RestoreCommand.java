@@ -55,6 +55,7 @@ final class RestoreCommand implements Callable<Integer> {
         if (bumpRevision < 0 || bumpRevision > 0 != markCompacted) {
             throw SnapshotFailure.arguments("--mark-compacted required if --revision-bump > 0");
         }
+        member.configFile().apply(true);
         StorageProvider provider = member.provider(settings, providers);
         Restore.Plan plan = member.plan(file, skipHashCheck, bumpRevision, settings, providers);
         err.println("restoring snapshot " + file + " into " + member.directory()

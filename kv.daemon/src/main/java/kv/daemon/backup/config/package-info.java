@@ -1,0 +1,2 @@
+/// [ConfigFileOption] fills the flags of a restore from a member's configuration file.
+package kv.daemon.backup.config;
