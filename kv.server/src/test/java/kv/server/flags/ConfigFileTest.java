@@ -211,4 +211,13 @@ class ConfigFileTest {
                         .getBytes(StandardCharsets.UTF_8)).notices().stream()
                         .anyMatch(notice -> notice.message().contains("nanoseconds")), value));
     }
+
+    @Test
+    void aRevocationListInASectionGetsTheKeyOfItsPort() {
+        for (String port : List.of("client", "peer")) {
+            String content = port + "-transport-security:\n  crl-file: crl.pem\n";
+            assertTrue(run(content.getBytes(StandardCharsets.UTF_8)).notices().stream()
+                    .anyMatch(notice -> notice.fields().contains(port + "-crl-file")));
+        }
+    }
 }

@@ -76,7 +76,7 @@ final class RevocationWatch {
                 .map(serial -> "certificate serial " + serial.toString(16) + " revoked in " + file);
     }
 
-    /// Bypasses the handlers, because that of HTTP/2 would let open streams run on.
+    /// Bypasses the handlers, because an orderly close waits for a client that does not read.
     private static void closeAtOnce(Channel connection) {
         ChannelHandlerContext first = connection.pipeline().firstContext();
         if (first != null) { // a closed connection has no handlers

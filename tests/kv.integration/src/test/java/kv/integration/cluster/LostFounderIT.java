@@ -107,6 +107,7 @@ class LostFounderIT {
 
     private static void assertNamesBothWaysOut(String log) {
         assertEquals(1, log.lines().filter(line -> line.contains(DUPLICATE)
+                && line.contains("kvd init member")
                 && line.contains("--join-replace") && line.contains("--force-new-cluster"))
                 .count(), log);
     }
