@@ -18,6 +18,7 @@ enum CertificateRole {
 
     /// The authority of clients and that of peers.
     static final List<String> AUTHORITIES = List.of("ca", "peer-ca");
+    static final List<CertificateRole> OF_MEMBERS = List.of(SERVER, PEER, JOIN);
 
     String authority() {
         return AUTHORITIES.get(this == PEER ? 1 : 0);

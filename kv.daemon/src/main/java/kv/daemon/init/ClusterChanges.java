@@ -32,7 +32,9 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         }
         String removal = replaced.isEmpty() ? "" : removeMember(replaced.get());
         cluster.add(member.with(new FirstStart("", cluster.endpoints(), former.isPresent())));
-        issuer.issueNewKey(member.name(), CertificateRole.JOIN);
+        for (CertificateRole role : CertificateRole.OF_MEMBERS) {
+            issuer.issueNewKey(member.name(), role);
+        }
         return removal + steps.joining(member);
     }
 
@@ -82,7 +84,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         boolean known = !cluster.users().add(name);
         issuer.issueNewKey(name, CertificateRole.USER);
         return steps.newUser(name)
-                + (known ? "Its former key works too, until: kvd init revoke " + name + "\n" : "");
+                + (known ? "Its former key works too, until: " + steps.init("revoke " + name) : "");
     }
 
     /// A member and `root` cannot do without a key, so [#complete] gives them a new one.
@@ -143,9 +145,9 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
             }
         } else if (step != issued.lastStep() || issued.trustedGenerations().getLast() == 1) {
             throw new InitRefusal("the steps are trust, issue and drop. "
-                    + OperatorSteps.next(issued.nextStep()).strip());
+                    + steps.next(issued.nextStep()).strip());
         }
-        return OperatorSteps.after(step);
+        return steps.after(step);
     }
 
     /// Restores the rules that hold after every command.

@@ -3,9 +3,9 @@ package kv.daemon.init;
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -35,6 +35,8 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
 
     static final String ROOT = "root";
     static final int DEFAULT_DAYS = 365;
+    /// A second file with the description, which kvd 0.6.0 does not overwrite.
+    static final String COPY = "authorities/cluster.json";
 
     private static final Gson JSON = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping()
             .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_DASHES).create();
@@ -51,9 +53,12 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
 
     static ClusterDescription read(Path file) throws IOException {
         try {
-            var cluster = JSON.fromJson(Files.readString(file), ClusterDescription.class);
-            if (cluster == null || !cluster.isComplete()) {
-                throw new JsonParseException("a part is missing");
+            JsonElement given = JSON.fromJson(WrittenFiles.read(file), JsonElement.class);
+            var cluster = JSON.fromJson(given, ClusterDescription.class);
+            // Gson skips what it does not know, and takes defaults for what is missing.
+            if (cluster == null || cluster.issued != null && !JSON.toJsonTree(cluster).equals(given)
+                    || !cluster.isComplete()) {
+                throw new JsonParseException("a part is missing or unknown");
             }
             // Names and hosts become parts of paths and scripts.
             cluster.members.forEach(member ->
@@ -64,7 +69,7 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
             return cluster;
         } catch (JsonParseException damaged) {
             throw new InitRefusal(file + " is damaged: " + damaged.getMessage()
-                    + ". Restore it from a copy");
+                    + ". Restore it from a copy, such as " + file.resolveSibling(COPY));
         }
     }
 

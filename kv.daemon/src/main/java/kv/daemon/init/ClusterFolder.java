@@ -1,8 +1,11 @@
 package kv.daemon.init;
 
+import static kv.daemon.init.ClusterDescription.COPY;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.process.DurableFile;
@@ -31,6 +35,8 @@ import kv.daemon.init.WrittenFiles.Unfinished;
 record ClusterFolder(
         Path root, String command, Optional<Integer> days, Instant now, PrintStream out) {
 
+    static final Path DEFAULT_ROOT = Path.of("kvd-cluster");
+
     private static final String DESCRIPTION = "cluster.json";
     private static final String LOCK = ".lock";
 
@@ -47,7 +53,13 @@ record ClusterFolder(
             throw new InitRefusal(root + " has no cluster; name the folder with --dir, or write one"
                     + " with: kvd init NAME=HOST...");
         }
-        return ClusterDescription.read(root.resolve(DESCRIPTION));
+        var cluster = ClusterDescription.read(root.resolve(DESCRIPTION));
+        if (cluster.issued() == null && Files.exists(root.resolve(COPY))) {
+            throw new InitRefusal("kvd 0.6.0 has dropped the record of certificates from "
+                    + root.resolve(DESCRIPTION) + ". Copy " + root.resolve(COPY) + " over it, move"
+                    + " the new member's folder away, and add that member again");
+        }
+        return cluster;
     }
 
     void create(ClusterDescription cluster) throws IOException, GeneralSecurityException {
@@ -68,7 +80,8 @@ record ClusterFolder(
     }
 
     private void requireUnused() throws IOException {
-        if (!Set.of("authorities", LOCK, DESCRIPTION + ".part").containsAll(entries(root))) {
+        if (!Set.of("authorities", LOCK, DESCRIPTION + ".part").containsAll(entries(root))
+                || Files.exists(root.resolve(COPY))) {
             throw notEmpty();
         }
     }
@@ -87,13 +100,16 @@ record ClusterFolder(
                 cluster = new EarlierFolder(root, authorities).takeIn(cluster);
             }
             Optional<Unfinished> interrupted = cluster.written().unfinished();
-            if (interrupted.isPresent()) {
-                out.println("Finishing the interrupted kvd " + interrupted.get().command());
-                var templates = new ClusterTemplates(cluster, authorities);
-                finish(templates, templates.files());
-            }
-            if (interrupted.filter(former -> former.command().equals(command)).isEmpty()) {
+            if (interrupted.isEmpty()) {
                 apply(cluster, authorities, change);
+                return;
+            }
+            out.println("Finishing the interrupted kvd " + interrupted.get().command());
+            var templates = new ClusterTemplates(cluster, authorities);
+            finish(templates, templates.files());
+            // The next change may rely on these files being installed, as `authority issue` does.
+            if (!interrupted.get().command().equals(command)) {
+                throw new InitRefusal("first follow the steps above, then repeat: kvd " + command);
             }
         }
     }
@@ -127,7 +143,7 @@ record ClusterFolder(
     private void finish(ClusterTemplates templates, Map<String, String> files) throws IOException {
         ClusterDescription cluster = templates.cluster();
         WrittenFiles written = cluster.written();
-        List<String> changed = new ArrayList<>();
+        Set<String> changed = new TreeSet<>();
         for (var file : files.entrySet()) {
             if (written.update(root, file.getKey(), file.getValue())) {
                 changed.add(file.getKey());
@@ -135,6 +151,11 @@ record ClusterFolder(
         }
         List<MemberEntry> restarts = new ArrayList<>();
         for (MemberEntry member : cluster.members()) {
+            String folder = ClusterDescription.memberFolder(member.name()) + "/";
+            if (changed.contains(folder + "join.pem")) { // it joins, perhaps on an empty machine
+                files.keySet().stream().filter(path -> path.startsWith(folder))
+                        .forEach(changed::add);
+            }
             if (written.recordSettings(member.name(), templates.runningConfig(member))) {
                 restarts.add(member);
             }
@@ -150,6 +171,7 @@ record ClusterFolder(
             throws IOException {
         cluster.written().setUnfinished(unfinished);
         DurableFile.write(root.resolve(DESCRIPTION), DurableFile.PRIVATE, cluster.json());
+        DurableFile.write(root.resolve(COPY), DurableFile.PRIVATE, cluster.json());
     }
 
     /// Prints the expiry of each certificate file, but not of the copies of the authorities.
@@ -157,7 +179,8 @@ record ClusterFolder(
         Set<X509Certificate> revoked = Stream.ofNullable(read().issued())
                 .flatMap(IssuedCertificates::all).filter(Entry::isRevoked).map(Entry::certificate)
                 .collect(Collectors.toSet());
-        try (Stream<Path> files = Files.walk(root, 3)) {
+        try (Stream<Path> files = Files.find(
+                root, 3, (_, kind) -> kind.isRegularFile(), FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(file -> file.toString().endsWith(".pem")
                     && (file.startsWith(root.resolve("authorities"))
                             || !file.toString().endsWith("ca.pem"))).sorted().toList()) {

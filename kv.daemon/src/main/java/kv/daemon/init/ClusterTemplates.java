@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.TreeMap;
 import kv.server.flags.FileLines;
@@ -33,7 +32,7 @@ record ClusterTemplates(ClusterDescription cluster, AuthorityFolder authorities)
             files.put(folder + "peer-ca.pem", peerAuthority);
             cluster.issued().lists().forEach((name, list) ->
                     files.put(folder + name + ".crl", list));
-            for (var role : EnumSet.complementOf(EnumSet.of(CertificateRole.USER))) {
+            for (var role : CertificateRole.OF_MEMBERS) {
                 addCertificate(files, member.name(), role);
             }
             boolean joins = !member.firstStart().join().isEmpty();

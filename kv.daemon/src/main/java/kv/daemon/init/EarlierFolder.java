@@ -1,13 +1,11 @@
 package kv.daemon.init;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,26 +33,38 @@ record EarlierFolder(Path root, AuthorityFolder authorities) {
         }
         // These include replaced members, whose certificates can still be revoked.
         for (String member : ClusterFolder.entries(root.resolve("members"))) {
-            for (var role : EnumSet.complementOf(EnumSet.of(CertificateRole.USER))) {
-                addCertificate(cluster, member, role);
+            for (var role : CertificateRole.OF_MEMBERS) {
+                addCertificate(cluster, member, role, role.file(member));
             }
         }
-        for (String user : ClusterFolder.entries(root.resolve("users"))) {
-            if (Files.exists(root.resolve(CertificateRole.USER.file(user) + ".pem"))) {
-                ClusterDescription.requireUserName(user);
-                cluster.users().add(user);
-            }
+        for (String folder : ClusterFolder.entries(root.resolve("users"))) {
+            addUser(cluster, folder);
         }
         for (String user : cluster.users()) {
-            addCertificate(cluster, user, CertificateRole.USER);
+            addCertificate(cluster, user, CertificateRole.USER, CertificateRole.USER.file(user));
         }
         recordGenerated(cluster);
         return cluster;
     }
 
-    private void addCertificate(ClusterDescription cluster, String owner, CertificateRole role)
+    /// A folder that was moved aside, such as `app.old`, has a former certificate of `app`.
+    private void addUser(ClusterDescription cluster, String folder)
             throws IOException, GeneralSecurityException {
-        String path = role.file(owner);
+        String path = CertificateRole.USER.file(folder);
+        if (Files.exists(root.resolve(path + ".pem"))) {
+            String user = AuthorityFolder.read(root.resolve(path + ".pem"))
+                    .getSubjectX500Principal().getName().replaceFirst(".*CN=([^,]*).*", "$1");
+            if (user.equals(folder)) {
+                ClusterDescription.requireUserName(user);
+                cluster.users().add(user);
+            } else {
+                addCertificate(cluster, user, CertificateRole.USER, path);
+            }
+        }
+    }
+
+    private void addCertificate(ClusterDescription cluster, String owner, CertificateRole role,
+            String path) throws IOException, GeneralSecurityException {
         if (Files.exists(root.resolve(path + ".pem"))) {
             X509Certificate found = AuthorityFolder.read(root.resolve(path + ".pem"));
             cluster.issued().add(owner, role, (int) Math.max(1, Duration.between(
@@ -74,9 +84,12 @@ record EarlierFolder(Path root, AuthorityFolder authorities) {
         var templates = new ClusterTemplates(cluster, authorities);
         for (var file : templates.files().entrySet()) {
             String present = text(file.getKey());
-            boolean script = SCRIPTS.contains(
-                    WrittenFiles.checksum(present.replace(cluster.endpoints(), "")));
-            cluster.written().record(file.getKey(), script ? present : file.getValue());
+            if (!file.getValue().startsWith("#!")) {
+                cluster.written().record(file.getKey(), file.getValue());
+            } else if (SCRIPTS.contains(
+                    WrittenFiles.checksum(present.replace(cluster.endpoints(), "")))) {
+                cluster.written().record(file.getKey(), present);
+            }
         }
         cluster.members().forEach(member ->
                 cluster.written().recordSettings(member.name(), templates.runningConfig(member)));
@@ -88,8 +101,6 @@ record EarlierFolder(Path root, AuthorityFolder authorities) {
     }
 
     private String text(String path) throws IOException {
-        Path file = root.resolve(path);
-        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                : "";
+        return WrittenFiles.read(root.resolve(path));
     }
 }

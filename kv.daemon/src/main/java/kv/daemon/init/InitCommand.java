@@ -40,7 +40,7 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--dir", paramLabel = "DIR", scope = ScopeType.INHERIT,
             description = "the folder with all files (default: kvd-cluster)")
-    private Path root = Path.of("kvd-cluster");
+    private Path root = ClusterFolder.DEFAULT_ROOT;
 
     @Option(names = "--days", paramLabel = "N", scope = ScopeType.INHERIT,
             description = "validity of the certificates of members and users (default: as"
@@ -197,7 +197,8 @@ public final class InitCommand implements Callable<Integer> {
             + " drop; without one, the next step is shown") Step step)
             throws IOException, GeneralSecurityException {
         if (step == null) {
-            out.print(OperatorSteps.next(Optional.ofNullable(folder().read().issued())
+            ClusterDescription cluster = folder().read();
+            out.print(new OperatorSteps(root, cluster).next(Optional.ofNullable(cluster.issued())
                     .map(IssuedCertificates::nextStep).orElse(Step.TRUST)));
         } else {
             change(changes -> changes.replaceAuthorities(step));

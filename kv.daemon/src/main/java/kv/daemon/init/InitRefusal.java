@@ -1,6 +1,6 @@
 package kv.daemon.init;
 
-/// Ends `kvd init` before it has changed anything. The message is for the user.
+/// Ends `kvd init` before the requested change is made. The message is for the user.
 final class InitRefusal extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

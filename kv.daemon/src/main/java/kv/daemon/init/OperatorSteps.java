@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kv.daemon.init.IssuedCertificates.Step;
@@ -74,11 +75,13 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
     }
 
     String removing(String name) {
+        String alone = cluster.members().size() > 1 ? "" : "If it is a voter and is lost, the other"
+                + " has no quorum for that: see \"Lost quorum\" in docs/recovery.md.\n";
         return """
                 Revoked the former certificates of %1$s. If the cluster still lists it, first run:
                   %2$s kvsh member remove %1$s
-                Then copy the files below. If %3$s still exists, move it away.
-                """.formatted(name, path("admin/run"), data(name));
+                %4$sThen copy the files below. If %3$s still exists, move it away.
+                """.formatted(name, path("admin/run"), data(name), alone);
     }
 
     String newUser(String name) {
@@ -108,8 +111,8 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
             steps.add("""
                     The console needs only a password. So if the user leaves, also run:
                          %s kvsh user delete %s
-                       If it stays, give it a new key with: kvd init user %2$s"""
-                    .formatted(path("admin/run"), name));
+                       If it stays, give it a new key with: %s"""
+                    .formatted(path("admin/run"), name, init("user " + name).strip()));
         }
         return "Revoked the certificates of " + name + ".\n" + IntStream.range(0, steps.size())
                 .mapToObj(i -> i + 1 + ". " + steps.get(i) + "\n").collect(Collectors.joining());
@@ -117,12 +120,12 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
 
     String uncertainty() {
         return !cluster.issued().isIncomplete() ? "" : """
-                kvd 0.6.0 kept no record of its certificates, so one from before a renewal may still
-                work. For a key of that time, only a new authority is certain: kvd init authority
-                """;
+                kvd 0.6.0 kept no record, so a certificate that was renewed or moved away may still
+                work. For a key of that time, only a new authority is certain:\s"""
+                + init("authority");
     }
 
-    static String after(Step step) {
+    String after(Step step) {
         return switch (step) {
             case TRUST -> """
                     The files now trust the new authorities beside the old ones. Install them at
@@ -140,8 +143,14 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
         };
     }
 
-    static String next(Step step) {
-        return "Next: kvd init authority " + step.name().toLowerCase(Locale.ROOT) + "\n";
+    String next(Step step) {
+        return "Next: " + init("authority " + step.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// A command line for this folder, since the default one may hold another cluster.
+    String init(String arguments) {
+        return "kvd init " + arguments
+                + (root.equals(ClusterFolder.DEFAULT_ROOT) ? "" : " --dir " + quote(root)) + "\n";
     }
 
     String restoring() {
@@ -160,7 +169,7 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
     }
 
     /// Says where the changed files go, and who must restart to use them.
-    String copies(List<String> changed, List<MemberEntry> restarts) {
+    String copies(Set<String> changed, List<MemberEntry> restarts) {
         var text = new StringBuilder();
         for (MemberEntry member : cluster.members()) {
             text.append(copy(changed, memberFolder(member.name()),
@@ -177,7 +186,7 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
                         .map(MemberEntry::name).collect(Collectors.joining(", ")) + "\n");
     }
 
-    private String copy(List<String> changed, String folder, String target) {
+    private String copy(Set<String> changed, String folder, String target) {
         String names = changed.stream().filter(path -> path.startsWith(folder + "/"))
                 .map(path -> path.substring(folder.length() + 1)).collect(Collectors.joining(" "));
         return names.isEmpty() ? "" : "  " + path(folder) + " to " + target + ": " + names + "\n";

@@ -60,18 +60,24 @@ final class WrittenFiles {
         Path file = root.resolve(path);
         Path aside = root.resolve(path + ".new");
         String former = files.get(path);
-        boolean changed = record(path, text);
-        if (!Files.exists(file)) {
-            DurableFile.createFolder(file.getParent());
-            DurableFile.write(file, permissions(path), text);
-            return true;
+        boolean missing = !Files.exists(file);
+        if (!record(path, text) && !missing) {
+            return false;
         }
-        if (changed) {
-            Optional<String> added = addedLines(file, former, text);
-            DurableFile.write(added.isPresent() ? file : aside, permissions(path),
-                    text + added.orElse(""));
+        Optional<String> added = missing ? Optional.of("") : addedLines(file, former, text);
+        if (checksum(read(aside)).equals(former)) {
+            Files.delete(aside);
         }
-        return changed;
+        DurableFile.createFolder(file.getParent());
+        DurableFile.write(added.isPresent() ? file : aside, permissions(path),
+                text + added.orElse(""));
+        return true;
+    }
+
+    /// The text of a file; empty if it is missing.
+    static String read(Path file) throws IOException {
+        return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                : "";
     }
 
     /// Finds the lines that were added at the end of a configuration file.
@@ -79,7 +85,7 @@ final class WrittenFiles {
     /// @return empty if the file was edited in another way, or a line overrides the new text
     private static Optional<String> addedLines(Path file, String formerChecksum, String text)
             throws IOException {
-        String present = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String present = read(file);
         for (int end = present.length(); end > 0; end = present.lastIndexOf('\n', end - 2) + 1) {
             String start = present.substring(0, end);
             if (start.equals(text) || checksum(start).equals(formerChecksum)) {

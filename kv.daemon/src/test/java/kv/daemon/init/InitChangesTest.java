@@ -137,7 +137,45 @@ class InitChangesTest {
         assertEquals(1, init.interruptAt("cluster.json", "m1=10.0.0.1").exitCode());
         init.run(0, "m1=10.0.0.1");
         assertEquals(1, init.interruptAt("admin/user.pem", "revoke root").exitCode());
-        assertHas(init.run(0, "user app"), "interrupted", "Revoked", "user.key user.pem", "Wrote");
+        assertHas(init.run(1, "user app"), "interrupted", "Revoked", "user.key user.pem", "repeat");
+        init.run(0, "user app");
+    }
+
+    @Test
+    void newKeysWaitForTheFilesOfAnInterruptedTrust() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        String key = text("members/m1/peer.key");
+        init.interruptAt("admin/ca.pem", "authority trust");
+        assertHas(init.run(1, "authority issue"), "Install them");
+        assertEquals(key, text("members/m1/peer.key"));
+    }
+
+    @Test
+    void aConflictThatHasEndedIsNotReported() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        Files.writeString(root.resolve(CONFIG), text(CONFIG) + "memory-limit: 1g\n");
+        init.run(0, "set memory-limit=2g");
+        assertFalse(init.run(0, "set memory-limit=").contains("Warning"));
+        init.run(0, "set memory-limit=2g");
+        Files.delete(root.resolve(CONFIG));
+        assertFalse(init.run(0, "set").contains("Warning"));
+    }
+
+    @Test
+    void aLostDiskNeedsAQuorumAndAllFiles() {
+        init.run(0, "m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3");
+        assertFalse(init.run(0, "remove m3").contains("quorum"));
+        assertHas(init.run(0, "member m2=10.0.0.2 --replaces m2"), "no quorum", "recovery.md",
+                "10.0.0.2: ca.crl ca.pem join.key");
+    }
+
+    @Test
+    void theListFollowsALinkAndSkipsFolders() throws IOException {
+        var real = new InitRunner(root.resolve("real"), init.now());
+        real.run(0, "m1=10.0.0.1");
+        real.run(0, "user a.pem");
+        Path link = Files.createSymbolicLink(root.resolve("link"), root.resolve("real"));
+        assertHas(new InitRunner(link, init.now()).run(0, "list"), "a.pem/user.pem");
     }
 
     @Test
@@ -149,7 +187,8 @@ class InitChangesTest {
         assertHas(late.run(1, "renew"), "has expired", "kvd init authority");
         Files.delete(root.resolve("authorities/ca.key"));
         for (String step : List.of("trust", "issue", "drop")) {
-            assertEquals("Next: kvd init authority " + step + "\n", late.run(0, "authority"));
+            assertEquals("Next: kvd init authority " + step + " --dir " + root + "\n",
+                    late.run(0, "authority"));
             late.run(0, "authority " + step);
             assertHas(late.run(0, "authority " + step), "No file has changed");
         }
@@ -166,14 +205,73 @@ class InitChangesTest {
         assertHas(init.run(1, "renew"), "has not signed", "kvd init authority");
     }
 
-    @Test
-    void aFolderOfTheFirstReleaseIsTakenIn() throws IOException {
+    private void unpackFirstRelease() throws IOException {
         try (var zip = new ZipFile("../tests/golden/released/init/a5dbaf4e.zip")) {
             for (ZipEntry entry : zip.stream().toList()) {
                 Files.createDirectories(root.resolve(entry.getName()).getParent());
                 Files.copy(zip.getInputStream(entry), root.resolve(entry.getName()));
             }
         }
+    }
+
+    @Test
+    void theNameOfAMemberThatTheFirstReleaseReplacedGetsNewKeys() throws IOException {
+        unpackFirstRelease();
+        Files.writeString(root.resolve("cluster.json"), text("cluster.json").replace("m1", "m2"));
+        String key = text("members/m1/peer.key");
+        init.run(0, "member m1=another.example");
+        assertNotEquals(key, text("members/m1/peer.key"));
+        assertHas(AuthorityFolder.read(root.resolve("members/m1/server.pem")).toString(),
+                "another.example");
+    }
+
+    @Test
+    void aFolderThatWasMovedAsideStillBelongsToItsUser() throws IOException {
+        unpackFirstRelease();
+        Files.move(root.resolve("users/app"), root.resolve("users/app.old"));
+        init.run(0, "user app");
+        init.run(0, "revoke app");
+        assertFalse(init.run(0, "renew").contains("app.old"));
+        assertTrue(init.run(0, "list").matches("(?s).*revoked +\\S*app.old/user.pem.*"));
+    }
+
+    @Test
+    void anEditedScriptOfTheFirstReleaseIsReported() throws IOException {
+        unpackFirstRelease();
+        Files.writeString(root.resolve("admin/run"), text("admin/run") + "# mine\n");
+        assertHas(init.run(0, "renew"), "admin/run.new");
+    }
+
+    @Test
+    void revocationsOutlastADescriptionThatIsOverwrittenOrDeleted() throws IOException {
+        unpackFirstRelease();
+        Path description = root.resolve("cluster.json");
+        String earlier = text("cluster.json");
+        init.run(0, "revoke app");
+        Files.writeString(description, earlier); // as that release's `init member` does
+        assertHas(init.run(1, "renew"), "0.6.0", "authorities/cluster.json");
+        Files.delete(description);
+        Files.copy(root.resolve("authorities/cluster.json"), description);
+        assertFalse(init.run(0, "renew").contains("users/app"));
+
+        Path second = Files.createDirectory(root.resolve("second"));
+        Files.move(root.resolve("authorities"), second.resolve("authorities"));
+        assertHas(new InitRunner(second, init.now()).run(1, "m1=10.0.0.1"), "not empty");
+    }
+
+    @Test
+    void aDescriptionIsNeverReadInPart() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        String whole = text("cluster.json");
+        for (String word : List.of("peer-port", "revoked-at", "certificates", "lists", "DROP")) {
+            Files.writeString(root.resolve("cluster.json"), whole.replace(word, "x"));
+            assertHas(init.run(1, "set"), "is damaged");
+        }
+    }
+
+    @Test
+    void aFolderOfTheFirstReleaseIsTakenIn() throws IOException {
+        unpackFirstRelease();
         Map<String, String> before = init.files();
         assertFalse(init.run(0, "renew").contains("Warning"));
         assertEquals(before.get(CONFIG), text(CONFIG));
