@@ -124,6 +124,31 @@ class RecoveredLogTest {
     }
 
     @Test
+    void aMemberEndsAloneIfItsLogRemovesAllOtherVoters() {
+        open(1);
+        storeInEngine(1, 1, ALONE);
+        append(1, change(2, ConfChange.Kind.ADD_LEARNER, 2));
+        assertTrue(open(1).endsAlone());
+
+        append(1, change(3, ConfChange.Kind.ADD_VOTER, 2), change(4, ConfChange.Kind.UPDATE, 2));
+        assertFalse(open(1).endsAlone());
+
+        append(1, change(5, ConfChange.Kind.REMOVE, 2));
+        assertTrue(open(1).endsAlone());
+    }
+
+    @Test
+    void onlyDataFromBeforeAnyElectionLooksRestored() {
+        assertFalse(open(1).looksRestored());
+
+        storeInEngine(1, 1, ALONE);
+        assertTrue(open(1).looksRestored());
+
+        append(1, write(2, 4));
+        assertFalse(open(1).looksRestored());
+    }
+
+    @Test
     void aForcedClusterRemovesTheMembersOfEngineAndLogAndCommitsAllEntries() {
         open(1);
         append(1, write(2, 1), change(3, ConfChange.Kind.ADD_LEARNER, 4));
