@@ -51,6 +51,7 @@ class BackupPageIT {
                             + " --initial-advertise-peer-urls " + member.peerUrl())
                     .replace("/mnt/backup", Files.createDirectory(temp.resolve("backup")))
                     .set("BACKUP", temp.resolve("backup").toUri()).set("NAME", "m1")
+                    .set("ETCDCTL_ENDPOINTS", member.clientUrl())
                     .set("PEER_URL", member.peerUrl()).set("CLUSTER", "m1=" + member.peerUrl())
                     .replace("http://127.0.0.1:12379", copy.clientUrl())
                     .replace("http://127.0.0.1:12380", copy.peerUrl())
