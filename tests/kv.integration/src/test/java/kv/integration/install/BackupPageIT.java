@@ -59,6 +59,7 @@ class BackupPageIT {
                     .replace("2026-01-31T08:00:00.412Z", "…")
                     .replace("2026-01-31T09:41:07.130Z", "…");
             etcdctl = member.etcdctl();
+            page.take("Backup"); // for kvd init, which GuidePagesIT has
             final RunningProcess server = page.start("Backup").awaitReady();
             loseKeys(member);
             page.run("List and verify");

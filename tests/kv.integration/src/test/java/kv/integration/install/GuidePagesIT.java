@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kv.harness.Await;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
@@ -69,6 +70,10 @@ class GuidePagesIT {
     private void found(PageCommands page) throws IOException {
         page.replace("init m1", "init --config-dir kvd-cluster/members --data-dir data m1")
                 .run(FOUNDING);
+        Path target = Files.createDirectory(folder.resolve("backup"));
+        try (PageCommands backup = page("backup.md")) {
+            backup.replace("/mnt/backup", target).run("Backup");
+        }
         String start = page.take(FOUNDING);
         for (String name : List.of("m1", "m2", "m3")) {
             members.add(shell("exec " + start.replace("m1", name)).start());
@@ -76,6 +81,7 @@ class GuidePagesIT {
         for (RunningProcess member : members) {
             member.awaitReady();
         }
+        Await.until("the backup has begun", () -> Files.exists(target.resolve("histories")));
         page.repeat("Reach the cluster");
         shell("kvd-cluster/admin/enable-auth").withInput("secret\nsecret\n").succeed();
     }
