@@ -59,11 +59,13 @@ class GuidePagesIT {
     private PageCommands page(String name) throws IOException {
         return new PageCommands("docs/" + name, folder).replace("10.0.0.", "127.0.0.")
                 .replace("/etc/kvd", "kvd-cluster/members")
+                .set("ETCDCTL_COMMAND_TIMEOUT", "1m").set("ETCDCTL_DIAL_TIMEOUT", "1m")
                 .replace("kvsh ", RUN + "kvsh ").replace(RUN + RUN, RUN);
     }
 
     private ExternalCommand shell(String line) {
         return ExternalCommand.script(line).inDirectory(folder)
+                .withEnv("ETCDCTL_COMMAND_TIMEOUT", "1m").withEnv("ETCDCTL_DIAL_TIMEOUT", "1m")
                 .withEnv("PATH", LinkedImage.BUILT.resolve("bin") + ":" + System.getenv("PATH"));
     }
 
