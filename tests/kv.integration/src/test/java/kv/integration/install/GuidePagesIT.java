@@ -43,7 +43,6 @@ class GuidePagesIT {
             found(page);
             followConcepts();
             followMonitoring();
-            trustAMember();
             page.run(CHANGE);
             final RunningProcess added = page.start(CHANGE).awaitReady();
             page.repeat(CHANGE);
@@ -51,6 +50,7 @@ class GuidePagesIT {
             assertEquals(0, added.awaitExit());
             page.run(CHANGE);
             page.requireAllRun();
+            trustAMember(); // last, because status then no longer says Healthy
         } finally {
             members.forEach(RunningProcess::kill);
         }
