@@ -288,13 +288,14 @@ public final class Member {
 
     /// Announces this member's name and addresses to the cluster.
     ///
-    /// @param ready completes when that is applied
+    /// @param ready completes when that is applied, and the member may serve clients
     public void publish(CompletableFuture<Void> ready) {
         var publication = new Publication(context, services.versions(), world.clock(),
                 config.member().name(),
                 config.cluster().advertiseClient().stream().map(Object::toString).toList());
         publication.replayed().thenRun(services.growth()::onReplayFinished);
-        publication.begin(ready);
+        publication.begin(config.auth().rootPassword()
+                .map(file -> services.initialAuth(file, ready)).orElse(ready));
     }
 
     /// Saves the key index for the next start. After a failure it deletes it instead, so that the

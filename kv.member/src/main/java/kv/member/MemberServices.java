@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,6 +54,7 @@ import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.EtcdVersions;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.LimitConfig;
+import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.member.consensus.apply.OldestMemberCheck;
 import kv.member.consensus.command.ProposalCheck;
@@ -71,6 +73,7 @@ import kv.member.service.ReadPool;
 import kv.member.service.Reads;
 import kv.member.service.ReplicatedKv;
 import kv.member.service.ServiceContext;
+import kv.member.service.auth.InitialAuth;
 import kv.member.service.auth.LocalLogin;
 import kv.member.service.auth.Logins;
 import kv.member.service.auth.Passwords;
@@ -155,8 +158,7 @@ public final class MemberServices {
         var reconfiguration = new Reconfiguration(context.proposer());
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(reconfiguration, rules, leaderChanges);
-        var passwords = new Passwords(
-                pool.threads(ReadLane.PASSWORD), new SecureRandom(), config.auth().bcryptCost());
+        Passwords passwords = newPasswords();
         var logins = new Logins(context, passwords, state.tokens());
         MemberWatch watch = watch();
         localCalls = newLocalCalls(logins, watch);
@@ -194,6 +196,28 @@ public final class MemberServices {
         return new ServiceContext(proposer, callers,
                 new Reads(loops.raft(), loops.apply(), world.clock(), timeoutNs), pool,
                 state.store()::view, state.cluster(), state.headers());
+    }
+
+    private Passwords newPasswords() {
+        return new Passwords(context.pool().threads(ReadLane.PASSWORD), new SecureRandom(),
+                config.auth().bcryptCost());
+    }
+
+    /// Puts [InitialAuth] between the member's publication and its readiness.
+    ///
+    /// @return the future for the publication to complete
+    CompletableFuture<Void> initialAuth(RootPasswordFile file, CompletableFuture<Void> ready) {
+        world.metrics().gauge("kvd_auth_unexpectedly_off",
+                "1 while authentication is off although --root-password-file is set.", Map.of(),
+                () -> context.view().get().users().enabled() ? 0 : 1);
+        var auth = new InitialAuth(
+                context, loops::leadingTerm, newPasswords(), world.clock(), ready);
+        var published = new CompletableFuture<Void>();
+        published.thenRun(() -> auth.begin(file)).exceptionally(failure -> {
+            ready.completeExceptionally(failure.getCause());
+            return null;
+        });
+        return published;
     }
 
     private CallerIdentifier newCallers() {

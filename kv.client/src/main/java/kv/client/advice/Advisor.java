@@ -13,6 +13,7 @@ public final class Advisor {
     private static final List<Function<Evidence, Stream<Advice>>> HEALTH_RULES = List.of(
             SecurityRules::certificates,
             SecurityRules::callerCertificate,
+            SecurityRules::unusedRootPassword,
             ClusterRules::fullPorts,
             StorageRules::dataMemory,
             StorageRules::neverCompacted,

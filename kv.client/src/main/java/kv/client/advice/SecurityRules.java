@@ -21,6 +21,8 @@ final class SecurityRules {
 
     private static final Duration MONTH = Duration.ofDays(30);
     private static final String EXPIRED = " has expired.";
+    private static final List<String> ENABLE_AUTH =
+            List.of("user add root", "user grant-role root root", "auth enable");
 
     private SecurityRules() {
     }
@@ -64,14 +66,22 @@ final class SecurityRules {
                 ? EXPIRED : " expires in " + Text.duration(left.toSeconds()) + ".");
     }
 
+    static Stream<Advice> unusedRootPassword(Evidence evidence) {
+        return evidence.metrics().values().stream()
+                .filter(metrics -> metrics.value("kvd_auth_unexpectedly_off").orElse(0) > 0)
+                .limit(1).map(_ -> new Advice(Level.WARNING,
+                        "Authentication is off although --root-password-file is set.",
+                        "The flag changes only a new cluster. Turn authentication on, or remove"
+                                + " the flag.", ENABLE_AUTH, Advice.ACCESS));
+    }
+
     static Stream<Advice> openToAll(Evidence evidence) {
         String members = names(evidence, ".*");
         return evidence.checksRights().orElse(true) || members.isEmpty() ? Stream.empty()
                 : Stream.of(new Advice(Level.WARNING, "Everybody who reaches " + members
                         + " over the network may read and change all keys.",
                         "Create the user root with the role root, then turn authentication on.",
-                        List.of("user add root", "user grant-role root root", "auth enable"),
-                        Advice.ACCESS));
+                        ENABLE_AUTH, Advice.ACCESS));
     }
 
     static Stream<Advice> readableTraffic(Evidence evidence) {

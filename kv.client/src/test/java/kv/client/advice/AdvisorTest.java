@@ -225,6 +225,15 @@ class AdvisorTest {
     }
 
     @Test
+    void warnsOnceOfARootPasswordWithoutAuthentication() {
+        String off = "kvd_auth_unexpectedly_off 1";
+        assertEquals(List.of("Authentication is off although --root-password-file is set."),
+                ClusterHealth.of(local(off, off)).warnings().stream().map(Advice::sentence)
+                        .toList());
+        assertEquals(List.of(), ClusterHealth.of(local("kvd_auth_unexpectedly_off 0")).warnings());
+    }
+
+    @Test
     void anExpiredCertificateOrAReportedFaultIsTheVerdict() {
         assertEquals("A certificate of m1 has expired.", ClusterHealth.of(local(
                 "kvd_tls_certificate_expiry_timestamp_seconds{port=\"client\"} 9"))

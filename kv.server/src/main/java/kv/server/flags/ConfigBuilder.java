@@ -29,6 +29,7 @@ import kv.member.config.MemberConfig;
 import kv.member.config.PluginConfig;
 import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
+import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.member.config.StorageConfig;
 import kv.member.config.TimingConfig;
@@ -284,7 +285,9 @@ final class ConfigBuilder {
         long ttl = values.number("auth-token-ttl");
         return new AuthConfig(values.text("auth-token"),
                 TimeUnit.SECONDS.toNanos(ttl == 0 ? DEFAULT_TOKEN_TTL_SECONDS : ttl),
-                usable ? (int) cost : Bcrypt.DEFAULT_COST, values.flag("client-cert-auth"));
+                usable ? (int) cost : Bcrypt.DEFAULT_COST, values.flag("client-cert-auth"),
+                Optional.of(values.text("root-password-file")).filter(path -> !path.isEmpty())
+                        .map(Path::of).map(RootPasswordFile::new));
     }
 
     private CorruptionConfig corruption() {

@@ -16,6 +16,7 @@ import kv.server.flags.text.BadValue;
 final class EnvironmentReader {
 
     private static final String PREFIX = "ETCD_";
+    private static final String ROOT_PASSWORD = "ETCD_ROOT_PASSWORD";
 
     private final Map<String, String> environment;
     private final List<Notice> notices;
@@ -64,6 +65,18 @@ final class EnvironmentReader {
                                 + SecretRedactor.redactUnknownVariable(
                                         entry.getKey(), entry.getValue()))));
         return all;
+    }
+
+    /// Warns of variables whose user expects a protection that they do not give.
+    static List<Notice> ignoredPasswords(Map<String, String> environment, boolean hasConfigFile) {
+        List<String> ignored = hasConfigFile
+                ? List.of(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE") : List.of(ROOT_PASSWORD);
+        return ignored.stream().filter(name -> !environment.getOrDefault(name, "").isEmpty())
+                .map(name -> Notice.warn(name + " is ignored, and does not turn authentication on",
+                        "next-step", "name a file with the password in " + (hasConfigFile
+                                ? "the configuration file, as root-password-file"
+                                : "--root-password-file")))
+                .toList();
     }
 
     /// etcd ignores variables such as `ETCD_BACKUP_RETENTION`, so scripts give them other meanings.

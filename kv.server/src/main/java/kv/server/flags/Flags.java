@@ -137,6 +137,7 @@ public final class Flags {
             file = environment.getOrDefault(FlagTable.CONFIG_FILE.variable(), "");
         }
         List<Notice> notices = new ArrayList<>();
+        notices.addAll(EnvironmentReader.ignoredPasswords(environment, !file.isEmpty()));
         if (!file.isEmpty()) {
             return runFromFile(file, notices, schemes);
         }

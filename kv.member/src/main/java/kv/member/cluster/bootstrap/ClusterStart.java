@@ -18,6 +18,7 @@ import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
+import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
@@ -59,6 +60,7 @@ public final class ClusterStart {
         if (cluster.state() == ClusterState.EXISTING) {
             return join(named, remote);
         }
+        config.auth().rootPassword().ifPresent(RootPasswordFile::read); // refuses a bad file early
         refuseLostDisk(named, new RemoteCluster(network, bootstrapTimeoutMs(config)));
         return named;
     }

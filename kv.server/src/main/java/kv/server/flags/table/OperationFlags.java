@@ -98,6 +98,8 @@ final class OperationFlags {
                     + " that of the machine or container if empty."),
             served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
                     + " of this member's files in the background; 0s for none."),
+            served("root-password-file", TEXT, "",
+                    "File with root's password. A new cluster then begins with authentication."),
             served("tls-provider", TEXT, "", "auto (if empty), java, or boringssl: the post-quantum"
                     + " key exchange also for clients with certificates, but none with a key of"
                     + " Ed25519 or P-521 or a key usage without digitalSignature."),

@@ -88,7 +88,8 @@ class SignedTokensTest {
 
     private Tokens tokens(String options) {
         return TokenOptions.open(
-                new AuthConfig("jwt," + options, 0, 4, false), clock, new Random(1), 0);
+                new AuthConfig("jwt," + options, 0, 4, false, Optional.empty()),
+                clock, new Random(1), 0);
     }
 
     private static String pem(String type, byte[] der) {
@@ -303,7 +304,8 @@ class SignedTokensTest {
     })
     void needOptionsThatHold(String option, String reason) {
         RefusedStart refusal = assertThrows(RefusedStart.class, () -> TokenOptions.open(
-                new AuthConfig(option, 0, 4, false), clock, new Random(1), 0));
+                new AuthConfig(option, 0, 4, false, Optional.empty()),
+                clock, new Random(1), 0));
         assertEquals(reason, refusal.reason());
     }
 }

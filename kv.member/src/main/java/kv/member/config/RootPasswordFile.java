@@ -1,0 +1,56 @@
+package kv.member.config;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import kv.api.text.TextFileReader;
+import kv.store.password.Bcrypt;
+
+/// The file that `--root-password-file` names. Any thread.
+public final class RootPasswordFile {
+
+    private final Path path;
+    /// Null until the file has been read.
+    private String content;
+
+    public RootPasswordFile(Path path) {
+        this.path = path;
+    }
+
+    /// Returns the password, without a last line end. Reads only once, as the file may be a pipe.
+    ///
+    /// @throws RefusedStart if the file has no usable password
+    public synchronized String read() {
+        if (content == null) {
+            content = readAndCheck();
+        }
+        return content;
+    }
+
+    private String readAndCheck() {
+        String password;
+        try {
+            password = TextFileReader.read(path).replaceFirst("\\r?\\n\\z", "");
+        } catch (IOException e) {
+            // Without the path, in whose place somebody may have given the password itself.
+            throw refusal("cannot be read (" + e.getClass().getSimpleName() + ")");
+        }
+        if (password.isBlank()) {
+            throw refusal("is empty");
+        }
+        if (TextFileReader.hasInvalidBytes(password)) {
+            throw refusal("is not in UTF-8");
+        }
+        if (password.getBytes(StandardCharsets.UTF_8).length > Bcrypt.MAX_PASSWORD_BYTES) {
+            throw refusal("is too long");
+        }
+        return password;
+    }
+
+    private static RefusedStart refusal(String fault) {
+        return RefusedStart.because("a new cluster needs root's password",
+                        "the file of --root-password-file " + fault)
+                .advise("name a readable text file with a password of 1 to "
+                        + Bcrypt.MAX_PASSWORD_BYTES + " bytes");
+    }
+}

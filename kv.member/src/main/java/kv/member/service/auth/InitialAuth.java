@@ -1,0 +1,158 @@
+package kv.member.service.auth;
+
+import com.google.protobuf.ByteString;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.member.config.RootPasswordFile;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.log.Log;
+import kv.member.loop.Clock;
+import kv.member.service.ServiceContext;
+import kv.store.auth.Account;
+import kv.store.mvcc.ReadView;
+
+/// Turns authentication on in a new cluster, and delays the member's readiness until then.
+///
+/// The replicated state alone tells which [InitialAuthStep] is due, so any founder continues after
+/// a crash. These entries have no conditions, and a late copy of one could undo an operator's
+/// `auth disable`. So only the leader proposes them, for its own term, and each once in that term.
+///
+/// Runs as a chain of the clock's tasks, one at a time.
+public final class InitialAuth {
+
+    private static final Log LOG = Log.of(InitialAuth.class);
+    private static final long POLL_MS = 20;
+    private static final long POLLS_PER_WARNING = 5_000 / POLL_MS;
+
+    private final ServiceContext context;
+    private final LongSupplier leadingTerm;
+    private final Passwords passwords;
+    private final Clock clock;
+    private final CompletableFuture<Void> ready;
+    /// The last proposal that may have entered the log.
+    private final AtomicReference<Attempt> proposed = new AtomicReference<>();
+    private long pollCount;
+
+    private record Attempt(long term, InitialAuthStep step) {
+    }
+
+    /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
+    ///     if there is none
+    /// @param ready is completed when the member may serve clients; failing it ends the work
+    public InitialAuth(ServiceContext context, LongSupplier leadingTerm, Passwords passwords,
+            Clock clock, CompletableFuture<Void> ready) {
+        this.context = context;
+        this.leadingTerm = leadingTerm;
+        this.passwords = passwords;
+        this.clock = clock;
+        this.ready = ready;
+    }
+
+    /// Called when the member has replayed its log. Reads the file only if the cluster is new.
+    public void begin(RootPasswordFile file) {
+        if (dueStep().isEmpty()) {
+            finish();
+            return;
+        }
+        later(() -> {
+            String password = file.read();
+            passwords.hash(password, hash -> later(() -> poll(password, hash)));
+        });
+    }
+
+    private void later(Runnable task) {
+        clock.after(POLL_MS, () -> {
+            try {
+                if (!ready.isDone()) {
+                    task.run();
+                }
+            } catch (RuntimeException failure) {
+                ready.completeExceptionally(failure);
+            }
+        });
+    }
+
+    /// Empty if clients have used the cluster. The revision shows deleted keys too.
+    private Optional<InitialAuthStep> dueStep() {
+        ReadView view = context.view().get();
+        boolean used = view.revision() > 1 || view.lessor().count() > 0
+                || !context.cluster().membership().learners().isEmpty();
+        return used ? Optional.empty() : InitialAuthStep.next(view.users());
+    }
+
+    private void poll(String password, String hash) {
+        long term = leadingTerm.getAsLong(); // first, so that the state has all earlier terms
+        Optional<InitialAuthStep> step = dueStep();
+        if (step.isEmpty()) {
+            warnIfOtherPassword(password);
+            finish();
+            return;
+        }
+        String obstacle = term == 0
+                ? "only the leader turns it on" : propose(new Attempt(term, step.get()), hash);
+        if (++pollCount % POLLS_PER_WARNING == 0) {
+            LOG.warn("serving no clients until authentication is on", "reason", obstacle,
+                    "next-step", "start all members with --root-password-file, or add root and"
+                            + " run `auth enable` at a member without it");
+        }
+        later(() -> poll(password, hash));
+    }
+
+    /// @return what the step waits for
+    private String propose(Attempt attempt, String hash) {
+        try {
+            if (!attempt.equals(proposed.get())) {
+                proposed.set(attempt);
+                context.proposer().proposeAsLeader(attempt.term(), Runnable::run,
+                        attempt.step().command(hash), repeatIfNotAppended(attempt));
+            }
+            return "an entry is not committed yet";
+        } catch (KvException refusal) {
+            proposed.set(null);
+            return refusal.getMessage();
+        }
+    }
+
+    /// After any other error the entry is in the leader's log, or the term is over.
+    private PendingProposal.Waiter repeatIfNotAppended(Attempt attempt) {
+        return new PendingProposal.Waiter() {
+            @Override
+            public void applied(Object result) {
+                // the next poll sees it
+            }
+
+            @Override
+            public void refused(KvException refusal) {
+                if (refusal.status() == StatusCode.DEADLINE_EXCEEDED
+                        || refusal.code().filter(ErrorCode.TOO_MANY_REQUESTS::equals).isPresent()) {
+                    proposed.compareAndSet(attempt, null);
+                }
+            }
+        };
+    }
+
+    private void warnIfOtherPassword(String password) {
+        context.view().get().users().account(Account.ROOT).ifPresent(root ->
+                passwords.check(ByteString.copyFromUtf8(password), root.passwordHash(), same -> {
+                    if (!same) {
+                        LOG.warn("root's password is not that of --root-password-file",
+                                "next-step", "log in with the password of another founder");
+                    }
+                }));
+    }
+
+    private void finish() {
+        if (!context.view().get().users().enabled()) {
+            LOG.warn("authentication is off although --root-password-file is set",
+                    "reason", "the flag changes only a new cluster",
+                    "next-step", "run `kvsh user add root` and `kvsh auth enable`, or remove the"
+                            + " flag");
+        }
+        ready.complete(null);
+    }
+}
