@@ -1,0 +1,101 @@
+package kv.integration.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.integration.console.ConsoleClient;
+import kv.integration.wire.Replay;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `--root-password-file` at the real ports.
+@Tag("slow")
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RootPasswordIT {
+
+    private static final String PASSWORD = "tr0ub4dor";
+    private static final String PUT = "etcdserverpb.KV/Put";
+    private static final String KEY = "{\"key\":\"YQ==\"}";
+    private static final String NO_USER = "user name is empty";
+    private static final String WARNING = "is off although --root-password-file is set";
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void closeClient() {
+        http.shutdownNow();
+    }
+
+    @Test
+    void protectsTheFirstRequestsAndRespectsAuthDisable() throws Exception {
+        Path file = Files.writeString(folder.resolve("password"), PASSWORD + "\n");
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("data"))
+                .launchedBy(kvd -> kvd.withEnv("ETCD_ROOT_PASSWORD_FILE", file))) {
+            member.launch("--enable-v2", "--listen-admin-urls=http://127.0.0.1:0");
+            // The client port is bound by then, so the requests wait there.
+            member.process().awaitLine("serving peer traffic");
+            assertEquals(List.of(NO_USER, NO_USER, NO_USER, 401, true, 401), tryAllAtOnce(member));
+
+            ExternalCommand kvsh = LinkedImage.BUILT.kvsh().with("--endpoints", member.clientUrl());
+            kvsh.succeed("--user=root:" + PASSWORD, "auth", "disable");
+            member.stop();
+            assertFalse(member.log().contains(PASSWORD) || member.log().contains(WARNING));
+
+            Files.delete(file);
+            member.start().process().awaitLine(WARNING);
+            String status = kvsh.succeed("status");
+            assertTrue(status.contains(WARNING), status);
+        }
+    }
+
+    @Test
+    void anEmptyFileFoundsNothing() throws Exception {
+        Path data = folder.resolve("data");
+        String output = ProcessMember.kvd(data).runUntilExit(
+                "--root-password-file=" + Files.createFile(folder.resolve("empty"))).output();
+        assertTrue(output.contains("--root-password-file is empty"), output);
+        assertFalse(Files.exists(data.resolve("member")));
+    }
+
+    private List<Object> tryAllAtOnce(ProcessMember member) throws InterruptedException {
+        URI url = member.clientUrl();
+        var web = new HttpEntrances(http, url);
+        try (var grpc = new Replay(url); var threads = Executors.newCachedThreadPool()) {
+            return threads.invokeAll(List.<Callable<Object>>of(
+                    () -> AccessTable.call(grpc, PUT, KEY, ""),
+                    () -> web.callOverJson(PUT, KEY, ""),
+                    () -> web.callOverWebSocket(PUT, KEY, ""),
+                    () -> get(url.resolve("/v2/keys/")).statusCode(),
+                    () -> get(url.resolve("/kvd/clients")).body().contains(NO_USER),
+                    () -> new ConsoleClient(http, member.consoleUrl(), "")
+                            .get("keys/value?key=a").statusCode()))
+                    .stream().map(call -> call.state() == Future.State.SUCCESS
+                            ? call.resultNow() : call.exceptionNow()).toList();
+        }
+    }
+
+    private HttpResponse<String> get(URI url) throws Exception {
+        return http.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
+    }
+}
