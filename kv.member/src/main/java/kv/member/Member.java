@@ -177,7 +177,11 @@ public final class Member {
         all.addAll(integrity.loops());
         all.add(new ContradictedStepDown(
                 () -> quarantine.isContradicted() && loops.raft().view().leads(),
-                loops.raft()::tell, world.clock(), config.timing().electionMs()).loop());
+                loops.raft()::tell, world.clock(), config.timing().electionMs(),
+                services.leadership().priorities()::rank).loop());
+        if (config.timing().leaderPriority() > 0) {
+            all.add(services.priorityStepDown().loop());
+        }
         var space = new SpaceCompactionMode(state.store(), services.quota(), services.growth(),
                 services.versions().survey(), loops.engine());
         if (config.compaction().enabled()) {

@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.AuthService;
 import kv.api.service.ClusterService;
 import kv.api.service.ElectionService;
@@ -53,20 +56,24 @@ import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.EtcdVersions;
 import kv.member.cluster.version.ReportedProgram;
+import kv.member.cluster.version.ReportedPrograms;
 import kv.member.config.LimitConfig;
 import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.member.consensus.apply.OldestMemberCheck;
+import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.offline.takeover.KeptVersion;
+import kv.member.service.LeaderPriorities;
 import kv.member.service.Leadership;
 import kv.member.service.MemberCluster;
 import kv.member.service.MemberHealth;
 import kv.member.service.MemberWatch;
+import kv.member.service.PriorityStepDown;
 import kv.member.service.Quota;
 import kv.member.service.ReadLane;
 import kv.member.service.ReadPool;
@@ -105,6 +112,9 @@ import kv.transport.peer.PeerLinks;
 /// Creates the services of a member and connects them to its loops.
 public final class MemberServices {
 
+    /// A member with more committed entries to apply is not fit to lead.
+    private static final long MAX_FIT_BACKLOG = 1_000;
+
     private final ServerConfig config;
     private final MemberEnvironment world;
     private final MemberState state;
@@ -120,6 +130,7 @@ public final class MemberServices {
     private final LeaseRouting leaseRouting;
     private final SnapshotStreams snapshots;
     private final Leadership leadership;
+    private final PriorityStepDown priorityStepDown;
     private final Promotion promotion;
     private final LocalCallHandler localCalls;
     private final Map<CallOrigin, Services> guarded = new EnumMap<>(CallOrigin.class);
@@ -138,8 +149,7 @@ public final class MemberServices {
         survey = newSurvey(kept);
         growth = new DataGrowth(state.id(), config.member().name(), state.store(),
                 !state.engines().durable(), world.memory(), world.metrics());
-        survey.setResponseListener(all ->
-                room().update(state.cluster().membership().members(), all));
+        survey.setResponseListener(this::onReports);
         context = newContext(pool);
         gate = newGate();
         var agreement = new ApplyRulesAgreement(
@@ -153,8 +163,9 @@ public final class MemberServices {
                 new LeaderRoutes(world.network(), leaderChanges), world.clock(), timeoutNs);
         snapshots = new SnapshotStreams(loops.apply(), state.store(), pool::run,
                 MemberMetrics.snapshots(world), loops.snapshotGate());
-        leadership = new Leadership(loops.raft(), state.cluster()::membership,
-                loops.peers().links(), world.clock(), config.timing());
+        leadership = newLeadership();
+        priorityStepDown = new PriorityStepDown(leadership.priorities(), loops.raft()::tell,
+                this::probeVoters, config.timing().electionMs());
         var reconfiguration = new Reconfiguration(context.proposer());
         ReconfigurationRules rules = reconfigurationRules();
         promotion = newPromotion(reconfiguration, rules, leaderChanges);
@@ -328,9 +339,40 @@ public final class MemberServices {
                 id -> links.activeSinceNs(id) != PeerLinks.NEVER);
     }
 
+    private void onReports(ReportedPrograms all) {
+        room().update(state.cluster().membership().members(), all);
+        leadership.priorities().onReports();
+    }
+
+    private Leadership newLeadership() {
+        var priorities = new LeaderPriorities(state.id(), config.timing().leaderPriority(),
+                () -> !growth.isReplaying() && loops.backlog() <= MAX_FIT_BACKLOG
+                        && loops.snapshotGate().refusal().isEmpty(), survey::preferences);
+        loops.raft().setSuccessorRank(priorities::rank);
+        return new Leadership(loops.raft(), state.cluster()::membership,
+                loops.peers().links(), world.clock(), config.timing(), priorities);
+    }
+
+    /// Asks for new reports, and appends a listing of the alarms, which changes nothing.
+    private void probeVoters(long term) {
+        survey.ask();
+        try {
+            context.proposer().proposeAsLeader(term, Runnable::run,
+                    InternalRaftRequest.newBuilder().setAlarm(AlarmRequest.getDefaultInstance()),
+                    PendingProposal.Waiter.NONE);
+        } catch (KvException busy) {
+            // The writes that keep this member busy serve as the probe.
+        }
+    }
+
     private LeaderChangeWaits newLeaderChanges() {
         var changes = new LeaderChangeWaits(loops.raft()::view, world.clock());
-        loops.raft().setNewLeaderListener(changes::onNewLeader);
+        loops.raft().setNewLeaderListener(() -> {
+            changes.onNewLeader();
+            if (config.timing().leaderPriority() > 0 && loops.raft().view().leads()) {
+                survey.ask(); // an operator may stop the former leader right after move-leader
+            }
+        });
         return changes;
     }
 
@@ -440,7 +482,13 @@ public final class MemberServices {
         return versions;
     }
 
-    Leadership leadership() {
+    /// The transfers to members of higher priority.
+    public PriorityStepDown priorityStepDown() {
+        return priorityStepDown;
+    }
+
+    /// The transfers for an operator and before a stop.
+    public Leadership leadership() {
         return leadership;
     }
 }

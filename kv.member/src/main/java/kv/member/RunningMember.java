@@ -9,6 +9,7 @@ import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCallHandler;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.Version;
 import kv.member.service.lease.expiry.LeaderLeases;
@@ -99,6 +100,9 @@ public interface RunningMember extends AutoCloseable {
 
     /// See [ReportedProgram#needsHashes()].
     boolean needsHashes();
+
+    /// See [ReportedProgram#preference()].
+    LeaderPreference leaderPreference();
 
     /// Reads at most one key, without checking permissions, to test whether reads succeed.
     ///

@@ -25,6 +25,7 @@ import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.Membership;
 import kv.member.cluster.RemovedMember;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.ServerConfig;
 import kv.member.config.Version;
@@ -290,6 +291,11 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public String digests() {
         return member.digests();
+    }
+
+    @Override
+    public LeaderPreference leaderPreference() {
+        return services.leadership().priorities().local();
     }
 
     @Override

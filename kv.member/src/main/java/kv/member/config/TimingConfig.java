@@ -8,8 +8,9 @@ package kv.member.config;
 /// @param initialTickAdvance whether a starting member shortens its first election timeout
 /// @param preVote whether candidates run a pre-vote before they increase the term (thesis §9.6)
 /// @param watchProgressNs interval of progress notifications to watchers
+/// @param leaderPriority a leader hands over to a voter with a higher one; 0 for none
 public record TimingConfig(long heartbeatMs, long electionMs, boolean initialTickAdvance,
-        boolean preVote, long watchProgressNs) {
+        boolean preVote, long watchProgressNs, long leaderPriority) {
 
     private static final long REQUEST_BASE_MS = 5_000;
 

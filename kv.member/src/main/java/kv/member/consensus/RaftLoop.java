@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.member.consensus.command.PendingProposal;
@@ -125,6 +126,11 @@ public final class RaftLoop implements Loop {
     /// Sets the one listener that runs on kvd-raft when the [#view()] has a new leader. Any thread.
     public void setNewLeaderListener(Runnable listener) {
         newLeaderListener = listener;
+    }
+
+    /// Sets which members, by id, a leader with a stalled disk prefers: the highest. Any thread.
+    public void setSuccessorRank(LongUnaryOperator rank) {
+        slowDisk.setRank(rank);
     }
 
     /// Index of the newest entry known to be committed. Any thread.

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import kv.member.log.Log;
 import kv.raft.RaftNode;
 import kv.raft.Status;
@@ -22,6 +24,7 @@ import kv.raft.model.Payload;
 /// 3. If a voter syncs the probe in a small fraction of the time that the lag has lasted, the
 ///    leader transfers the leadership to that voter, unless the lag ends within a third of a
 ///    timeout. Disks that have paused together do not continue at the same moment.
+///    If several voters have synced the probe by then, the one with the highest rank takes over.
 final class SlowLeaderDisk {
 
     private static final Log LOG = Log.of(SlowLeaderDisk.class);
@@ -29,6 +32,8 @@ final class SlowLeaderDisk {
     /// equal disks, a member that begins a new segment of its log needs several syncs in the time
     /// of one.
     private static final int MIN_SPEEDUP = 5;
+    private static final Comparator<Status.Peer> BY_MATCH =
+            Comparator.comparingLong(Status.Peer::match);
 
     private final RaftLoop.Timing timing;
     /// The index of an entry that another voter has synced. The leader lags until its own disk has
@@ -40,10 +45,17 @@ final class SlowLeaderDisk {
     private int probeTick;
     /// The value of `lagTicks` at which the leadership is transferred; 0 if no transfer is planned.
     private int transferTick;
+    /// The index of the last probe that another voter has synced.
+    private long syncedProbeIndex;
     private boolean transferring;
+    private volatile LongUnaryOperator rank = _ -> 0;
 
     SlowLeaderDisk(RaftLoop.Timing timing) {
         this.timing = timing;
+    }
+
+    void setRank(LongUnaryOperator byMemberId) {
+        rank = byMemberId;
     }
 
     /// Whether this leader has begun a leadership transfer while its disk lags, or has found a
@@ -58,7 +70,7 @@ final class SlowLeaderDisk {
     /// @param durable index of the newest entry on this member's disk
     void tick(RaftNode node, long durable) {
         Optional<Status.Peer> best = node.leadingTerm() == 0
-                ? Optional.empty() : mostUpToDateVoter(node);
+                ? Optional.empty() : otherVoters(node).max(BY_MATCH);
         long ahead = best.map(Status.Peer::match).orElse(0L);
         if (best.isEmpty() || durable >= awaitedIndex) {
             awaitedIndex = ahead;
@@ -70,10 +82,11 @@ final class SlowLeaderDisk {
         }
         lagTicks++;
         if (lagTicks == transferTick) {
-            transferLeadership(node, best.get().id());
+            transferLeadership(node, successor(node));
         } else if (probeIndex == 0) {
             probeIfDue(node);
         } else if (ahead >= probeIndex) {
+            syncedProbeIndex = probeIndex;
             probeIndex = 0;
             if (MIN_SPEEDUP * (lagTicks - probeTick) <= lagTicks) {
                 transferTick = lagTicks + Math.ceilDiv(timing.electionTicks(), 3);
@@ -81,11 +94,16 @@ final class SlowLeaderDisk {
         }
     }
 
-    /// The other voter with the most complete log.
-    private static Optional<Status.Peer> mostUpToDateVoter(RaftNode node) {
+    private long successor(RaftNode node) {
+        return otherVoters(node).max(
+                Comparator.comparing((Status.Peer peer) -> peer.match() >= syncedProbeIndex)
+                        .thenComparingLong(peer -> rank.applyAsLong(peer.id()))
+                        .thenComparing(BY_MATCH)).orElseThrow().id();
+    }
+
+    private static Stream<Status.Peer> otherVoters(RaftNode node) {
         Status status = node.status();
-        return status.peers().stream().filter(peer -> peer.id() != status.id() && !peer.learner())
-                .max(Comparator.comparingLong(Status.Peer::match));
+        return status.peers().stream().filter(peer -> peer.id() != status.id() && !peer.learner());
     }
 
     private void probeIfDue(RaftNode node) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import kv.member.config.TimingConfig;
 import kv.member.consensus.RaftEvent;
@@ -19,7 +20,8 @@ import kv.transport.peer.PeerLinks;
 /// Passes the leadership to another member before this one stops. Any thread starts it; the further
 /// steps run on kvd-raft.
 ///
-/// 1. Chooses a voter that can take over at once and, if possible, has not just started.
+/// 1. Chooses a voter that can take over at once. It prefers a high priority, and then one that has
+///    not just started.
 /// 2. If this member still leads two election timeouts later, tries the next one.
 /// 3. Stays for a heartbeat interval under the new leader, to pass on the proposals without a
 ///    term that the others have sent here before they knew of it.
@@ -34,17 +36,19 @@ final class LeadershipHandoff {
     private final PeerLinks links;
     private final Clock clock;
     private final TimingConfig timing;
+    private final LongUnaryOperator rank;
     private final long deadlineNs;
     private final Set<Long> triedVoterIds = new HashSet<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
 
     LeadershipHandoff(Consumer<RaftEvent> raft, Supplier<RaftView> view, PeerLinks links,
-            Clock clock, TimingConfig timing) {
+            Clock clock, TimingConfig timing, LongUnaryOperator rank) {
         this.raft = raft;
         this.view = view;
         this.links = links;
         this.clock = clock;
         this.timing = timing;
+        this.rank = rank;
         this.deadlineNs = clock.nowNs() + TimeUnit.MILLISECONDS.toNanos(timing.requestTimeoutMs());
     }
 
@@ -73,7 +77,8 @@ final class LeadershipHandoff {
         long nowNs = clock.nowNs();
         return able.stream().filter(peer -> best - peer.match() <= MAX_LAG_ENTRIES)
                 .map(Status.Peer::id)
-                .max(Comparator.comparingLong(id -> connectedForNs(id, nowNs)));
+                .max(Comparator.comparingLong(rank::applyAsLong)
+                        .thenComparingLong(id -> connectedForNs(id, nowNs)));
     }
 
     private long connectedForNs(long id, long nowNs) {

@@ -1,11 +1,13 @@
 package kv.member.upkeep;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import kv.member.consensus.RaftEvent;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
@@ -27,15 +29,18 @@ public final class ContradictedStepDown {
     private final Consumer<RaftEvent> raft;
     private final Clock clock;
     private final long electionTimeoutMs;
+    private final LongUnaryOperator rank;
     private int attemptCount;
 
     /// @param mustStepDown whether this member leads and is contradicted
+    /// @param rank of each member by id; the highest is tried first
     public ContradictedStepDown(BooleanSupplier mustStepDown, Consumer<RaftEvent> raft, Clock clock,
-            long electionTimeoutMs) {
+            long electionTimeoutMs, LongUnaryOperator rank) {
         this.mustStepDown = mustStepDown;
         this.raft = raft;
         this.clock = clock;
         this.electionTimeoutMs = electionTimeoutMs;
+        this.rank = rank;
     }
 
     /// Creates the loop, which checks twice per election timeout whether to step down.
@@ -57,6 +62,7 @@ public final class ContradictedStepDown {
                 .filter(peer -> peer.id() != status.id() && !peer.learner() && peer.recentActive()
                         && peer.flow() == Status.Flow.REPLICATE
                         && peer.match() >= status.hardState().commit())
+                .sorted(Comparator.comparingLong(peer -> -rank.applyAsLong(peer.id())))
                 .toList();
         if (able.isEmpty()) {
             done.complete(null);

@@ -214,6 +214,30 @@ class FailoverTest {
     }
 
     @Test
+    void aStalledLeaderPrefersTheHighestRankAmongTheVotersThatHaveSyncedItsProbe() {
+        one.loop.setSuccessorRank(id -> id);
+        stallLeaderBehindTheOthers();
+        cluster.tick(ELECTION_TICKS + 4);
+        three.outputs.diskStalled = true;
+        two.put("b");
+        cluster.tick(3);
+        three.outputs.diskStalled = false;
+        cluster.tick(1);
+
+        assertTrue(three.loop.view().leads());
+    }
+
+    @Test
+    void aStalledLeaderPassesOverAHigherRankThatHasNotSyncedItsProbe() {
+        one.loop.setSuccessorRank(id -> id);
+        stallLeaderBehindTheOthers();
+        three.outputs.diskStalled = true;
+        cluster.tick(ELECTION_TICKS + 7);
+
+        assertEquals(two.id, cluster.sent(Message.TimeoutNow.class).getFirst().to());
+    }
+
+    @Test
     void aLeaderWhoseDiskRecoversInTimeStaysAndWaitsAsLongTheNextTime() {
         for (int stall = 0; stall < 3; stall++) {
             one.outputs.diskStalled = true;

@@ -28,6 +28,7 @@ class LeadershipHandoffTest {
     private final FakeClockAndLinks world = new FakeClockAndLinks();
     private final List<Status.Peer> peers = new ArrayList<>();
     private final ArrayDeque<RaftEvent.MoveLeader> moves = new ArrayDeque<>();
+    private Map<Long, Long> ranks = Map.of();
     private RaftView view = new RaftView(1, 1, RoleKind.LEADER);
 
     private static final class FakeClockAndLinks implements Clock, PeerLinks {
@@ -102,7 +103,8 @@ class LeadershipHandoffTest {
 
     private CompletableFuture<Void> start() {
         return new LeadershipHandoff(this::onRaftEvent, () -> view, world, world,
-                new TimingConfig(100, 1_000, true, true, 0)).start();
+                new TimingConfig(100, 1_000, true, true, 0, 0), id -> ranks.getOrDefault(id, 0L))
+                .start();
     }
 
     private long timeOut() {
@@ -124,6 +126,16 @@ class LeadershipHandoffTest {
         CompletableFuture<Void> done = start();
         assertEquals(List.of(4L, 2L, 3L), List.of(timeOut(), timeOut(), timeOut()));
         assertTrue(done.isDone());
+    }
+
+    @Test
+    void prefersAHigherPriorityAmongCurrentVoters() {
+        ranks = Map.of(2L, 1L, 3L, 2L, 4L, 3L);
+        addVoter(2, 9_000, 1);
+        addVoter(3, 8_990, 50);
+        addVoter(4, 1_000, 1);
+        start();
+        assertEquals(List.of(3L, 2L, 4L), List.of(timeOut(), timeOut(), timeOut()));
     }
 
     @Test

@@ -130,7 +130,8 @@ final class ConfigBuilder {
                 values.number("election-timeout"),
                 values.flag("initial-election-tick-advance"),
                 values.flag("pre-vote"),
-                watchProgress());
+                watchProgress(),
+                values.number("leader-priority"));
     }
 
     private long watchProgress() {

@@ -25,6 +25,7 @@ public final class VersionText {
     public static String forPeers(RunningMember member, boolean joins, boolean limits) {
         return fields(member.reportedVersion(), member) + (limits ? room(member) : "")
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
+                + member.leaderPreference().jsonFields()
                 + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL + "}";

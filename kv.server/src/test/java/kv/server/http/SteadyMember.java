@@ -14,6 +14,7 @@ import kv.api.service.Services;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCallHandler;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.service.lease.expiry.LeaderLeases;
 import kv.store.schema.MemberRow;
@@ -54,6 +55,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     @Override
     public String digests() {
         return "[]";
+    }
+
+    @Override
+    public LeaderPreference leaderPreference() {
+        return LeaderPreference.NONE;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.store.schema.MemberRow;
@@ -127,6 +128,12 @@ public final class MemberSurvey {
             }
         }
         return new ReportedPrograms(known, !members.isEmpty() && known.size() == members.size());
+    }
+
+    /// What the members of [#programs()] say about who should lead, by id.
+    public Map<Long, LeaderPreference> preferences() {
+        return programs().byMemberId().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().preference()));
     }
 
     /// The etcd version that all members understand: the cluster version or, while there is none,

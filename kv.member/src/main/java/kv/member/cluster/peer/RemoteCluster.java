@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kv.member.cluster.version.EtcdRelease;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerIdentity;
@@ -94,7 +95,8 @@ public final class RemoteCluster {
                             room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED),
                             room(json, KVD_QUOTA, KVD_QUOTA_USED), released,
                             !json.has(KVD_NEEDS_HASHES)
-                                    || json.get(KVD_NEEDS_HASHES).getAsBoolean()));
+                                    || json.get(KVD_NEEDS_HASHES).getAsBoolean(),
+                            LeaderPreference.of(json)));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | NumberFormatException e) {
             return Optional.empty();

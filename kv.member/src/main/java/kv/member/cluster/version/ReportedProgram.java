@@ -19,8 +19,10 @@ import kv.transport.peer.PeerVersion;
 ///     for kvd up to 0.5.0, and if the member's storage engine does not report it
 /// @param needsHashes whether the member may compare etcd's hashes of compactions: it has no
 ///     digests, or `CompactHashCheck` is on
+/// @param preference what the member says about who should lead
 public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<Capacity> dataMemory,
-        Optional<Capacity> quota, OptionalLong releasedRevision, boolean needsHashes) {
+        Optional<Capacity> quota, OptionalLong releasedRevision, boolean needsHashes,
+        LeaderPreference preference) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or an apply rule
     /// raises the level, and uses the addition only when all members have it
@@ -36,7 +38,8 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
 
     /// Creates a program that reports only its release and its level.
     public ReportedProgram(EtcdRelease release, OptionalInt level) {
-        this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true);
+        this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true,
+                LeaderPreference.NONE);
     }
 
     /// The program of this member, which is this release of kvd.

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerLinks;
@@ -50,6 +51,17 @@ class MemberSurveyTest {
         survey.ask().join();
         assertEquals(List.of(Optional.empty(), Optional.of(new ReportedProgram.Capacity(9, 4))),
                 rooms);
+    }
+
+    @Test
+    void readsTheLeaderPreferenceOfMembersThatReportOne() {
+        var choice = new LeaderPreference.OperatorChoice(Long.MIN_VALUE + 1, 7);
+        for (LeaderPreference sent : List.of(LeaderPreference.NONE,
+                new LeaderPreference(2, true, choice), new LeaderPreference(0, false, choice))) {
+            response = LEVEL_2.replace("}", sent.jsonFields() + "}");
+            survey.ask().join();
+            assertEquals(sent, survey.preferences().get(2L));
+        }
     }
 
     @Test
@@ -93,9 +105,11 @@ class MemberSurveyTest {
     void aDamagedResponseThrowsNothing() {
         Random random = new Random(1);
         String alphabet = "{}[]\":,.-+09ae";
+        String whole = LEVEL_2.replace("}", new LeaderPreference(2, true,
+                new LeaderPreference.OperatorChoice(3, 4)).jsonFields() + "}");
         int read = 0;
         for (int i = 0; i < 2_000; i++) {
-            char[] text = LEVEL_2.toCharArray();
+            char[] text = whole.toCharArray();
             text[random.nextInt(text.length)] = alphabet.charAt(random.nextInt(alphabet.length()));
             read += RemoteCluster.program(new String(text)).isPresent() ? 1 : 0;
         }

@@ -21,6 +21,7 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.member.cluster.version.EtcdRelease;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.member.consensus.command.ProposalCheck;
@@ -55,7 +56,8 @@ class DataCapacityTest {
     private void report(Optional<ReportedProgram.Capacity> reported) {
         ReportedProgram program =
                 new ReportedProgram(EtcdRelease.parse("3.7.1").orElseThrow(), OptionalInt.of(1),
-                        reported, Optional.empty(), OptionalLong.empty(), true);
+                        reported, Optional.empty(), OptionalLong.empty(), true,
+                        LeaderPreference.NONE);
         capacity.update(MEMBERS, new ReportedPrograms(Map.of(2L, program), true));
     }
 

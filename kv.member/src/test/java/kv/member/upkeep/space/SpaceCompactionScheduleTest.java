@@ -20,6 +20,7 @@ import java.util.logging.Logger;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.storage.Table;
+import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
@@ -423,7 +424,7 @@ class SpaceCompactionScheduleTest {
         LongFunction<Optional<SpaceUsage>> report = usedBytes -> SpaceUsage.ofQuota(2,
                 new ReportedProgram(null, OptionalInt.of(1), Optional.empty(),
                         Optional.of(new ReportedProgram.Capacity(9, usedBytes)),
-                        OptionalLong.of(7), false));
+                        OptionalLong.of(7), false, LeaderPreference.NONE));
         assertEquals(OptionalLong.of(7), report.apply(4).orElseThrow().releasedRevision());
         assertEquals(Optional.empty(), report.apply(0));
     }

@@ -73,6 +73,38 @@ class LeaderKillsIT {
     }
 
     @Test
+    @Tag("faults")
+    void twoMembersAndAnArbiter() throws IOException {
+        Map<ProcessMember, Writers> writers = new HashMap<>();
+        try (ProcessCluster cluster = ProcessCluster.ofThree(folder)) {
+            ProcessMember first = cluster.member(1).with("--leader-priority=2");
+            ProcessMember second = cluster.member(2).with("--leader-priority=2");
+            ProcessMember arbiter =
+                    cluster.member(3).with("--leader-priority=1", "--memory-limit=256m");
+            cluster.start().members().forEach(member -> writers.put(member, new Writers(member)));
+            makeLeader(cluster, arbiter, writers);
+            kill(arbiter, writers);
+            writers.put(arbiter, new Writers(arbiter.start()));
+            makeLeader(cluster, second, writers);
+            kill(first, writers);
+            awaitWrites(writers);
+            // The first member has missed writes, so only the arbiter can win the next election.
+            writers.get(arbiter).expectsFailures = true;
+            kill(second, writers);
+            writers.put(first, new Writers(first.start()));
+            Await.until("the arbiter hands over", first::isLeader);
+            assertTrue(arbiter.log().contains("to a member of higher priority"), arbiter::log);
+            writers.put(second, new Writers(second.start()));
+            awaitWrites(writers);
+            writers.values().forEach(Writers::stop);
+            requireEachPutOnce(cluster);
+        } finally {
+            writers.values().forEach(Writers::stop);
+        }
+        assertEquals(List.of(), List.copyOf(failures));
+    }
+
+    @Test
     @Tag("newer-etcd")
     void besideEtcd() throws IOException {
         try (ProcessCluster cluster =
@@ -131,9 +163,7 @@ class LeaderKillsIT {
                     suspendUntilReplaced(victim, writers);
                 }
                 makeLeader(cluster, victim, writers);
-                writers.get(victim).expectsFailures = true;
-                victim.kill();
-                writers.remove(victim).stop();
+                kill(victim, writers);
                 awaitWrites(writers);
                 beforeStart.run(victim);
                 writers.put(victim, new Writers(victim.start()));
@@ -141,6 +171,12 @@ class LeaderKillsIT {
         } finally {
             writers.values().forEach(Writers::stop);
         }
+    }
+
+    private static void kill(ProcessMember victim, Map<ProcessMember, Writers> writers) {
+        writers.get(victim).expectsFailures = true;
+        victim.kill();
+        writers.remove(victim).stop();
     }
 
     private interface MemberAction {

@@ -43,7 +43,8 @@ final class PeerRequestHandler {
                     + member.state().cluster().membership().version()
                     + "\",\"" + RemoteCluster.KVD + "\":\"simulated\",\""
                     + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes() + ",\""
-                    + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL + "}"));
+                    + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL
+                    + member.services().leadership().priorities().local().jsonFields() + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));
             case ChecksumPages.DIGESTS_PATH -> asked.respond(200, Map.of(), text(member.digests()));

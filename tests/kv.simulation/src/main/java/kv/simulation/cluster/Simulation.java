@@ -158,7 +158,7 @@ public final class Simulation {
                 cluster.checkers().committedLog().model().rights().counts());
     }
 
-    private void runFor(long ns) {
+    void runFor(long ns) {
         long endNs = world.timeline().elapsedNs() + ns;
         while (world.timeline().elapsedNs() < endNs) {
             world.timeline().step();
@@ -178,7 +178,7 @@ public final class Simulation {
     }
 
     /// The machines of the current members, according to the leader with the highest term.
-    private List<Machine> members() {
+    List<Machine> members() {
         Machine leader = leader();
         if (leader == null) {
             return List.of();
@@ -188,7 +188,7 @@ public final class Simulation {
         return cluster.up().stream().filter(machine -> ids.contains(machine.id())).toList();
     }
 
-    private Machine leader() {
+    Machine leader() {
         Machine found = null;
         for (Machine machine : cluster.up()) {
             var view = machine.running().member().loops().raft().view();

@@ -57,6 +57,11 @@ final class SlowDisks implements PlantedBug {
     }
 
     @Override
+    public List<String> flags() {
+        return bug.flags();
+    }
+
+    @Override
     public void opened(Member member) {
         newestDisk.memberId = member.state().recoveredLog().memberId();
         bug.opened(member);

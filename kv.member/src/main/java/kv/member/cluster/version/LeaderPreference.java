@@ -1,0 +1,48 @@
+package kv.member.cluster.version;
+
+import com.google.gson.JsonObject;
+
+/// What a member reports about who should lead, in `/version` on its peer port.
+///
+/// @param priority its `--leader-priority`; 0 for none
+/// @param fit whether it has a priority, and knows no reason why it should not lead now
+/// @param choice the last `move-leader` that it has served
+public record LeaderPreference(long priority, boolean fit, OperatorChoice choice) {
+
+    /// The preference of a member that reports none.
+    public static final LeaderPreference NONE = new LeaderPreference(0, false, OperatorChoice.NONE);
+
+    private static final String PRIORITY = "kvdLeaderPriority";
+    private static final String FIT = "kvdFitToLead";
+    private static final String CHOSEN_ID = "kvdChosenLeader";
+    private static final String CHOSEN_TERM = "kvdChosenTerm";
+
+    /// An operator wants this member to lead this term.
+    public record OperatorChoice(long memberId, long term) {
+
+        /// No operator has chosen a leader.
+        public static final OperatorChoice NONE = new OperatorChoice(0, 0);
+    }
+
+    /// Reads the fields of [#jsonFields()]. Throws as Gson does if one has a wrong type.
+    public static LeaderPreference of(JsonObject json) {
+        return new LeaderPreference(number(json, PRIORITY),
+                json.has(FIT) && json.get(FIT).getAsBoolean(),
+                new OperatorChoice(number(json, CHOSEN_ID), number(json, CHOSEN_TERM)));
+    }
+
+    private static long number(JsonObject json, String name) {
+        return json.has(name) ? json.get(name).getAsLong() : 0;
+    }
+
+    /// The fields to add to a JSON object, each after a comma. Empty for [#NONE].
+    public String jsonFields() {
+        return (priority == 0 ? "" : field(PRIORITY, priority) + field(FIT, fit))
+                + (choice.term() == 0 ? ""
+                        : field(CHOSEN_ID, choice.memberId()) + field(CHOSEN_TERM, choice.term()));
+    }
+
+    private static String field(String name, Object value) {
+        return ",\"" + name + "\":" + value;
+    }
+}
