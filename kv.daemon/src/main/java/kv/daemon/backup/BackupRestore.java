@@ -18,7 +18,6 @@ import kv.member.backup.archive.BackupHistory;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.HistoryAncestry;
 import kv.store.file.BrokenStore;
-import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,7 +83,8 @@ final class BackupRestore implements Callable<Integer> {
         RestoreGoal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);
-        if (once && isRestored()) {
+        // Before the target is opened, so that an outage there blocks no member that has data.
+        if (once && member.isRestored(newCluster(), out)) {
             return 0;
         }
         try (BackupTarget target = source.open(providers, err)) {
@@ -119,20 +119,7 @@ final class BackupRestore implements Callable<Integer> {
     }
 
     private RestoredCluster newCluster() {
-        return new RestoredCluster(
-                member.clusterBootstrap(source.settings(), providers).clusterId());
-    }
-
-    /// Whether the member already has its restored data. Does not contact the backup target, so
-    /// that an outage there blocks no member that has data. Also deletes the leftovers of an
-    /// interrupted restore, because `--once` runs unattended.
-    private boolean isRestored() throws IOException {
-        boolean restored = newCluster().hasMemberIn(member.directory(), member.walDirectory());
-        DiskFiles.INSTANCE.deleteTree(DataDirectory.restoring(member.directory()));
-        if (restored) {
-            out.println("nothing is restored: " + member.directory() + " has its data");
-        }
-        return restored;
+        return member.newCluster(source.settings(), providers);
     }
 
     private boolean hasNewClusterWritten(HistoryAncestry backup) throws IOException {

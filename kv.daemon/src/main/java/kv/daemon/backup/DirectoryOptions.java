@@ -1,11 +1,16 @@
 package kv.daemon.backup;
 
+import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.storage.StorageProvider;
 import kv.daemon.backup.config.ConfigFileOption;
+import kv.daemon.backup.once.RestoredCluster;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.StorageConfig;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -61,8 +66,23 @@ final class DirectoryOptions {
                 clusterBootstrap(settings, providers), skipHashCheck, revisionBump);
     }
 
+    RestoredCluster newCluster(EngineOptions settings, Providers providers) {
+        return new RestoredCluster(clusterBootstrap(settings, providers).clusterId());
+    }
+
+    /// Returns and reports whether the member already has its restored data. Also deletes the
+    /// leftovers of an interrupted restore, because `--once` runs unattended.
+    boolean isRestored(RestoredCluster newCluster, PrintStream out) throws IOException {
+        boolean restored = newCluster.hasMemberIn(directory(), walDirectory);
+        DiskFiles.INSTANCE.deleteTree(DataDirectory.restoring(directory()));
+        if (restored) {
+            out.println("nothing is restored: " + directory() + " has its data");
+        }
+        return restored;
+    }
+
     /// Checks the flags of the cluster, and derives its ids.
-    ClusterBootstrap clusterBootstrap(EngineOptions settings, Providers providers) {
+    private ClusterBootstrap clusterBootstrap(EngineOptions settings, Providers providers) {
         return cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins()));
     }
 

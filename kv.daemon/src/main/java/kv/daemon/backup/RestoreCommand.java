@@ -1,5 +1,6 @@
 package kv.daemon.backup;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,13 +44,17 @@ final class RestoreCommand implements Callable<Integer> {
             + " compacted; required with --bump-revision")
     private boolean markCompacted;
 
+    @Option(names = "--once", description = "for a command that runs before each start: do nothing"
+            + " if the member is restored")
+    private boolean once;
+
     RestoreCommand(Providers providers, PrintStream err) {
         this.providers = providers;
         this.err = err;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Path file = Path.of(SnapshotProgram.file(
                 arguments, "snapshot restore requires exactly one argument"));
         if (bumpRevision < 0 || bumpRevision > 0 != markCompacted) {
@@ -57,6 +62,9 @@ final class RestoreCommand implements Callable<Integer> {
         }
         member.configFile().apply(true);
         StorageProvider provider = member.provider(settings, providers);
+        if (once && member.isRestored(member.newCluster(settings, providers), err)) {
+            return 0;
+        }
         Restore.Plan plan = member.plan(file, skipHashCheck, bumpRevision, settings, providers);
         err.println("restoring snapshot " + file + " into " + member.directory()
                 + ", storage engine " + provider.name());

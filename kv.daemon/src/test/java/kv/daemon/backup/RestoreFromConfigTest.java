@@ -106,6 +106,20 @@ class RestoreFromConfigTest implements Providers {
     }
 
     @Test
+    void onceRepeatsAnInterruptedRestoreAndThenNeedsNoFile() throws IOException {
+        Path file = temp.resolve("saved.db");
+        restore(0, "backup", "--snapshot-file=" + file);
+        Files.createDirectories(temp.resolve("data/restoring/member"));
+        restore(0, "snapshot", file.toString(), "--once", MEMBERS, TOKEN);
+        Files.delete(file);
+
+        assertTrue(restore(0, "snapshot", file.toString(), "--once", MEMBERS, TOKEN)
+                .contains("nothing is restored"));
+        assertTrue(restore(1, "snapshot", file.toString(), "--once", MEMBERS, TOKEN + "er")
+                .contains("has the data of cluster"));
+    }
+
+    @Test
     void theOptionsOfTheFileAreOnlyForItsEngine() throws IOException {
         Files.writeString(config, Files.readString(config) + "storage-option: misspelt=1\n");
 
