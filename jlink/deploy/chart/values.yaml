@@ -36,8 +36,14 @@ tls:
   clientSecret: ""
   peerSecret: ""
 
+# A secret, and its entry with the password of root. A new cluster then serves no client before
+# authentication is on. The users of existing or restored data stay as they are.
+auth:
+  rootPasswordSecret: ""
+  rootPasswordKey: password
+
 # With authentication: a user with the role root, as whom members are added and removed. Without
-# a secret here, that is the common name of tls.clientSecret.
+# a secret here, that is root with auth.rootPasswordSecret, or the common name of tls.clientSecret.
 join:
   user: root
   # A secret whose entry "password" is the password of that user.
@@ -58,6 +64,16 @@ backup:
   # Restores the cluster once, into empty volumes. Flags of "kvd backup restore" that name the
   # moment, such as "--history ID --to-index N". See "Restore the cluster" in docs/kubernetes.md.
   restore: ""
+
+# Begins the cluster once, in empty volumes, from a snapshot of etcd or kvd. See "Begin from a
+# snapshot" in docs/reference/kubernetes.md.
+snapshot:
+  # A path in the claim; without a claim, an absolute path in one of extraVolumeMounts.
+  file: ""
+  # All voters mount this claim, read-only, until "file" is cleared.
+  claimName: ""
+  # Flags of "kvd snapshot restore", such as "--bump-revision 1000000000 --mark-compacted".
+  flags: ""
 
 # An existing service account, such as one with a role for the bucket. Empty: the default one.
 serviceAccountName: ""

@@ -63,6 +63,30 @@ run() {
     exit "$status"
 }
 
+# Whether kvd would convert the data directory: it has a database, and no trace of kvd.
+has_etcd_data() {
+    [[ -e $data/member/snap/db && ! -e $data/member/storage-engine ]] \
+        && ! head -c 9 "$data/member/snap/db" | grep -q 'kvd guard'
+}
+
+# require_takeover FLAG...: other charts name their claims alike, but not their pods. Converted
+# members that do not find each other have no quorum to change their URLs, and etcd cannot start.
+require_takeover() {
+    local report stored own url
+    local differs='stored the peer URL ([^ ]+), but --initial-advertise-peer-urls is ([^ ;]+)'
+    report=$(kvd check "$@") || { echo "$report" >&2; exit 1; }
+    [[ $report =~ $differs ]] || return 0
+    stored=${BASH_REMATCH[1]} own=${BASH_REMATCH[2]}
+    for url in ${stored//,/ }; do
+        # The search domains complete a name that has at least the pod and its service.
+        [[ $url != *.* || $own != "${url%:*}"?(.*)":${url##*:}" ]] || return 0
+    done
+    echo "refused: the claim data-$POD_NAME has data of etcd with the peer URL $stored, but this" \
+        "pod serves $own. Nothing was converted. Uninstall this release, start etcd again, and" \
+        "move by a snapshot: see docs/bitnami-chart.md" >&2
+    exit 1
+}
+
 member() {
     local size=$KVD_MEMBERS keep=${KVD_KEEP_MEMBERS-} data='' wal='' flag
     local removed=/var/lib/kvd/removed force=/var/lib/kvd/force-new-cluster
@@ -74,6 +98,7 @@ member() {
             --wal-dir=*) wal=${flag#*=} ;;
         esac
     done
+    if has_etcd_data; then require_takeover "$@"; fi
     if [ -e "$force" ]; then
         rm "$force" # a later start would remove the other members again
         [ -d "$data/member" ] || { echo "$POD_NAME has no data to force a cluster from"; exit 1; }
@@ -93,12 +118,24 @@ member() {
     run "$@"
 }
 
-# restore TOKEN ARGUMENT...
+# restore TOKEN backup|snapshot ARGUMENT...
 restore() {
-    if [ "${KVD_PERMIT_RESTORE-}" = "$1" ] \
-            && permitted restoring "clear backup.restore and set clusterState=existing"; then
-        exec kvd backup restore "${@:2}"
+    local value=backup.restore serving='' blocker data='' flag
+    [ "$2" = backup ] || value=snapshot.file
+    [ "${KVD_PERMIT_RESTORE-}" = "$1" ] || return 0
+    permitted restoring "clear $value and set clusterState=existing" || return 0
+    for flag in "$@"; do [[ $flag != --data-dir=* ]] || data=${flag#*=}; done
+    if [ "$2" = snapshot ] && has_etcd_data; then
+        echo "refused: the claim data-$POD_NAME has data of etcd, which is the way back." \
+            "Install this chart under another name: see docs/bitnami-chart.md" >&2
+        exit 1
     fi
+    # A member that is restored twice has forgotten its votes and entries. A backup shows whether
+    # the new cluster has run; for a snapshot, only the other voters do.
+    [[ $2 = backup || -d $data/member ]] || survey "$KVD_MEMBERS"
+    [ -n "$serving" ] || exec kvd "$2" restore "${@:3}"
+    rm -rf "$data/restoring" # what an interrupted restore has left would stop the member
+    echo "nothing is restored: $serving is ready, so this pod joins"
 }
 
 advise() {
@@ -251,7 +288,7 @@ prepare() {
     # An older chart has founded the cluster, or further pods would found a second one.
     if holds "$5" && [[ -z ${KVD_PERMIT-} || ${#former[@]} != "$1" ]]; then
         echo "refused: these values would let empty volumes start a second cluster." \
-            "Set clusterState=existing, and clear backup.restore" >&2
+            "Set clusterState=existing, and clear backup.restore or snapshot.file" >&2
         exit 1
     fi
     [ "${#former[@]}" -le "$1" ] || remove_surplus "$RELEASE" "$1" require_ready

@@ -70,6 +70,12 @@ volumeMounts:
   {{- if .Values.tls.peerSecret }}
   - {name: peer-tls, mountPath: /etc/kvd/peer, readOnly: true}
   {{- end }}
+  {{- if (.Values.auth).rootPasswordSecret }}
+  - {name: root-password, mountPath: /etc/kvd/root, readOnly: true}
+  {{- end }}
+  {{- if .snapshotClaim }}
+  - {name: snapshot, mountPath: /snapshot, readOnly: true}
+  {{- end }}
   {{- if $backup.keySecret }}
   - {name: backup-key, mountPath: /etc/kvd/backup, readOnly: true}
   {{- end }}

@@ -53,11 +53,15 @@ The result is JSON:
 
 {{- $founders := "" }}
 {{- $restore := "" }}
-{{- if (.Values.backup).restore }}
+{{- $snapshot := (.Values.snapshot).file }}
+{{- if and $snapshot (not $online) (eq .Values.clusterState "existing") }}
+  {{- /* No hook ends this restore, and unlike a backup, a file does not show that it is outdated. */}}
+{{- else if include "kvd.restoreSource" . }}
+  {{- $value := ternary "backup.restore" "snapshot.file" (empty $snapshot) }}
   {{- $token := include "kvd.token" . }}
   {{- $same := eq $token (or $live.ETCD_INITIAL_CLUSTER_TOKEN $plan.KVD_RESTORED "") }}
   {{- if and $running (not $same) }}
-    {{- fail (print "to keep the present data, clear backup.restore; to replace them, first"
+    {{- fail (print "to keep the present data, clear " $value "; to replace them, first"
         " delete the StatefulSets and their volumes") }}
   {{- else if and $running $unfinished (ne (int $live.KVD_MEMBERS) $members) }}
     {{- /* Pods with another list of members would restore a second cluster. */}}
@@ -65,8 +69,9 @@ The result is JSON:
   {{- else if or (not $same) $unfinished (and $installs (not $kept)) }}
     {{- $restore = $token }}
   {{- else if not (or $running $kept) }}
-    {{- fail (print "this value of backup.restore has been used: to restore the same point again,"
-        " write it differently, such as --to-index=N for --to-index N") }}
+    {{- fail (print "this value of " $value " has been used: to restore the same point again,"
+        " write it differently, such as "
+        (ternary "--to-index=N for --to-index N" "./FILE for FILE" (empty $snapshot))) }}
   {{- end }}
 {{- else if eq .Values.clusterState "new" }}
   {{- $otherSize := print "the founding has not ended: finish it with members=%d,"
@@ -86,6 +91,10 @@ The result is JSON:
     {{- /* Beside kept volumes, new ones could be a quorum of a second cluster. */}}
     {{- $founders = include "kvd.initialCluster" . }}
   {{- end }}
+{{- end }}
+
+{{- if and $founders (.Values.snapshot).claimName }}
+  {{- fail "the cluster would begin empty: set snapshot.file, or clear snapshot.claimName" }}
 {{- end }}
 
 {{- $number := max (add1 $withdrawn) $begun .Release.Revision }}

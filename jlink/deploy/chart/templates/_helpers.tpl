@@ -40,10 +40,24 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ include "kvd.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* A text that identifies what the values restore, from a backup or a snapshot; or nothing. */}}
+{{- define "kvd.restoreSource" -}}
+{{- $snapshot := .Values.snapshot | default dict }}
+{{- if not $snapshot.file }}
+  {{- (.Values.backup).restore | default "" }}
+{{- else if (.Values.backup).restore }}
+  {{- fail "a cluster begins from one source: clear snapshot.file or backup.restore" }}
+{{- else if not (or $snapshot.claimName (isAbs $snapshot.file)) }}
+  {{- fail "snapshot.file needs a volume: set snapshot.claimName, or give an absolute path" }}
+{{- else }}
+  {{- list $snapshot.claimName $snapshot.file $snapshot.flags | compact | toJson }}
+{{- end }}
+{{- end }}
+
 {{/* Each restore founds a cluster with an id of its own, which no former member can enter. */}}
 {{- define "kvd.token" -}}
 {{ include "kvd.domain" . }}
-{{- with (.Values.backup).restore }}-{{ sha256sum . | trunc 16 }}{{ end }}
+{{- with include "kvd.restoreSource" . }}-{{ sha256sum . | trunc 16 }}{{ end }}
 {{- end }}
 
 {{/* The scheme of a port that has this secret. */}}

@@ -1,3 +1,13 @@
+{{- define "kvd.rootPasswordKey" -}}
+{{ (.Values.auth).rootPasswordKey | default "password" }}
+{{- end }}
+
+{{/* The secret with the password for joins: that of root, unless "join" names credentials. */}}
+{{- define "kvd.loginSecret" -}}
+{{- $join := .Values.join | default dict }}
+{{- or $join.passwordSecret (and (not $join.certSecret) (.Values.auth).rootPasswordSecret) "" }}
+{{- end }}
+
 {{/*
 The credentials with which pods change the members. They are variables and not flags, so that the
 script can withhold them, and so that an image of 0.3, which cannot join, still starts.
@@ -15,6 +25,9 @@ script can withhold them, and so that an image of 0.3, which cannot join, still 
 {{- if $join.passwordSecret }}
 - {name: ETCD_JOIN_USER, value: {{ $join.user | default "root" | quote }}}
 - {name: ETCD_JOIN_PASSWORD_FILE, value: /etc/kvd/login/password}
+{{- else if include "kvd.loginSecret" . }}
+- {name: ETCD_JOIN_USER, value: root}
+- {name: ETCD_JOIN_PASSWORD_FILE, value: /etc/kvd/login/{{ include "kvd.rootPasswordKey" . }}}
 {{- end }}
 {{- end }}
 
@@ -25,14 +38,14 @@ script can withhold them, and so that an image of 0.3, which cannot join, still 
 {{- if (.Values.join).certSecret }}
 - {name: join-tls, mountPath: /etc/kvd/join, readOnly: true}
 {{- end }}
-{{- if (.Values.join).passwordSecret }}
+{{- if include "kvd.loginSecret" . }}
 - {name: login, mountPath: /etc/kvd/login, readOnly: true}
 {{- end }}
 {{- end }}
 
 {{- define "kvd.joinVolumes" -}}
 {{- range $name, $secret := dict "client-tls" .Values.tls.clientSecret
-    "join-tls" (.Values.join).certSecret "login" (.Values.join).passwordSecret }}
+    "join-tls" (.Values.join).certSecret "login" (include "kvd.loginSecret" .) }}
 {{- with $secret }}
 - name: {{ $name }}
   secret: {secretName: {{ quote . }}, defaultMode: 0440{{ if $.optional }}, optional: true{{ end }}}

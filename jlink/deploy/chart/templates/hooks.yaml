@@ -76,7 +76,7 @@ data:
   KVD_KEEP_REPLICAS: {{ int .Values.replicas | quote }}
   # For the chart of 0.4.0, and for an installation that finds the volumes of this one.
   {{- include "kvd.sizes" . | nindent 2 }}
-  KVD_RESTORED: {{ and (.Values.backup).restore (include "kvd.token" .) | default "" | quote }}
+  KVD_RESTORED: {{ and (include "kvd.restoreSource" .) (include "kvd.token" .) | quote }}
   KVD_BEGUN: {{ quote $founding.permit }}
 ---
 {{- /* Both exceptions have the revision's number, so a later rollback does not inherit them. */}}

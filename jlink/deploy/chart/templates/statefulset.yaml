@@ -4,6 +4,8 @@
 {{- $peer := include "kvd.scheme" .Values.tls.peerSecret }}
 {{- $host := printf "$(POD_NAME).%s" (include "kvd.domain" .) }}
 {{- $backup := .Values.backup | default dict }}
+{{- $snapshot := .Values.snapshot | default dict }}
+{{- $snapshotClaim := and (not $suffix) $snapshot.file $snapshot.claimName }}
 {{- if and (hasPrefix "file:" ($backup.url | default "")) (not $backup.claimName) }}
 {{- fail "a backup in a directory needs a volume: set backup.claimName" }}
 {{- end }}
@@ -48,20 +50,26 @@ spec:
         {{- range .Values.extraInitContainers }}
         - {{ toJson . }}
         {{- end }}
-        {{- if and $backup.restore (not $suffix) }}
+        {{- if and (include "kvd.restoreSource" .) (not $suffix) }}
         - name: restore
-          {{- include "kvd.container" . | nindent 10 }}
+          {{- include "kvd.container" (merge (dict "snapshotClaim" $snapshotClaim) .) | nindent 10 }}
           args:
             - restore
             - {{ include "kvd.token" . }}
+            {{- if $snapshot.file }}
+            - snapshot
+            - {{ print (ternary "" "/snapshot/" (empty $snapshotClaim)) $snapshot.file | quote }}
+            {{- else }}
+            - backup
             - {{ required "a restore needs backup.url" $backup.url | quote }}
+            {{- end }}
             - --once
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/kvd/data
             - --initial-advertise-peer-urls={{ $peer }}://{{ $host }}:2380
             - --initial-cluster=$(ETCD_INITIAL_CLUSTER)
             - --initial-cluster-token={{ include "kvd.token" . }}
-            {{- if $backup.keySecret }}
+            {{- if and $backup.restore $backup.keySecret }}
             - --backup-key-file=/etc/kvd/backup/key
             {{- end }}
             {{- range .Values.extraArgs }}
@@ -69,7 +77,7 @@ spec:
             - {{ quote . }}
             {{- end }}
             {{- end }}
-            {{- range splitList " " $backup.restore | compact }}
+            {{- range splitList " " (or $backup.restore $snapshot.flags "") | compact }}
             - {{ quote . }}
             {{- end }}
         {{- end }}
@@ -102,6 +110,10 @@ spec:
             - --peer-key-file=/etc/kvd/peer/tls.key
             - --peer-trusted-ca-file=/etc/kvd/peer/ca.crt
             - --peer-client-cert-auth
+            {{- end }}
+            {{- if (.Values.auth).rootPasswordSecret }}
+            # Not a variable, which an older image would ignore, and then serve everybody.
+            - --root-password-file=/etc/kvd/root/{{ include "kvd.rootPasswordKey" . }}
             {{- end }}
             {{- with $backup.url }}
             - {{ print "--backup-url=" . | quote }}
@@ -143,6 +155,14 @@ spec:
         {{- with .Values.tls.peerSecret }}
         - name: peer-tls
           secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with (.Values.auth).rootPasswordSecret }}
+        - name: root-password
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with $snapshotClaim }}
+        - name: snapshot
+          persistentVolumeClaim: {claimName: {{ quote . }}, readOnly: true}
         {{- end }}
         {{- with $backup.keySecret }}
         - name: backup-key

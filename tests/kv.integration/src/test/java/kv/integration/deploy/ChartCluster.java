@@ -168,12 +168,17 @@ final class ChartCluster implements AutoCloseable {
 
     /// Waits until all pods are up to date and ready, and requires that they are the only members.
     void awaitMembers(int voters, int replicas) throws IOException {
-        await("the pods are ready", () ->
-                api.get("statefulsets").list("items").stream().allMatch(ChartCluster::isRolledOut)
-                && kubelet.readyPods().size() == voters + replicas);
+        awaitPods(voters + replicas);
         List<Member> members = members();
         assertEquals(voters + replicas, members.size(), members::toString);
         assertEquals(replicas, members.stream().filter(Member::getIsLearner).count());
+    }
+
+    /// Waits until all pods are up to date, and this many are ready.
+    void awaitPods(int count) throws IOException {
+        await("the pods are ready", () ->
+                api.get("statefulsets").list("items").stream().allMatch(ChartCluster::isRolledOut)
+                && kubelet.readyPods().size() == count);
     }
 
     private static boolean isRolledOut(ManifestPart set) {

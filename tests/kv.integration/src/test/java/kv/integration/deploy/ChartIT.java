@@ -51,6 +51,10 @@ class ChartIT {
             backup.url=file:///var/backups/kvd   | set backup.claimName
             backup.restore=--to-index 5          | a restore needs backup.url
             backup.url=s3://b,backup.restore=now | backup.restore.*not match pattern
+            snapshot.file=a.db                   | set snapshot.claimName
+            snapshot.claimName=saved             | would begin empty
+            snapshot.file=/a,backup.restore=--b  | clear snapshot.file or backup.restore
+            auth.rootPasswordKey=a/b             | rootPasswordKey.*not match pattern
             """)
     void refusesWrongValues(String wrong, String reason) throws IOException {
         CommandResult refusal = RenderedChart.helm("template", "image=kvd," + wrong);
@@ -138,6 +142,8 @@ class ChartIT {
             clusterState=new                              | true  | 0
             clusterState=existing                         | false | 0
             backup.url=s3://b,backup.restore=--to-index 5 | false | 1
+            snapshot.file=/a.db                           | false | 1
+            snapshot.file=/a.db,clusterState=existing     | false | 0
             """)
     void permitsInAnOrdinaryObject(String values, boolean upgrade, int permit) throws IOException {
         RenderedChart release =
@@ -181,6 +187,53 @@ class ChartIT {
             assertEquals(List.of("--initial-cluster-token=" + token, "--storage-engine=mapdb",
                     "--to-index", index), flags.subList(flags.size() - 4, flags.size()));
         }
+    }
+
+    @Test
+    void onlyVotersRestoreASnapshotAndNoneFounds() throws IOException {
+        String values = "image=kvd,replicas=1,backup.url=s3://b,backup.keySecret=k,"
+                + "snapshot.claimName=saved,snapshot.flags=--skip-hash-check,snapshot.file=";
+        RenderedChart release = RenderedChart.render(values + "a.db");
+        Map<String, String> permits = release.object("ConfigMap", "kvd").map("data");
+        String token = permits.get("KVD_PERMIT_RESTORE");
+        List<String> words = release.initContainers().getFirst().texts("args");
+
+        assertEquals("", permits.get("KVD_PERMIT_FOUNDERS"));
+        assertEquals(List.of("restore", token, "snapshot", "/snapshot/a.db", "--once"),
+                words.subList(0, 5));
+        assertEquals(List.of("--initial-cluster-token=" + token, "--skip-hash-check"),
+                words.subList(words.size() - 2, words.size()));
+        assertFalse(release.object("StatefulSet", "kvd-replica").toString().contains("=saved"));
+        assertFalse(RenderedChart.render(values + "b.db").objects().toString().contains(token));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            join.user=me                         | root | /etc/kvd/login/word     | born
+            join.user=me,join.passwordSecret=own | me   | /etc/kvd/login/password | own
+            """)
+    void joinsAndHooksUseRootsPasswordUnlessJoinHasOne(
+            String join, String user, String file, String secret) throws IOException {
+        RenderedChart release = RenderedChart.render(
+                "image=kvd,auth.rootPasswordSecret=born,auth.rootPasswordKey=word," + join);
+
+        assertTrue(release.container().texts("args")
+                .contains("--root-password-file=/etc/kvd/root/word"));
+        for (ManifestPart owner
+                : List.of(release.statefulSet(), release.object("Job", "kvd-shrink"))) {
+            ManifestPart pod = owner.at("spec.template.spec");
+            ManifestPart container = pod.list("containers").getFirst();
+            assertEquals(user, container.named("env", "ETCD_JOIN_USER").text("value"));
+            assertEquals(file, container.named("env", "ETCD_JOIN_PASSWORD_FILE").text("value"));
+            assertEquals(secret, pod.named("volumes", "login").text("secret.secretName"));
+        }
+    }
+
+    @Test
+    void aCertificateForJoinsOutranksRootsPassword() throws IOException {
+        RenderedChart release = RenderedChart.render(
+                ChartCluster.VALUES + ",auth.rootPasswordSecret=born,join.certSecret=admin");
+        assertFalse(release.objects().toString().contains("/etc/kvd/login"));
     }
 
     @Test

@@ -74,7 +74,7 @@ record PodInputs(ControlPlane api, ManifestPart pod, Path directory) {
         }
         for (ManifestPart variable : container.list("env")) {
             variables.put(variable.text("name"), variable.has("valueFrom")
-                    ? pod.text(variable.text("valueFrom.fieldRef.fieldPath"))
+                    ? valueFrom(variable.at("valueFrom"))
                     : expand(variable.text("value"), variables));
         }
         if (container.has("resources.limits.memory")) { // Java sees no control group here
@@ -83,6 +83,11 @@ record PodInputs(ControlPlane api, ManifestPart pod, Path directory) {
         }
         variables.put("KVSH_JVM_OPTS", QUICK_START);
         return variables;
+    }
+
+    private String valueFrom(ManifestPart source) {
+        return source.has("fieldRef") ? pod.text(source.text("fieldRef.fieldPath"))
+                : secret(source.text("secretKeyRef.name")).get(source.text("secretKeyRef.key"));
     }
 
     private Map<String, String> secret(String name) {

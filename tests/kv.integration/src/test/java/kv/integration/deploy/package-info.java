@@ -8,4 +8,5 @@
 /// whose pods a [kv.integration.deploy.FakeKubelet] runs. `ChartFoundingIT` installs, `ChartLifeIT`
 /// changes and mends the cluster, `LostDisksIT` restores it, and `ChartUpgradeIT` upgrades the
 /// released charts. The last three run under writes, and print the time of each step.
+/// `ChartMoveIT` brings a cluster of etcd into the chart. `PodScriptIT` needs no controllers.
 package kv.integration.deploy;
