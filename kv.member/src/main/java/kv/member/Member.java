@@ -179,7 +179,7 @@ public final class Member {
                 () -> quarantine.isContradicted() && loops.raft().view().leads(),
                 loops.raft()::tell, world.clock(), config.timing().electionMs(),
                 services.leadership().priorities()::rank).loop());
-        if (config.timing().leaderPriority() > 0) {
+        if (config.timing().leaderPriority().isPresent()) {
             all.add(services.priorityStepDown().loop());
         }
         var space = new SpaceCompactionMode(state.store(), services.quota(), services.growth(),

@@ -369,7 +369,7 @@ public final class MemberServices {
         var changes = new LeaderChangeWaits(loops.raft()::view, world.clock());
         loops.raft().setNewLeaderListener(() -> {
             changes.onNewLeader();
-            if (config.timing().leaderPriority() > 0 && loops.raft().view().leads()) {
+            if (config.timing().leaderPriority().isPresent() && loops.raft().view().leads()) {
                 survey.ask(); // an operator may stop the former leader right after move-leader
             }
         });

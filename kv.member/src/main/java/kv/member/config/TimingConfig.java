@@ -1,5 +1,7 @@
 package kv.member.config;
 
+import java.util.OptionalLong;
+
 /// Intervals of heartbeats, elections and watch progress. One Raft tick is one heartbeat interval.
 ///
 /// @param heartbeatMs interval of the leader's heartbeats
@@ -8,9 +10,9 @@ package kv.member.config;
 /// @param initialTickAdvance whether a starting member shortens its first election timeout
 /// @param preVote whether candidates run a pre-vote before they increase the term (thesis §9.6)
 /// @param watchProgressNs interval of progress notifications to watchers
-/// @param leaderPriority a leader hands over to a voter with a higher one; 0 for none
+/// @param leaderPriority a leader hands over to a voter with a higher one; empty for none
 public record TimingConfig(long heartbeatMs, long electionMs, boolean initialTickAdvance,
-        boolean preVote, long watchProgressNs, long leaderPriority) {
+        boolean preVote, long watchProgressNs, OptionalLong leaderPriority) {
 
     private static final long REQUEST_BASE_MS = 5_000;
 

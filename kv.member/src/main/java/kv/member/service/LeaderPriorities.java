@@ -1,6 +1,9 @@
 package kv.member.service;
 
+import static kv.member.cluster.version.LeaderPreference.NO_PRIORITY;
+
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kv.member.cluster.version.LeaderPreference;
@@ -21,13 +24,13 @@ public final class LeaderPriorities {
     private long chosenTerm;
     private boolean stopping;
 
-    /// @param priority this member's; 0 for none
+    /// @param priority this member's, if it has one
     /// @param healthy whether this member's data is up to date and not contradicted
     /// @param reports by id, of the members that responded when they were last asked
-    public LeaderPriorities(long selfId, long priority, BooleanSupplier healthy,
+    public LeaderPriorities(long selfId, OptionalLong priority, BooleanSupplier healthy,
             Supplier<Map<Long, LeaderPreference>> reports) {
         this.selfId = selfId;
-        this.priority = priority;
+        this.priority = priority.orElse(NO_PRIORITY);
         this.healthy = healthy;
         this.reports = reports;
     }
@@ -35,7 +38,7 @@ public final class LeaderPriorities {
     /// What this member reports to the others.
     public synchronized LeaderPreference local() {
         return new LeaderPreference(
-                priority, priority > 0 && !stopping && healthy.getAsBoolean(), choice);
+                priority, priority != NO_PRIORITY && !stopping && healthy.getAsBoolean(), choice);
     }
 
     /// Orders the successors of a leader that must leave; the highest is the best. A member without
@@ -43,11 +46,11 @@ public final class LeaderPriorities {
     public long rank(long id) {
         Map<Long, LeaderPreference> all = reports.get();
         LeaderPreference report = all.get(id);
-        if (report != null && report.priority() == 0) {
+        if (report != null && report.priority() == NO_PRIORITY) {
             return all.values().stream().mapToLong(LeaderPreference::priority)
                     .reduce(priority, Math::max);
         }
-        return report != null && report.fit() ? report.priority() : 0;
+        return report != null && report.fit() ? report.priority() : NO_PRIORITY;
     }
 
     /// Whether a member is fit to lead, and has a higher priority than this one.

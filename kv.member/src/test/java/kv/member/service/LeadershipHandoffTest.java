@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import kv.api.pb.raftpb.Message;
 import kv.member.config.TimingConfig;
@@ -103,7 +104,8 @@ class LeadershipHandoffTest {
 
     private CompletableFuture<Void> start() {
         return new LeadershipHandoff(this::onRaftEvent, () -> view, world, world,
-                new TimingConfig(100, 1_000, true, true, 0, 0), id -> ranks.getOrDefault(id, 0L))
+                new TimingConfig(100, 1_000, true, true, 0, OptionalLong.empty()),
+                id -> ranks.getOrDefault(id, 0L))
                 .start();
     }
 

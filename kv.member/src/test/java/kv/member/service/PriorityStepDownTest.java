@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.LeaderPreference.OperatorChoice;
@@ -28,7 +29,7 @@ class PriorityStepDownTest {
     private long maxMatch = Long.MAX_VALUE;
     private long nowNs;
     private final LeaderPriorities priorities =
-            new LeaderPriorities(1, 2, () -> true, () -> reports);
+            new LeaderPriorities(1, OptionalLong.of(2), () -> true, () -> reports);
     private final Loop loop =
             new PriorityStepDown(priorities, this::onRaftEvent, _ -> lastIndex++, 1_000).loop();
 
@@ -71,11 +72,13 @@ class PriorityStepDownTest {
     void staysWithoutAFitVoterOfHigherPriority() {
         report(2, 2, true);
         report(3, 3, false);
+        report(6, 0, true);
         report(LEARNER, 3, true);
         reports.put(4L, LeaderPreference.NONE);
         assertEquals(List.of(), targetsWithin(60));
-        assertEquals(0, priorities.rank(5), "it does not respond");
-        assertEquals(List.of(2L, 0L, 3L), Stream.of(2, 3, 4).map(priorities::rank).toList());
+        assertEquals(-1, priorities.rank(5), "it does not respond");
+        assertEquals(List.of(2L, -1L, 3L, 0L),
+                Stream.of(2, 3, 4, 6).map(priorities::rank).toList());
     }
 
     @Test

@@ -131,7 +131,7 @@ final class ConfigBuilder {
                 values.flag("initial-election-tick-advance"),
                 values.flag("pre-vote"),
                 watchProgress(),
-                values.number("leader-priority"));
+                values.optionalNumber("leader-priority"));
     }
 
     private long watchProgress() {

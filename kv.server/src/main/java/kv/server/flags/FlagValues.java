@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import kv.server.flags.table.FeatureGates;
 import kv.server.flags.table.Flag;
@@ -59,6 +60,11 @@ final class FlagValues {
     long number(String name) {
         Flag flag = FlagTable.find(name).orElseThrow();
         return ((BigInteger) flag.type().parse(text(name))).min(MOST).longValue();
+    }
+
+    /// The value of a numeric flag that has no default.
+    OptionalLong optionalNumber(String name) {
+        return given(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
     }
 
     long durationNs(String name) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import kv.member.config.RefusedStart;
@@ -60,6 +61,13 @@ class ConfigFileTest {
 
     private RefusedStart refusal(String content) {
         return assertThrows(RefusedStart.class, () -> config(content));
+    }
+
+    @Test
+    void aLeaderPriorityOfZeroDiffersFromNone() {
+        assertEquals(OptionalLong.of(0), config("leader-priority: 0").timing().leaderPriority());
+        assertEquals(OptionalLong.empty(), config("leader-priority:").timing().leaderPriority());
+        refusal("leader-priority: -1");
     }
 
     @Test

@@ -4,13 +4,17 @@ import com.google.gson.JsonObject;
 
 /// What a member reports about who should lead, in `/version` on its peer port.
 ///
-/// @param priority its `--leader-priority`; 0 for none
+/// @param priority its `--leader-priority`, or [#NO_PRIORITY]
 /// @param fit whether it has a priority, and knows no reason why it should not lead now
 /// @param choice the last `move-leader` that it has served
 public record LeaderPreference(long priority, boolean fit, OperatorChoice choice) {
 
+    /// Stands for a missing priority, and is below all real ones.
+    public static final long NO_PRIORITY = -1;
+
     /// The preference of a member that reports none.
-    public static final LeaderPreference NONE = new LeaderPreference(0, false, OperatorChoice.NONE);
+    public static final LeaderPreference NONE =
+            new LeaderPreference(NO_PRIORITY, false, OperatorChoice.NONE);
 
     private static final String PRIORITY = "kvdLeaderPriority";
     private static final String FIT = "kvdFitToLead";
@@ -26,7 +30,7 @@ public record LeaderPreference(long priority, boolean fit, OperatorChoice choice
 
     /// Reads the fields of [#jsonFields()]. Throws as Gson does if one has a wrong type.
     public static LeaderPreference of(JsonObject json) {
-        return new LeaderPreference(number(json, PRIORITY),
+        return new LeaderPreference(json.has(PRIORITY) ? number(json, PRIORITY) : NO_PRIORITY,
                 json.has(FIT) && json.get(FIT).getAsBoolean(),
                 new OperatorChoice(number(json, CHOSEN_ID), number(json, CHOSEN_TERM)));
     }
@@ -37,7 +41,7 @@ public record LeaderPreference(long priority, boolean fit, OperatorChoice choice
 
     /// The fields to add to a JSON object, each after a comma. Empty for [#NONE].
     public String jsonFields() {
-        return (priority == 0 ? "" : field(PRIORITY, priority) + field(FIT, fit))
+        return (priority == NO_PRIORITY ? "" : field(PRIORITY, priority) + field(FIT, fit))
                 + (choice.term() == 0 ? ""
                         : field(CHOSEN_ID, choice.memberId()) + field(CHOSEN_TERM, choice.term()));
     }

@@ -97,8 +97,8 @@ final class OperationFlags {
                     "Settings of the storage engine: name=value, separated by commas."),
             served("memory-limit", TEXT, "", "Memory that the member may use, such as 512m or 4g;"
                     + " that of the machine or container if empty."),
-            served("leader-priority", UINT32, "0", "A leader hands over to a healthy voter with a"
-                    + " higher priority; 0 for none."),
+            served("leader-priority", UINT32, "", "A leader hands over to a healthy voter with a"
+                    + " higher number; 0 is the lowest. Members without the flag take no part."),
             served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
                     + " of this member's files in the background; 0s for none."),
             served("root-password-file", TEXT, "",

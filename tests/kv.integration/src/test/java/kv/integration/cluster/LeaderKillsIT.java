@@ -77,10 +77,10 @@ class LeaderKillsIT {
     void twoMembersAndAnArbiter() throws IOException {
         Map<ProcessMember, Writers> writers = new HashMap<>();
         try (ProcessCluster cluster = ProcessCluster.ofThree(folder)) {
-            ProcessMember first = cluster.member(1).with("--leader-priority=2");
-            ProcessMember second = cluster.member(2).with("--leader-priority=2");
+            ProcessMember first = cluster.member(1).with("--leader-priority=1");
+            ProcessMember second = cluster.member(2).with("--leader-priority=1");
             ProcessMember arbiter =
-                    cluster.member(3).with("--leader-priority=1", "--memory-limit=256m");
+                    cluster.member(3).with("--leader-priority=0", "--memory-limit=256m");
             cluster.start().members().forEach(member -> writers.put(member, new Writers(member)));
             makeLeader(cluster, arbiter, writers);
             kill(arbiter, writers);

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PrioritySimulationTest {
 
     /// For scenarios: m0 is preferred, and m1 is the arbiter.
-    private static final IntUnaryOperator FIXED = number -> List.of(3, 1, 2).get(number % 3);
+    private static final IntUnaryOperator FIXED = number -> List.of(2, 0, 1).get(number % 3);
 
-    /// Gives each new member a priority. It hooks into the members as a planted bug does.
+    /// Gives each new member a priority, or none if negative. It hooks in as a planted bug does.
     private static final class Priorities implements PlantedBug {
 
         private final List<Member> started = new ArrayList<>();
@@ -40,7 +40,8 @@ class PrioritySimulationTest {
 
         @Override
         public List<String> flags() {
-            return List.of("--leader-priority=" + byNumber.applyAsInt(configuredCount++));
+            int priority = byNumber.applyAsInt(configuredCount++);
+            return priority < 0 ? List.of() : List.of("--leader-priority=" + priority);
         }
 
         @Override
@@ -80,7 +81,7 @@ class PrioritySimulationTest {
     @MethodSource("seeds")
     void transfersAreBoundedDuringFaultsAndEndAtTheHighestPriority(long seed) {
         var random = new SplittableRandom(~seed);
-        var priorities = new Priorities(_ -> random.nextInt(4));
+        var priorities = new Priorities(_ -> random.nextInt(4) - 1);
         Settings usual = Settings.of(seed);
         var simulation = new Simulation(seed, new Settings(usual.members(), usual.seconds(),
                 usual.spares(), usual.restored(), () -> priorities, List.of(), usual.users(), false,
@@ -93,7 +94,7 @@ class PrioritySimulationTest {
         Machine leader = simulation.leader();
         assertTrue(view(leader).term() <= calmTerm + 2, "each transfer leads to a higher priority");
         var membership = leader.running().member().state().cluster().membership();
-        if (priority(leader) != 0 && !priorities.isOperatorsChoice(view(leader))) {
+        if (priority(leader) >= 0 && !priorities.isOperatorsChoice(view(leader))) {
             assertTrue(simulation.members().stream().allMatch(one ->
                     membership.isLearner(one.id()) || priority(one) <= priority(leader)));
         }
