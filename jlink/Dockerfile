@@ -4,6 +4,7 @@
 #   docker run --publish 2379:2379 kvd
 #
 #   docker build --target etcd --tag kvd:etcd jlink
+#   docker build --target bitnami --tag kvd:bitnami jlink
 FROM debian:stable-slim AS files
 
 # The system's authorities are trusted where no flag names others.
@@ -26,6 +27,22 @@ CMD ["/usr/local/bin/etcd"]
 FROM files AS etcd
 WORKDIR /var/etcd
 WORKDIR /var/lib/etcd
+
+# For Compose files that were written for Bitnami's image: its user, folders and scripts. The
+# folders belong to the group root, so that another user ID works too. Health checks use curl.
+FROM files AS bitnami
+COPY src/container/bitnami /opt/bitnami/scripts/etcd/entrypoint.sh
+RUN apt-get update && apt-get install --yes --no-install-recommends curl \
+    && rm -r /var/lib/apt/lists \
+    && cd /opt/bitnami/scripts/etcd && chmod 755 entrypoint.sh \
+    && ln -s entrypoint.sh run.sh && ln -s entrypoint.sh healthcheck.sh \
+    && install --directory --mode 775 --owner 1001 --group root \
+        /bitnami/etcd /bitnami/etcd/data /opt/bitnami/etcd \
+    && ln -s /usr/local/bin /opt/bitnami/etcd/bin
+USER 1001
+WORKDIR /opt/bitnami/etcd
+ENTRYPOINT ["/opt/bitnami/scripts/etcd/entrypoint.sh"]
+CMD ["/opt/bitnami/scripts/etcd/run.sh"]
 
 # The default: a user without rights, and the data in a volume.
 FROM files AS kvd

@@ -1,9 +1,11 @@
 #!/bin/sh
-# Builds both targets of jlink/Dockerfile with Buildah from the image in jlink/target/kvd, and runs
+# Builds all targets of jlink/Dockerfile with Buildah from the image in jlink/target/kvd, and runs
 # them. The base is a Debian from debootstrap, so no daemon and no registry is needed. Ends with "ok".
 #
-# Needs root, buildah, and debootstrap with a mirror.
+# Needs root, buildah, and debootstrap with a mirror. The argument is etcd 3.5, statically linked,
+# with etcdctl beside it.
 set -eu
+etcd=$(realpath -s "${1:?name the program of etcd 3.5}")
 jlink=$(cd "$(dirname "$0")/../jlink" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -52,5 +54,11 @@ check kvd 10001 kvsh
 say "the target etcd"
 $builder build --pull-never --target etcd --tag kvd:etcd "$work/context"
 check kvd:etcd 0 etcdctl
+
+say "the target bitnami"
+$builder build --pull-never --target bitnami --tag kvd:bitnami "$work/context"
+# The end of its PID namespace ends all containers, also after a failure.
+unshare --net --pid --mount-proc --kill-child \
+    "$jlink/../tests/container-bitnami.sh" "$builder" "${etcd%/*}" "$work" </dev/null
 
 printf '\nok\n'
