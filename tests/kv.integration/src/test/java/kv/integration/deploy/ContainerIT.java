@@ -86,10 +86,11 @@ class ContainerIT {
 
     @Test
     void kubeadmsPodIsBackedUpAndRestored(@TempDir Path directory) throws IOException {
-        String page = Files.readString(
-                ContainerSpec.JLINK.resolveSibling("docs/reference/kubernetes.md"));
-        ManifestPart container = ManifestPart.parse(page.substring(page.indexOf("apiVersion: v1\n"))
-                .split("```")[0]).getFirst().list("spec.containers").getFirst();
+        ManifestPart container;
+        try (InputStream file = ContainerIT.class.getResourceAsStream("kubeadm-pod.yaml")) {
+            container = ManifestPart.parse(new String(file.readAllBytes())).getFirst()
+                    .list("spec.containers").getFirst();
+        }
         ContainerSpec pod = ContainerSpec.of("etcd").running(container.texts("command"))
                 .mounting("/var/lib/etcd", directory.resolve("data"))
                 .mounting("/backup", directory.resolve("backup"))

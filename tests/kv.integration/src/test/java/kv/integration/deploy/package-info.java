@@ -3,6 +3,7 @@
 ///
 /// `ContainerIT` runs the commands of the Dockerfile, the Compose file and kubeadm's pod, with a
 /// read-only root and a name server of their own. `ChartIT` checks what the chart renders.
+/// `KubeadmIT` runs kubeadm itself, on each [kv.integration.deploy.KubeadmNode].
 ///
 /// The chart's other tests run Helm and kubectl against Kubernetes' own API server and controllers,
 /// whose pods a [kv.integration.deploy.FakeKubelet] runs. `ChartFoundingIT` installs, `ChartLifeIT`
