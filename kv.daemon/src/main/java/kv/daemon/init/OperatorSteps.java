@@ -157,8 +157,9 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
         String token = ClusterDescription.newToken();
         return """
                 1. Stop all members, and move their data directories away.
-                2. Restore each as the owner of its files. Give the others the --to-index that the
-                   first one prints. For a file, write snapshot restore FILE for backup restore.
+                2. Restore each as the owner of its files. Give the first the --history that kvd
+                   backup list shows for the disaster, and the others the flags that it prints.
+                   For a snapshot, write snapshot restore FILE in place of backup restore.
                 %s3. Start all members.
                 """.formatted(cluster.members().stream().map(member -> """
                            On %s:
