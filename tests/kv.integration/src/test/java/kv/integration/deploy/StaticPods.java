@@ -15,8 +15,8 @@ import kv.harness.Await;
 import kv.harness.RunningProcess;
 
 /// Stands in for the kubelet of a [KubeadmNode]. It follows the manifests of the static pods, and
-/// reports the node and the mirror pods, for which kubeadm waits. It restarts no process that has
-/// failed. Works on a thread of its own.
+/// reports the node and the mirror pods, for which kubeadm waits. It restarts only the API server,
+/// which gives up after 20 seconds without its store. Works on a thread of its own.
 final class StaticPods implements AutoCloseable {
 
     private static final List<String> COMPONENTS =
@@ -71,7 +71,9 @@ final class StaticPods implements AutoCloseable {
 
     private void follow(String component) throws IOException {
         String manifest = read(component);
-        if (manifest.equals(manifests.put(component, manifest))) {
+        boolean gaveUp = component.equals("kube-apiserver") && processes.containsKey(component)
+                && !processes.get(component).isAlive();
+        if (manifest.equals(manifests.put(component, manifest)) && !gaveUp) {
             return;
         }
         try (RunningProcess former = processes.remove(component)) {

@@ -35,7 +35,10 @@ class ClusterLifeIT {
     private static final String AUTHORITY = "Replace the authority";
     private static final String KVSH = "kvd-cluster/admin/run kvsh ";
     private static final String PASSWORDS = "secret\nsecret\n";
+    private static final Map<String, String> TIMEOUTS =
+            Map.of("ETCDCTL_COMMAND_TIMEOUT", "30s", "ETCDCTL_DIAL_TIMEOUT", "30s");
     private static final String WRITER = """
+            unset ETCDCTL_COMMAND_TIMEOUT ETCDCTL_DIAL_TIMEOUT
             until [ -e done ]; do
                 key=$(date +%s%3N)
                 etc/writer/run etcdctl --command-timeout 500ms put "w/$key" x >/dev/null 2>&1 &&
@@ -57,6 +60,7 @@ class ClusterLifeIT {
     void keysAndMembersChangeUnderWrites(@TempDir Path temp) throws IOException {
         folder = temp;
         try (var page = new PageCommands("docs/security.md", temp).replace("10.0.0.", "127.0.0.")) {
+            TIMEOUTS.forEach(page::set);
             found();
             writer = shell(WRITER).start();
             writer.awaitLine("w/");
@@ -76,7 +80,7 @@ class ClusterLifeIT {
     }
 
     private ExternalCommand shell(String line) {
-        return ExternalCommand.script(line).inDirectory(folder)
+        return ExternalCommand.script(line).inDirectory(folder).withEnv(TIMEOUTS)
                 .withEnv("PATH", LinkedImage.BUILT.resolve("bin") + ":" + System.getenv("PATH"));
     }
 
