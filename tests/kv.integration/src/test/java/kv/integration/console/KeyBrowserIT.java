@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kv.harness.Await;
 import kv.harness.ProcessMember;
 import kv.integration.screen.Browser;
 import kv.integration.screen.Tab;
@@ -163,11 +164,16 @@ class KeyBrowserIT {
     }
 
     @Test
-    void keepsTheFocusAndTheScrollPositions() {
+    void keepsTheFocusAndTheScrollPositions() throws IOException {
         putHundred("/scroll/a");
         putHundred("/scroll/b");
         api.put("/scroll/a100", "line\\n".repeat(200));
         open("/scroll/a100");
+        Await.until("the first page is full, which a slow console cuts short", () -> {
+            tab.page().reload();
+            tab.shows("#freshness", "Live");
+            return row("/scroll/a199").count() == 1;
+        });
         at("#value").evaluate("value => value.scrollTop = 300");
         at("#names .more").press("Enter");
         assertThat(row("/scroll/b100")).isFocused();
