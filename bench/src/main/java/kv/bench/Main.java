@@ -9,6 +9,7 @@ import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.mixed.MixedSoakCommand;
+import kv.bench.pods.ColdCommand;
 import kv.bench.pods.GrowthCommand;
 import kv.bench.pods.PodsCommand;
 import kv.bench.pods.SendCommand;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             PodsCommand.class, SendCommand.class, GrowthCommand.class, SoakCommand.class,
-            ProductionCommand.class, ReportCommand.class,
+            ProductionCommand.class, ReportCommand.class, ColdCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
             MixedSoakCommand.class, IndexCommand.class})

@@ -184,6 +184,11 @@ public final class Contest {
         return !alone;
     }
 
+    /// Whether a turn runs the peer's program.
+    public boolean isPeer(Turn turn) {
+        return turn.binary().equals(peer);
+    }
+
     /// The peer's median, from the turns so far or else from the file of results.
     public OptionalDouble ofPeer(Measure measure) throws IOException {
         return known().peer().median(measure);

@@ -106,7 +106,7 @@ public final class ServerProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 binary,
                 "--name", name,
-                "--data-dir", directory.resolve("data").toString(),
+                "--data-dir", dataDirectory().toString(),
                 "--listen-client-urls", endpoint,
                 "--advertise-client-urls", endpoint,
                 "--listen-peer-urls", peer,
@@ -175,10 +175,18 @@ public final class ServerProcess implements AutoCloseable {
 
     /// Deletes the data of a server that has ended. Its next start joins the cluster.
     public void forget() throws IOException {
-        Contest.wipe(directory.resolve("data"));
+        Contest.wipe(dataDirectory());
         if (!flags.contains(JOIN)) {
             flags.add(JOIN);
         }
+    }
+
+    public Path dataDirectory() {
+        return directory.resolve("data");
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
     }
 
     public String peerUrl() {
@@ -203,7 +211,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /// Disk usage of the data directory, as reported by `du`.
     public double diskMegabytes() throws IOException, InterruptedException {
-        Process du = new ProcessBuilder("du", "-sk", directory.resolve("data").toString())
+        Process du = new ProcessBuilder("du", "-sk", dataDirectory().toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String answer = new String(du.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.bench.contest.ServerProcess;
+import kv.bench.process.PageCache;
 
 /// Kills a follower under load, and measures the time from its next start until it serves a
 /// linearizable read. Meanwhile the load goes only to the other members, because all writers would
@@ -17,30 +18,40 @@ record FollowerRecovery(PodTestbed testbed, int writesPerSecond) {
 
     private static final int PROGRESS_INTERVAL_SECONDS = 30;
 
-    /// Kills and restarts a follower, and returns its recovery time in seconds.
-    ///
-    /// @param replace whether a new member without data takes the place of the follower
-    double measureSeconds(boolean replace) throws IOException, InterruptedException {
+    /// How the follower returns: with its data, without, or without and to a leader whose files are
+    /// not in the page cache.
+    enum Kind { RESTART, REPLACE, REPLACE_COLD }
+
+    /// The time until the follower serves, and the p99 of the writes meanwhile.
+    record Result(double seconds, double p99Ms) {
+    }
+
+    /// Kills and restarts a follower.
+    Result measure(Kind kind) throws IOException, InterruptedException {
         testbed.startLoad(writesPerSecond);
         List<ServerProcess> members = testbed.cluster().members();
         int index = (members.indexOf(testbed.cluster().leader()) + 1) % members.size();
         ServerProcess follower = members.get(index);
         long id = testbed.load().awaitRead(index).getMemberId();
         testbed.connections().avoid(index);
-        double seconds;
+        Result result;
         try {
             follower.kill();
-            if (replace) {
+            if (kind != Kind.RESTART) {
                 replace(follower, id);
             }
-            seconds = runLoadUntil(CompletableFuture.supplyAsync(
+            if (kind == Kind.REPLACE_COLD) {
+                PageCache.evict(testbed.cluster().leader().dataDirectory());
+            }
+            testbed.load().takeWindow();
+            result = runLoadUntil(CompletableFuture.supplyAsync(
                     () -> timeRestartSeconds(index), Thread.ofPlatform().daemon()::start));
         } finally {
             testbed.connections().avoid(ApiServerConnections.NO_MEMBER);
         }
         testbed.load().stopAndVerify();
         testbed.load().verify(index);
-        return seconds;
+        return result;
     }
 
     private void replace(ServerProcess follower, long id) throws IOException, InterruptedException {
@@ -70,7 +81,7 @@ record FollowerRecovery(PodTestbed testbed, int writesPerSecond) {
         return (System.nanoTime() - fromNs) / 1e9;
     }
 
-    private double runLoadUntil(CompletableFuture<Double> served) throws InterruptedException {
+    private Result runLoadUntil(CompletableFuture<Double> served) throws InterruptedException {
         CostMeter meter = new CostMeter(List.of());
         for (int second = 1; !served.isDone(); second++) {
             testbed.load().run(1);
@@ -78,8 +89,8 @@ record FollowerRecovery(PodTestbed testbed, int writesPerSecond) {
                 testbed.progress().accept("  waiting for the member: " + second + " s");
             }
         }
-        testbed.progress().accept(
-                "  meanwhile: " + meter.costPerWrite(testbed.load().takeWindow()));
-        return served.join();
+        CostMeter.CostPerWrite meanwhile = meter.costPerWrite(testbed.load().takeWindow());
+        testbed.progress().accept("  meanwhile: " + meanwhile);
+        return new Result(served.join(), meanwhile.p99Ms());
     }
 }

@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import kv.api.pb.etcdserverpb.CompactionResponse;
+import kv.api.pb.etcdserverpb.DefragmentResponse;
+import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -30,6 +32,13 @@ final class GrpcMethods {
     static final MethodDescriptor<MessageLite, ValueSkippingParser.Changes> WATCH =
             unary("Watch/Watch", ValueSkippingParser::parseChanges).toBuilder()
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
+    static final MethodDescriptor<MessageLite, HashKVResponse> HASH_KV =
+            unary("Maintenance/HashKV", HashKVResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, DefragmentResponse> DEFRAGMENT =
+            unary("Maintenance/Defragment", DefragmentResponse::parseFrom);
+    static final MethodDescriptor<MessageLite, Integer> SNAPSHOT =
+            unary("Maintenance/Snapshot", ValueSkippingParser::countBytes).toBuilder()
+                    .setType(MethodDescriptor.MethodType.SERVER_STREAMING).build();
 
     /// Size of the parser's buffer. It is small, because only bytes beyond the buffer can be
     /// skipped without a copy.

@@ -31,6 +31,7 @@ final class ObjectInventory {
 
     private final String folder;
     private final IntUnaryOperator valueBytes;
+    private final boolean compressible;
     private final ByteString filler;
     private final long[] expectedRevisions;
     private final BitSet writesInFlight = new BitSet();
@@ -39,7 +40,9 @@ final class ObjectInventory {
     private final SplittableRandom random = new SplittableRandom();
     private String firstMismatch;
 
-    private ObjectInventory(String folder, int count, IntUnaryOperator valueBytes) {
+    private ObjectInventory(String folder, int count, IntUnaryOperator valueBytes,
+            boolean compressible) {
+        this.compressible = compressible;
         this.folder = folder;
         this.valueBytes = valueBytes;
         int longest = IntStream.range(0, count).map(valueBytes).max().orElseThrow();
@@ -53,11 +56,16 @@ final class ObjectInventory {
             throw new IllegalArgumentException(
                     "at least " + UpdateSender.MAX_IN_FLIGHT + " pods are needed");
         }
-        return new ObjectInventory("/bench/pods", count, sizes::bytes);
+        return new ObjectInventory("/bench/pods", count, sizes::bytes, true);
     }
 
     static ObjectInventory leases() {
-        return new ObjectInventory("/bench/leases", NODE_COUNT, _ -> LEASE_BYTES);
+        return new ObjectInventory("/bench/leases", NODE_COUNT, _ -> LEASE_BYTES, true);
+    }
+
+    /// @param compressible whether only a fifth of a value is random, as for pods and leases
+    static ObjectInventory uniform(int count, int valueBytes, boolean compressible) {
+        return new ObjectInventory("/bench/pods", count, _ -> valueBytes, compressible);
     }
 
     ByteString key(int number) {
@@ -76,10 +84,10 @@ final class ObjectInventory {
                 .setRangeEnd(ByteString.copyFromUtf8(folder + "0"));
     }
 
-    /// Returns a put of a new value for an object. A fifth of the value's bytes are random.
+    /// Returns a put of a new value for an object.
     synchronized RequestOp put(int number) {
         int bytes = valueBytes.applyAsInt(number);
-        byte[] noise = new byte[bytes / RANDOM_BYTES_DIVISOR];
+        byte[] noise = new byte[compressible ? bytes / RANDOM_BYTES_DIVISOR : bytes];
         random.nextBytes(noise);
         return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key(number))
                 .setValue(UnsafeByteOperations.unsafeWrap(noise)

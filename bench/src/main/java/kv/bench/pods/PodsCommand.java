@@ -34,7 +34,7 @@ public final class PodsCommand implements Callable<Integer> {
 
     @Option(names = "--only", split = ",", paramLabel = "GROUP",
             description = "Groups of rows, separated by commas.",
-            defaultValue = "highest,list,fixed,restart,replace")
+            defaultValue = "highest,list,fixed,restart,replace,cold")
     private Set<Group> groups;
 
     @Option(names = "--pods", description = "Number of pods.", defaultValue = "150000")
@@ -43,8 +43,8 @@ public final class PodsCommand implements Callable<Integer> {
     @Option(names = "--sizes", description = PodSizes.HELP, defaultValue = "equal")
     private PodSizes sizes;
 
-    @Option(names = "--rate", description = "Writes a second of the group fixed; restart and"
-            + " replace have half. 0 takes four fifths of the peer's highest rate.")
+    @Option(names = "--rate", description = "Writes a second of the group fixed; restart,"
+            + " replace and cold have half. 0 takes four fifths of the peer's highest rate.")
     private int rate;
 
     @Option(names = "--warmup", description = "Seconds at the highest rate after the filling.",
@@ -70,7 +70,7 @@ public final class PodsCommand implements Callable<Integer> {
 
     private final List<PodTestbed> trimmedClusters = new ArrayList<>();
 
-    private enum Group { HIGHEST, LIST, FIXED, RESTART, REPLACE }
+    private enum Group { HIGHEST, LIST, FIXED, RESTART, REPLACE, COLD }
 
     private interface Measurement {
 
@@ -109,13 +109,27 @@ public final class PodsCommand implements Callable<Integer> {
         }
         if (groups.contains(Group.RESTART)) {
             trials.add(trial(switcher, size, Measure.PODS_RESTART_ELECTIONS, (turn, testbed) ->
-                    turn.read(Measure.PODS_RESTART, recovery(testbed).measureSeconds(false))));
+                    turn.read(Measure.PODS_RESTART,
+                            recovery(testbed).measure(FollowerRecovery.Kind.RESTART).seconds())));
         }
         if (groups.contains(Group.REPLACE)) {
-            trials.add(trial(switcher, size, Measure.PODS_REPLACE_ELECTIONS, (turn, testbed) ->
-                    turn.read(Measure.PODS_REPLACE, recovery(testbed).measureSeconds(true))));
+            trials.add(trial(switcher, size, Measure.PODS_REPLACE_ELECTIONS, replacement(
+                    FollowerRecovery.Kind.REPLACE, Measure.PODS_REPLACE,
+                    Measure.PODS_REPLACE_P99)));
+        }
+        if (groups.contains(Group.COLD)) {
+            trials.add(trial(switcher, size, Measure.PODS_COLD_ELECTIONS, replacement(
+                    FollowerRecovery.Kind.REPLACE_COLD, Measure.PODS_COLD, Measure.PODS_COLD_P99)));
         }
         return trials;
+    }
+
+    private Measurement replacement(FollowerRecovery.Kind kind, Measure time, Measure p99) {
+        return (turn, testbed) -> {
+            FollowerRecovery.Result result = recovery(testbed).measure(kind);
+            turn.read(time, result.seconds());
+            turn.read(p99, result.p99Ms());
+        };
     }
 
     /// Wraps a measurement in a trial that also counts the elections during it. Elections caused by

@@ -71,6 +71,12 @@ final class ValueSkippingParser {
         return new Changes(events, cancelled);
     }
 
+    /// Skips a whole message, and returns its size.
+    static int countBytes(CodedInputStream in) throws IOException {
+        in.skipMessage();
+        return in.getTotalBytesRead();
+    }
+
     private static Change parseChange(CodedInputStream in) throws IOException {
         long revision = 0;
         boolean hasPrevious = false;

@@ -4,5 +4,5 @@
 /// [ApiServerWatch]. The [ObjectInventory] knows what the cluster must contain. The load shares the
 /// CPU cores with the servers, so all its [ApiServerConnections] use one thread, and
 /// [ValueSkippingParser] skips the values in responses. A [TestbedSwitcher] runs one filled cluster
-/// at a time.
+/// at a time. [ColdTrial] reads such objects from one member, with and without the page cache.
 package kv.bench.pods;
