@@ -166,7 +166,7 @@ class AdminConsoleTest {
     @Test
     void saysWithoutALoginThatThereIsNoLeader() throws IOException {
         var auth = (AuthService) Proxy.newProxyInstance(AuthService.class.getClassLoader(),
-                new Class<?>[] {AuthService.class}, (_, _, arguments) -> {
+                new Class<?>[] {AuthService.class}, (proxy, method, arguments) -> {
                     ((Reply<?>) arguments[2]).fail(
                             new KvException(StatusCode.DEADLINE_EXCEEDED, "too late"));
                     return null;
@@ -212,7 +212,7 @@ class AdminConsoleTest {
     @SuppressWarnings("unchecked") // the console calls only authStatus
     private static AdminConsole startAsPublic(BooleanSupplier hasUsers, boolean unprotected) {
         var auth = (AuthService) Proxy.newProxyInstance(AuthService.class.getClassLoader(),
-                new Class<?>[] {AuthService.class}, (_, _, arguments) -> {
+                new Class<?>[] {AuthService.class}, (proxy, method, arguments) -> {
                     ((Reply<AuthStatusResponse>) arguments[2]).complete(AuthStatusResponse
                             .newBuilder().setEnabled(hasUsers.getAsBoolean()).build());
                     return null;

@@ -47,7 +47,7 @@ class UnfinishedChangeTest {
     private final AdminConsole console = AdminConsole.start(ConsoleOptions.local(
             URI.create("http://127.0.0.1:0"), new AdminConsoleTest.FewServices(Services.none()
                     .with(AuthService.class, service(AuthService.class,
-                            _ -> AuthStatusResponse.getDefaultInstance()))
+                            unused -> AuthStatusResponse.getDefaultInstance()))
                     .with(KvService.class, service(KvService.class, request ->
                             request instanceof TxnRequest txn ? txn(txn)
                                     : range((RangeRequest) request)))), () -> "", true));
@@ -60,7 +60,7 @@ class UnfinishedChangeTest {
     @SuppressWarnings("unchecked")
     private static <S> S service(Class<S> type, Function<Object, MessageLite> respond) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, _, arguments) -> {
+                (proxy, method, arguments) -> {
                     var reply = (Reply<MessageLite>) arguments[2];
                     try {
                         reply.complete(respond.apply(arguments[1]));
@@ -88,7 +88,8 @@ class UnfinishedChangeTest {
             writesLeft = writesLeft - 1;
         }
         TxnResponse.Builder answer = TxnResponse.newBuilder().setSucceeded(true);
-        request.getSuccessList().forEach(_ -> answer.addResponses(ResponseOp.getDefaultInstance()));
+        request.getSuccessList()
+                .forEach(op -> answer.addResponses(ResponseOp.getDefaultInstance()));
         return answer.build();
     }
 

@@ -101,7 +101,7 @@ public final class Member {
         connect(bootstrap);
         duplicateCluster = loops.peers().otherLeader().thenAcceptAsync(
                 SoleFounding.of(world.files(), config.member().dataDirectory())::noteOtherLeader,
-                reads).handle((_, failed) ->
+                reads).handle((nothing, failed) ->
                         failed == null ? SoleFounding.duplicateCluster() : failed.getCause());
         services = new MemberServices(config, world, state, loops, pool, wakeups.leases());
         context = services.context();
@@ -115,9 +115,11 @@ public final class Member {
                         state.clusterId()),
                 world.clock());
         tasks = newTasks(wakeups.engine());
-        services.localCalls().add(LocalCall.forUsers("revision-times", (_, _) -> sampler.report()));
-        services.localCalls().add(LocalCall.forUsers("integrity", (_, _) -> integrity.report()));
-        services.localCalls().add(LocalCall.change("trust-data", (_, _) -> {
+        services.localCalls()
+                .add(LocalCall.forUsers("revision-times", (request, user) -> sampler.report()));
+        services.localCalls()
+                .add(LocalCall.forUsers("integrity", (request, user) -> integrity.report()));
+        services.localCalls().add(LocalCall.change("trust-data", (request, user) -> {
             quarantine.trust();
             return integrity.report();
         }));
@@ -154,7 +156,7 @@ public final class Member {
         var files = new FileVerification.Dependencies(state.store()::view,
                 config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
-                (step, again) -> context.pool().run(ReadLane.HASH, step, _ -> again.run()));
+                (step, again) -> context.pool().run(ReadLane.HASH, step, failure -> again.run()));
         return new IntegrityChecks(config.corruption(), quarantine,
                 () -> loops.leadingTerm() != 0, files, loops.engine(), world.metrics());
     }
@@ -260,8 +262,8 @@ public final class Member {
         var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
                 world.clock(), random, world.metrics(), blocking, thread));
         services.localCalls()
-                .add(LocalCall.forUsers("backup", (_, _) -> writer.metrics().report()));
-        services.localCalls().add(LocalCall.change("order-snapshot", (_, _) -> {
+                .add(LocalCall.forUsers("backup", (request, user) -> writer.metrics().report()));
+        services.localCalls().add(LocalCall.change("order-snapshot", (request, user) -> {
             writer.requestSnapshot();
             return writer.metrics().report();
         }));

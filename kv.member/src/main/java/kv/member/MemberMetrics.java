@@ -74,7 +74,9 @@ final class MemberMetrics {
         gauge(registry, "kvd_storage_failed",
                 "1 if the member is stopping because its data is damaged or its disk has failed.",
                 () -> flag(switch (failure.getNow(null)) {
-                    case StorageException _, BrokenStore _, InconsistentStore _ -> true;
+                    case StorageException error -> true;
+                    case BrokenStore store -> true;
+                    case InconsistentStore inconsistentStore -> true;
                     case null, default -> false;
                 }));
     }

@@ -277,10 +277,11 @@ public final class MemberServices {
         calls.add(LocalCall.members(state.cluster()::possibleMembers));
         var learners = new LearnerProgress(loops.raft()::tell,
                 id -> loops.peers().links().activeSinceNs(id) != PeerLinks.NEVER);
-        calls.add(LocalCall.forUsers("learners", (_, _) -> learners.report()));
+        calls.add(LocalCall.forUsers("learners", (request, user) -> learners.report()));
         calls.add(LocalCall.forRoot("clients",
-                (_, _) -> gate.traffic().clientsReport(watch.count())));
-        calls.add(LocalCall.forRoot("slow", (_, _) -> gate.traffic().slowRequestsReport()));
+                (request, user) -> gate.traffic().clientsReport(watch.count())));
+        calls.add(
+                LocalCall.forRoot("slow", (request, user) -> gate.traffic().slowRequestsReport()));
         calls.add(LocalCall.forRoot("user", new UserCall(() -> context.view().get().users())));
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(config.member().dataDirectory()), gate.limits())
@@ -382,7 +383,7 @@ public final class MemberServices {
                 world.network(), config.timing().requestTimeoutMs());
         return new Promotion(loops.raft(), state.cluster()::membership, reconfiguration,
                 new Promotion.Forwarding(remote, leaderChanges, context.reads()::catchUp),
-                config.cluster().strictReconfigCheck() ? rules::checkPromote : _ -> { },
+                config.cluster().strictReconfigCheck() ? rules::checkPromote : membership -> { },
                 new PromotionCounts(world.metrics()));
     }
 

@@ -27,7 +27,7 @@ public record HostPort(String host, int port) {
             int port = Integer.parseInt(text.substring(colon + 1));
             return port < 0 || port > MAX_PORT ? Optional.empty() : Optional.of(new HostPort(
                     brackets ? host.substring(1, host.length() - 1) : host, port));
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException e) {
             return Optional.empty();
         }
     }

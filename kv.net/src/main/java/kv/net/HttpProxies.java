@@ -37,19 +37,19 @@ public final class HttpProxies {
     private static Optional<Url> parseProxy(String text) {
         try {
             return Optional.of(Url.parse(text.contains("://") ? text : "http://" + text));
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
     /// The proxy for HTTP requests to a URL; empty for a direct connection.
     public Optional<Url> forHttp(Url target) {
-        return (target.secure() ? https : http).filter(_ -> !bypassesProxy(target));
+        return (target.secure() ? https : http).filter(url -> !bypassesProxy(target));
     }
 
     /// The proxy for gRPC, which needs a tunnel and so takes `HTTPS_PROXY` also without TLS.
     public Optional<Url> forGrpc(Url target) {
-        return https.filter(_ -> !bypassesProxy(target));
+        return https.filter(url -> !bypassesProxy(target));
     }
 
     /// Returns where to connect to a proxy.

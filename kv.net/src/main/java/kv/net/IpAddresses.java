@@ -37,7 +37,7 @@ public final class IpAddresses {
             InetAddress address = InetAddress.ofLiteral(bare);
             return Optional.of(zone.isEmpty() || !(address instanceof Inet6Address) ? address
                     : Inet6Address.getByAddress(null, address.getAddress(), interfaceIndex(zone)));
-        } catch (IllegalArgumentException | UnknownHostException _) {
+        } catch (IllegalArgumentException | UnknownHostException e) {
             return Optional.empty();
         }
     }
@@ -49,7 +49,7 @@ public final class IpAddresses {
         try {
             NetworkInterface card = NetworkInterface.getByName(zone);
             return card == null ? 0 : card.getIndex();
-        } catch (SocketException _) {
+        } catch (SocketException e) {
             return 0;
         }
     }

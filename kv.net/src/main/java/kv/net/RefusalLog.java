@@ -43,7 +43,7 @@ public final class RefusalLog {
     ///
     /// @param kind who was refused and why; it begins the log line with the repetition count
     public synchronized boolean isNew(String kind) {
-        if (repeatCounts.computeIfPresent(kind, (_, count) -> count + 1) != null) {
+        if (repeatCounts.computeIfPresent(kind, (key, count) -> count + 1) != null) {
             return false;
         }
         if (repeatCounts.size() == MAX_KINDS) {
@@ -61,7 +61,7 @@ public final class RefusalLog {
         repeatCounts.values().removeIf(count -> count == 0);
         repeatCounts.forEach((kind, count) ->
                 warn.accept(kind + " (" + count + " more in the last minute)"));
-        repeatCounts.replaceAll((_, _) -> 0L);
+        repeatCounts.replaceAll((key, value) -> 0L);
         if (overflowCount > 0) {
             warn.accept("refusals of other addresses or for other reasons were not logged ("
                     + overflowCount + " in the last minute)");

@@ -52,7 +52,7 @@ public record Url(String text, String scheme, Optional<String> user, String auth
         }
         try {
             return Integer.parseInt(authority.substring(portColonIndex() + 1));
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException e) {
             return Integer.MAX_VALUE;
         }
     }

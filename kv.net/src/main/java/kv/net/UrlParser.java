@@ -127,7 +127,7 @@ final class UrlParser {
     }
 
     private String decode(String part) {
-        return decode(part, _ -> true, _ -> true);
+        return decode(part, unused -> true, unused -> true);
     }
 
     /// @param plain the bytes that may occur as themselves

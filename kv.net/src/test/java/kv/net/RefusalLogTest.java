@@ -25,7 +25,7 @@ class RefusalLogTest {
 
     @Test
     void sumsEachKindUntilItPauses() {
-        assertEquals(1, IntStream.range(0, 7_000).filter(_ -> log.isNew("a")).count());
+        assertEquals(1, IntStream.range(0, 7_000).filter(unused -> log.isNew("a")).count());
         assertTrue(log.isNew("b"));
         assertEquals(List.of("a (6999 more in the last minute)"), afterAMinute());
         assertFalse(log.isNew("a"));

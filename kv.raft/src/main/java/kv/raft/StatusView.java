@@ -39,10 +39,10 @@ final class StatusView {
 
     private static Flow flow(Progress progress) {
         return switch (progress.state()) {
-            case Probe _ -> Flow.PROBE;
-            case Replicate _ -> Flow.REPLICATE;
-            case Snapshot _ -> Flow.SNAPSHOT;
-            case Refused _ -> Flow.REFUSED;
+            case Probe probe -> Flow.PROBE;
+            case Replicate replicate -> Flow.REPLICATE;
+            case Snapshot snapshot -> Flow.SNAPSHOT;
+            case Refused refused -> Flow.REFUSED;
         };
     }
 }

@@ -90,7 +90,7 @@ public final class Kvd implements AutoCloseable {
     /// cannot complete the server's original through the copy.
     private static CompletableFuture<Void> withStartException(CompletableFuture<Void> own) {
         var result = new CompletableFuture<Void>();
-        own.whenComplete((_, failure) -> {
+        own.whenComplete((nothing, failure) -> {
             switch (failure) {
                 case null -> result.complete(null);
                 case RefusedStart refusal ->

@@ -69,7 +69,7 @@ public final class ProbePlugin implements HttpHandlerProvider, HttpHandler {
 
     private void read(CallContext call, Consumer<Object> answer, Supplier<String> success) {
         var reply = new AwaitedReply<RangeResponse>();
-        reply.future().whenComplete((_, failure) ->
+        reply.future().whenComplete((response, failure) ->
                 answer.accept(failure == null ? success.get() : failure.getMessage()));
         try {
             context.services().find(KvService.class).orElseThrow().range(call, READ, reply);

@@ -69,7 +69,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
             inASecond.execute(() -> check(server));
         }
         adjust(server);
-        child.closeFuture().addListener(_ -> leave(server, child));
+        child.closeFuture().addListener(future -> leave(server, child));
         ctx.fireChannelRead(message);
     }
 

@@ -73,7 +73,7 @@ public final class KvdServer implements AutoCloseable {
             CompletableFuture<Void> bundled) {
         ClassLoader ofProgram = Thread.currentThread().getContextClassLoader();
         var result = new CompletableFuture<Void>();
-        bundled.whenComplete((_, failure) -> BundledObject.withContextLoader(ofProgram,
+        bundled.whenComplete((nothing, failure) -> BundledObject.withContextLoader(ofProgram,
                 () -> failure == null ? result.complete(null)
                         : result.completeExceptionally(BundledObject.toPublicException(failure))));
         return result;

@@ -26,6 +26,7 @@ final class Application {
     private Application() {
     }
 
+    @SuppressWarnings("try")
     public static void main(String[] arguments) throws Exception {
         List<Object> before = globalState();
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
@@ -33,7 +34,7 @@ final class Application {
         for (int i = 1; i <= START_COUNT; i++) {
             long startNs = System.nanoTime();
             List<String> flags = flags(Path.of(arguments[0], "m" + i), i >= FIRST_START_WITH_TLS);
-            try (var _ = arguments[1].equals("bundle")
+            try (var server = arguments[1].equals("bundle")
                     ? startBundled(flags) : startEmbedded(flags)) {
                 System.out.printf("start %d%s: %d ms, %s%n", i,
                         i >= FIRST_START_WITH_TLS ? " (TLS)" : "",

@@ -109,7 +109,7 @@ class KvdServerIT {
         String both = "a=" + one + ",b=" + two;
         try (KvdServer a = member("a", one).flag("initial-cluster", both).start()) {
             CompletableFuture<ClassLoader> ofCallback =
-                    a.ready().thenApply(_ -> Thread.currentThread().getContextClassLoader());
+                    a.ready().thenApply(nothing -> Thread.currentThread().getContextClassLoader());
             try (KvdServer b = member("b", two).flag("initial-cluster", both).start()) {
                 assertSame(Thread.currentThread().getContextClassLoader(), ofCallback.join());
                 b.ready().join();
@@ -135,7 +135,7 @@ class KvdServerIT {
                     .start();
             server.close();
             assertInstanceOf(CancellationException.class,
-                    server.ready().handle((_, failure) -> failure).join());
+                    server.ready().handle((nothing, failure) -> failure).join());
         }
     }
 

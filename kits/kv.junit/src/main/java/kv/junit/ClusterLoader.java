@@ -39,7 +39,7 @@ final class ClusterLoader extends URLClassLoader {
         try {
             BundleLoader bundle = BundleLoader.shared();
             return LOADERS.computeIfAbsent(
-                    List.copyOf(added), _ -> new ClusterLoader(added, bundle));
+                    List.copyOf(added), absent -> new ClusterLoader(added, bundle));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack kvd into java.io.tmpdir", e);
         }

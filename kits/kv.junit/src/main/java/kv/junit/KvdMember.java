@@ -90,7 +90,7 @@ public final class KvdMember {
 
     /// The server, if it runs and is not isolated.
     Optional<ServerHandle> connectedServer() {
-        return server.filter(_ -> !isolated);
+        return server.filter(handle -> !isolated);
     }
 
     /// Runs an action with kvd's context class loader and this member's log. The threads that kvd

@@ -93,7 +93,8 @@ class LifecycleIT {
     private static ExtensionContext context(String id) {
         return (ExtensionContext) Proxy.newProxyInstance(ExtensionContext.class.getClassLoader(),
                 new Class<?>[] {ExtensionContext.class},
-                (_, method, _) -> method.getName().equals("getUniqueId") ? id : Optional.empty());
+                (proxy, method, given) ->
+                        method.getName().equals("getUniqueId") ? id : Optional.empty());
     }
 
     @Test

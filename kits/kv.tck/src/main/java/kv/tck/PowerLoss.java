@@ -99,8 +99,8 @@ record PowerLoss(Recording recording, int steps, int lostNames, int lostSectors,
         Map<Content, Map<String, Content>> names = new HashMap<>();
         for (int i = 0; i < steps; i++) {
             if (past().get(i) instanceof Name name && !lost.contains(i)) {
-                names.computeIfAbsent(name.folder(), _ -> new TreeMap<>())
-                        .compute(name.name(), (_, _) -> name.file());
+                names.computeIfAbsent(name.folder(), absent -> new TreeMap<>())
+                        .compute(name.name(), (key, content) -> name.file());
             }
         }
         return names;

@@ -68,7 +68,7 @@ final class RecordedFiles {
     }
 
     void skip(int handle, long bytes) {
-        positions.computeIfPresent(handle, (_, position) -> position + bytes);
+        positions.computeIfPresent(handle, (key, position) -> position + bytes);
     }
 
     /// Records a write at the descriptor's current position, and advances the position.

@@ -121,7 +121,7 @@ final class IndexedEngine implements StorageEngine, WriteBatch.Visitor {
 
     @Override
     public void verify() {
-        file.read(new byte[0], Integer.MAX_VALUE, true, (_, _) -> true);
+        file.read(new byte[0], Integer.MAX_VALUE, true, (key, value) -> true);
     }
 
     @Override

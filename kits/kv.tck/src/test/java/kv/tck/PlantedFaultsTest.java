@@ -28,7 +28,7 @@ class PlantedFaultsTest {
 
     @AfterEach
     void restoreTheSeed() {
-        System.getProperties().compute("kvd.seed", (_, _) -> seedBefore);
+        System.getProperties().compute("kvd.seed", (key, value) -> seedBefore);
     }
 
     @Test

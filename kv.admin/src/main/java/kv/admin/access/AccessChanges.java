@@ -169,17 +169,17 @@ final class AccessChanges {
 
     static Call enable() {
         return change(Call.change("access/enable", "Turns authentication on.")
-                .confirmedBy(_ -> new Confirmation(GraveAction.ENABLE_AUTH.question(),
+                .confirmedBy(visit -> new Confirmation(GraveAction.ENABLE_AUTH.question(),
                         "enable", List.of())),
-                AuthService::authEnable, _ -> AuthEnableRequest.getDefaultInstance(),
-                _ -> "Authentication is on. Log in to continue.");
+                AuthService::authEnable, visit -> AuthEnableRequest.getDefaultInstance(),
+                visit -> "Authentication is on. Log in to continue.");
     }
 
     static Call disable() {
         return change(Call.change("access/disable", "Turns authentication off.")
-                .confirmedBy(_ -> new Confirmation(GraveAction.DISABLE_AUTH.question(),
+                .confirmedBy(visit -> new Confirmation(GraveAction.DISABLE_AUTH.question(),
                         "disable", List.of())),
-                AuthService::authDisable, _ -> AuthDisableRequest.getDefaultInstance(),
-                _ -> "Authentication is off.");
+                AuthService::authDisable, visit -> AuthDisableRequest.getDefaultInstance(),
+                visit -> "Authentication is off.");
     }
 }

@@ -14,7 +14,7 @@ record Questions(Map<String, String> templates) {
 
     static Call call() {
         return Call.read("access/questions", "Lists the questions that come before grave actions.")
-                .returns(Questions.class, _ -> new Questions(Arrays.stream(GraveAction.values())
+                .returns(Questions.class, visit -> new Questions(Arrays.stream(GraveAction.values())
                         .collect(Collectors.toMap(GraveAction::name, GraveAction::template))));
     }
 }

@@ -76,7 +76,7 @@ public final class LockOut {
         Failures all = past(address, nowNs);
         int others = all.count() - past(key, nowNs).count();
         failures.remove(key);
-        failures.compute(
-                address, (_, _) -> others > 0 ? new Failures(others, nowNs, all.sinceNs()) : null);
+        failures.compute(address,
+                (same, old) -> others > 0 ? new Failures(others, nowNs, all.sinceNs()) : null);
     }
 }

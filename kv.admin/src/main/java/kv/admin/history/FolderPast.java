@@ -40,7 +40,7 @@ final class FolderPast {
         FolderHistory history = FolderHistory.read(visit.patientCluster(),
                 KeyRange.prefix(visit.values().bytes("prefix")), new FolderHistory.Selection(
                         new RevisionPeriod(0, Math.max(0, visit.values().number("before", 1) - 1)),
-                        MAX_STEPS, visit.values().flag("deletions")), _ -> { });
+                        MAX_STEPS, visit.values().flag("deletions")), unused -> { });
         RevisionTimes times = times(visit);
         return new Changes(history.steps().reversed().stream()
                 .map(step -> step(step, times.timeOf(step.revision()))).toList(),

@@ -113,7 +113,7 @@ final class FolderRevert {
         Map<Effect, List<Blob>> named = new EnumMap<>(Effect.class);
         pass.accept(revert, outcome -> {
             if (counts.merge(outcome.effect(), 1L, Long::sum) <= MAX_NAMED_KEYS) {
-                named.computeIfAbsent(outcome.effect(), _ -> new ArrayList<>())
+                named.computeIfAbsent(outcome.effect(), absent -> new ArrayList<>())
                         .add(Blob.of(outcome.key()));
             }
         });

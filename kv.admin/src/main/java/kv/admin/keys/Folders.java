@@ -76,7 +76,7 @@ final class Folders {
         KeyOutcomeCounts<Outcome> done = new KeyOutcomeCounts<>();
         try {
             copy.run(keys, new CopyOptions(false, false, MAX_TXN_OPERATIONS),
-                    (outcome, _) -> done.add(outcome));
+                    (outcome, key) -> done.add(outcome));
         } catch (KvException refusal) {
             throw done.isEmpty() ? refusal : new UnfinishedChange(
                     refusal, "copy", done, "To continue, copy again to the same name.");

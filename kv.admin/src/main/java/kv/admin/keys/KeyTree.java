@@ -78,7 +78,7 @@ record KeyTree(Masks masks, RightsCache rights) {
         RangeResponse found = named ? read.apply(visit.values().bytes("key"))
                 : withCachedRights(visit, ranges -> read.apply(ranges.getFirst().start()));
         return new Revision(found.getHeader().getRevision(), found.getKvsList().stream()
-                .filter(_ -> named).map(KeyValue::getModRevision).findFirst());
+                .filter(value -> named).map(KeyValue::getModRevision).findFirst());
     }
 
     Level level(Visit visit) {

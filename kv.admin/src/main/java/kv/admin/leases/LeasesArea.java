@@ -84,9 +84,9 @@ public final class LeasesArea {
 
     private static Lease lease(LeaseView lease) {
         boolean known = lease.refusal().isEmpty();
-        return new Lease(lease.hexId(), Optional.of(lease.grantedSeconds()).filter(_ -> known),
-                Optional.of(lease.remainingSeconds()).filter(_ -> known), lease.refusal(),
-                Optional.of(lease.keys().size()).filter(_ -> known),
+        return new Lease(lease.hexId(), Optional.of(lease.grantedSeconds()).filter(unused -> known),
+                Optional.of(lease.remainingSeconds()).filter(unused -> known), lease.refusal(),
+                Optional.of(lease.keys().size()).filter(unused -> known),
                 lease.keys().stream().min(ByteString.unsignedLexicographicalComparator())
                         .map(key -> Blob.of(key, MAX_KEY_BYTES)));
     }

@@ -84,7 +84,7 @@ public record MaintenanceArea(OwnMember own) {
                         .returns(Done.class, MaintenanceArea::defragment),
                 Call.change("maintenance/reclaim", "Removes all history, defragments each member,"
                         + " and clears the alarm NOSPACE.")
-                        .confirmedBy(_ -> Confirmation.of(GraveAction.RECLAIM.question()))
+                        .confirmedBy(visit -> Confirmation.of(GraveAction.RECLAIM.question()))
                         .returns(Done.class, MaintenanceArea::reclaim),
                 Call.file("maintenance/snapshot", "Sends all data as a file for"
                         + " `kvd snapshot restore` or `etcdutl snapshot restore`.")
@@ -92,7 +92,7 @@ public record MaintenanceArea(OwnMember own) {
                 Call.query("maintenance/hashes", "Compares the data of all members.")
                         .returns(Hashes.class, MaintenanceArea::hashes),
                 Call.change("maintenance/disarm", "Clears all alarms.")
-                        .confirmedBy(_ -> Confirmation.of(GraveAction.DISARM_ALARMS.question()))
+                        .confirmedBy(visit -> Confirmation.of(GraveAction.DISARM_ALARMS.question()))
                         .returns(Done.class, MaintenanceArea::disarm),
                 Call.change("maintenance/log", "Changes the log level of the member that runs this"
                         + " console, until its next start.")
@@ -161,8 +161,9 @@ public record MaintenanceArea(OwnMember own) {
 
     private static Hash hash(HashComparison.MemberHash one) {
         boolean known = one.refusal().isEmpty();
-        return new Hash(one.member().shownName(), Optional.of(one.hash()).filter(_ -> known),
-                Optional.of(Math.max(1, one.compactRevision())).filter(_ -> known), one.refusal());
+        return new Hash(one.member().shownName(), Optional.of(one.hash()).filter(unused -> known),
+                Optional.of(Math.max(1, one.compactRevision())).filter(unused -> known),
+                one.refusal());
     }
 
     private static Done disarm(Visit visit) {

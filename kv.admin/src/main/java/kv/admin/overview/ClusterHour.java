@@ -61,7 +61,7 @@ final class ClusterHour {
         endMs = clock.millis();
         hoursByMember.keySet().removeIf(id -> id != localId
                 && members.stream().noneMatch(member -> member.id() == id));
-        metrics.keySet().forEach(id -> hoursByMember.computeIfAbsent(id, _ -> new LastHour()));
+        metrics.keySet().forEach(id -> hoursByMember.computeIfAbsent(id, absent -> new LastHour()));
         hoursByMember.forEach((id, hour) ->
                 hour.add(metrics.getOrDefault(id, Scrape.of("")), id == localId ? ownReads : 0));
     }

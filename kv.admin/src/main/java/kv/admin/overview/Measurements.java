@@ -29,19 +29,19 @@ record Measurements(Scrape scrape) {
 
     /// The id of the member that has these metrics; empty if they do not say.
     Optional<Long> memberId() {
-        return scrape.by("server_id", "etcd_server_id", _ -> true).keySet().stream()
+        return scrape.by("server_id", "etcd_server_id", unused -> true).keySet().stream()
                 .filter(id -> id.matches("[0-9a-f]{1,16}")).findFirst()
                 .map(id -> Long.parseUnsignedLong(id, 16));
     }
 
     /// The total round-trip time of probes in seconds, by the other member's id in hex.
     Map<String, Double> tripSeconds() {
-        return scrape.by("To", TRIPS + "sum", _ -> true);
+        return scrape.by("To", TRIPS + "sum", unused -> true);
     }
 
     /// The number of round-trip probes, by the other member's id in hex.
     Map<String, Double> trips() {
-        return scrape.by("To", TRIPS + "count", _ -> true);
+        return scrape.by("To", TRIPS + "count", unused -> true);
     }
 
     /// The number of calls by clients since the start, by method, without the methods that the

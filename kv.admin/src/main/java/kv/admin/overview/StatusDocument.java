@@ -101,17 +101,17 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                 view.member(view.answeringId()).map(MemberView::shownName),
                 Optional.of(view.leaderId()).filter(id -> id != 0).map(id -> Ids.name(view, id)),
                 view.term(), view.revision(),
-                Optional.of(view.read().micros()).filter(_ -> view.read().failure().isEmpty()),
+                Optional.of(view.read().micros()).filter(unused -> view.read().failure().isEmpty()),
                 view.read().failure());
     }
 
     private Status.Member member(MemberView member, LostMembers lost) {
         Optional<Double> trips = Optional.ofNullable(measured.trips().get(member.hexId()))
-                .filter(_ -> member.silence().isEmpty());
+                .filter(unused -> member.silence().isEmpty());
         return new Status.Member(member.hexId(), member.name(), view.role(member),
                 member.clientUrls(), member.silence(), report(member),
                 view.lag(member).stream().boxed().findFirst(), trips,
-                trips.map(_ -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
+                trips.map(unused -> measured.tripSeconds().getOrDefault(member.hexId(), 0.0)),
                 calls(member),
                 Optional.ofNullable(lost.downSince().get(member.id())).map(Instant::toString));
     }
@@ -130,7 +130,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
     private Status.Report report(MemberView member) {
         Optional<StatusResponse> status = member.status();
         return new Status.Report(status.map(StatusResponse::getVersion),
-                scrape(member).filter(_ -> status.isPresent()).flatMap(Scrape::release),
+                scrape(member).filter(scrape -> status.isPresent()).flatMap(Scrape::release),
                 status.map(StatusResponse::getDbSize), status.map(StatusResponse::getDbSizeInUse),
                 status.map(StatusResponse::getDbSizeQuota).filter(quota -> quota > 0),
                 member.quotaUsedBytes(), status.map(StatusResponse::getRaftIndex),
@@ -151,7 +151,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
 
     private Map<String, Double> calls() {
         Map<String, Double> calls = new TreeMap<>(measured.calls());
-        calls.computeIfPresent("Range", (_, count) -> Math.max(0, count - ownReads));
+        calls.computeIfPresent("Range", (key, count) -> Math.max(0, count - ownReads));
         return calls;
     }
 }

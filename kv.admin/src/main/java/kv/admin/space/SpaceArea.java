@@ -48,7 +48,7 @@ public final class SpaceArea {
     private static Usage usage(Visit visit) {
         FolderSpaceUsage space = FolderSpaceUsage.read(visit.patientCluster(),
                 new FolderSpaceUsage.Scope(visit.values().bytes("prefix"), Separator.SLASH, 1),
-                _ -> { });
+                unused -> { });
         return new Usage(folder(space.total()), space.folders().stream().map(SpaceArea::folder)
                 .sorted(Comparator.comparingLong(folder -> -folder.values() - folder.history()))
                 .limit(MAX_FOLDERS).toList(),

@@ -47,16 +47,16 @@ record FrameCalls(Users users, Calls calls, Supplier<String> metrics) {
     List<Own> all() {
         return List.of(
                 new Own(Call.read("session", "Returns who is logged in.")
-                        .signature(Visitor.class), (context, _) -> visitor(context)),
+                        .signature(Visitor.class), (context, values) -> visitor(context)),
                 new Own(Call.read("health", "Says whether logins can work. Needs no login.")
-                        .signature(Health.class), (_, _) -> new Health(trouble())),
+                        .signature(Health.class), (context, values) -> new Health(trouble())),
                 new Own(Call.change("login", "Logs in a user of the cluster. The response sets the"
                         + " cookie of a new session.")
                         .needs("name", Type.STRING, "The user's name.")
                         .needs("password", Type.SECRET, "The user's password.")
                         .signature(Visitor.class), this::logIn),
                 new Own(Call.change("logout", "Ends the session.")
-                        .signature(Visitor.class), (context, _) -> {
+                        .signature(Visitor.class), (context, values) -> {
                             users.logOut(context);
                             return new Visitor("", true);
                         }),

@@ -21,7 +21,7 @@ class TimeLimitsTest {
 
     @Test
     void theWaitAfterWrongPasswordsDoublesUpToALimit() {
-        IntStream.range(0, 4).forEach(_ -> assertEquals(0, lockOut.attempt("a", "here")));
+        IntStream.range(0, 4).forEach(unused -> assertEquals(0, lockOut.attempt("a", "here")));
         for (int wait : List.of(1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 900, 900)) {
             pass(900);
             assertEquals(0, lockOut.attempt("a", "here"));

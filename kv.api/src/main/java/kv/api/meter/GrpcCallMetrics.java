@@ -70,9 +70,9 @@ public final class GrpcCallMetrics {
 
     private static String type(Route<?, ?> route) {
         return switch (route) {
-            case Route.OfUnary<?, ?, ?> _ -> "unary";
-            case Route.OfServerStreaming<?, ?, ?> _ -> "server_stream";
-            case Route.OfBidirectional<?, ?, ?> _ -> "bidi_stream";
+            case Route.OfUnary<?, ?, ?> unary -> "unary";
+            case Route.OfServerStreaming<?, ?, ?> streaming -> "server_stream";
+            case Route.OfBidirectional<?, ?, ?> bidirectional -> "bidi_stream";
         };
     }
 

@@ -74,7 +74,7 @@ record EventLoopGate(CallGate gate, Executor loop) implements CallGate {
             }
 
             private void pass(Consumer<RequestSink<Q>> step) {
-                runOnLoop(() -> Optional.ofNullable(opened.get()).filter(_ -> !call.cancelled())
+                runOnLoop(() -> Optional.ofNullable(opened.get()).filter(sink -> !call.cancelled())
                         .ifPresent(step), call::revoke);
             }
         };

@@ -79,7 +79,7 @@ public record EventRecord(String time, String kind, String subject, String name,
     public Optional<Instant> instant() {
         try {
             return Optional.ofNullable(time).map(Instant::parse);
-        } catch (DateTimeParseException _) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }

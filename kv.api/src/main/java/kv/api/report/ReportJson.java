@@ -16,7 +16,7 @@ public final class ReportJson {
     /// Reads a damaged event as null. A member of release 0.5.0 sends such events, and they must
     /// not make the rest of its report unreadable.
     private static final Gson GSON = new GsonBuilder().registerTypeAdapter(EventRecord.class,
-            (JsonDeserializer<EventRecord>) (json, _, _) -> eventOrNull(json)).create();
+            (JsonDeserializer<EventRecord>) (json, type, context) -> eventOrNull(json)).create();
 
     private ReportJson() {
     }
@@ -50,7 +50,7 @@ public final class ReportJson {
     public static <T> Optional<T> readLine(String line, Class<T> type) {
         try {
             return Optional.ofNullable(read(line, type));
-        } catch (JsonParseException | IllegalStateException | NumberFormatException _) {
+        } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
             return Optional.empty();
         }
     }
@@ -59,7 +59,7 @@ public final class ReportJson {
         try {
             EventRecord event = STRICT.fromJson(json, EventRecord.class);
             return event.kind() == null || event.subject() == null ? null : event;
-        } catch (JsonParseException | NumberFormatException _) {
+        } catch (JsonParseException | NumberFormatException e) {
             return null;
         }
     }

@@ -39,7 +39,7 @@ public interface CallGate {
     /// overrides this.
     default <R extends MessageLite> AdmittedStream<R> open(
             CallContext call, String method, ReplyStream<R> reply, Consumer<KvException> revoked) {
-        return new AdmittedStream<>(call, reply, _ -> { }, admitStream(call, method, revoked));
+        return new AdmittedStream<>(call, reply, lite -> { }, admitStream(call, method, revoked));
     }
 
     /// The first step of every call. Runs `serve` immediately, or later on the call's event loop if

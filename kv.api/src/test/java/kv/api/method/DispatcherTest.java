@@ -82,7 +82,7 @@ class DispatcherTest {
     /// An object that records the names of its called methods.
     private <T> T recorder(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, method, arguments) -> {
+                (proxy, method, arguments) -> {
                     steps.add(method.getName());
                     lastArguments = arguments;
                     return null;

@@ -25,7 +25,7 @@ public final class PasswordlessUsers {
     private static List<Boolean> askMembers(MemberCalls calls, String user) {
         try {
             return calls.askAll("user", Map.of("name", user), UserReport.class,
-                    (_, report) -> report.passwordless()).values();
+                    (unused, report) -> report.passwordless()).values();
         } catch (KvException refusal) {
             if (calls.logsInAgain() && Logins.outdated(refusal)) {
                 throw refusal;

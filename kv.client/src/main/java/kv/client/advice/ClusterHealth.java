@@ -42,11 +42,11 @@ public record ClusterHealth(Verdict verdict, List<Verdict> further, List<Advice>
         String subjects = Stream.of(
                         subject("certificates", view,
                                 member -> SecurityRules.hasUnknownExpiry(evidence, member)),
-                        subject("key history", view, _ -> evidence.metrics().isEmpty()),
+                        subject("key history", view, memberView -> evidence.metrics().isEmpty()),
                         subject("peer URL", view,
                                 member -> !evidence.findings().peerUrls().containsKey(member.id())))
                 .flatMap(Optional::stream).collect(Collectors.joining("; "));
-        return Optional.of("Unchecked: " + subjects + ".").filter(_ -> !subjects.isEmpty());
+        return Optional.of("Unchecked: " + subjects + ".").filter(unused -> !subjects.isEmpty());
     }
 
     /// Leaves out the members without a status, which the verdict names.

@@ -98,8 +98,8 @@ final class ClusterRules {
 
     static Stream<Advice> slowNetwork(Evidence evidence) {
         return evidence.each((member, metrics) -> {
-            Map<String, Double> probes = metrics.by("To", TRIP + "_count", _ -> true);
-            Map<String, Double> seconds = metrics.by("To", TRIP + "_sum", _ -> true);
+            Map<String, Double> probes = metrics.by("To", TRIP + "_count", unused -> true);
+            Map<String, Double> seconds = metrics.by("To", TRIP + "_sum", unused -> true);
             return probes.keySet().stream().filter(peer -> probes.get(peer) >= ENOUGH
                     && seconds.get(peer) / probes.get(peer) > HEARTBEAT_S).findFirst().map(peer ->
                     Advice.of(Level.WARNING, "A round trip from " + member.shownName() + " to "

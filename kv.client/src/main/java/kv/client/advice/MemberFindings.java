@@ -50,7 +50,7 @@ public record MemberFindings(
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return question.get();
-            } catch (KvException _) {
+            } catch (KvException e) {
                 return ifRefused;
             }
         }, Thread::startVirtualThread);
@@ -58,7 +58,7 @@ public record MemberFindings(
 
     private static Map<Long, PeerUrlReport> peerUrls(MemberCalls calls, ClusterView view) {
         return calls.askSome(id -> view.member(id).flatMap(MemberView::status).isPresent(),
-                        "peer-urls", PeerUrlReport.class, (_, report) -> report)
+                        "peer-urls", PeerUrlReport.class, (unused, report) -> report)
                 .all().stream().filter(answer -> answer.value().isPresent()).collect(
                         Collectors.toMap(MemberAnswer::id, answer -> answer.value().orElseThrow()));
     }

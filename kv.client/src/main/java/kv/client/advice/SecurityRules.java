@@ -32,7 +32,8 @@ final class SecurityRules {
         Map<String, Set<String>> namesByEnd = new TreeMap<>();
         for (MemberView member : evidence.view().members()) {
             expiry(evidence, member).flatMap(expiry -> nearEnd(evidence, expiry)).ifPresent(end ->
-                    namesByEnd.computeIfAbsent(end, _ -> new TreeSet<>()).add(member.shownName()));
+                    namesByEnd.computeIfAbsent(end, absent -> new TreeSet<>())
+                            .add(member.shownName()));
         }
         return namesByEnd.entrySet().stream().map(end -> Advice.of(
                 end.getKey().equals(EXPIRED) ? Level.PROBLEM : Level.WARNING,
@@ -69,7 +70,7 @@ final class SecurityRules {
     static Stream<Advice> unusedRootPassword(Evidence evidence) {
         return evidence.metrics().values().stream()
                 .filter(metrics -> metrics.value("kvd_auth_unexpectedly_off").orElse(0) > 0)
-                .limit(1).map(_ -> new Advice(Level.WARNING,
+                .limit(1).map(scrape -> new Advice(Level.WARNING,
                         "Authentication is off although --root-password-file is set.",
                         "The flag changes only a new cluster. Turn authentication on, or remove"
                                 + " the flag.", ENABLE_AUTH, Advice.ACCESS));

@@ -89,7 +89,7 @@ final class StorageRules {
 
     /// One compaction shows that somebody takes care, such as kube-apiserver.
     static Stream<Advice> neverCompacted(Evidence evidence) {
-        return evidence.each((_, metrics) -> !growsWithoutCompaction(metrics) ? Optional.empty()
+        return evidence.each((view, metrics) -> !growsWithoutCompaction(metrics) ? Optional.empty()
                 : Optional.of(new Advice(Level.WARNING, "The key history grows and was never"
                         + " compacted. Writes fail when it has used up the quota.",
                         "Start the members with --auto-compaction-mode=space (only kvd) or"

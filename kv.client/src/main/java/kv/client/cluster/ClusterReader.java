@@ -144,7 +144,7 @@ public final class ClusterReader {
                 : round.from(member.getID());
         Optional<StatusResponse> status = probe.flatMap(MemberProbe::status)
                 .or(() -> Optional.of(first)
-                        .filter(_ -> first.getHeader().getMemberId() == member.getID()));
+                        .filter(response -> first.getHeader().getMemberId() == member.getID()));
         return new MemberView(member.getID(), member.getName(), member.getIsLearner(), urls(member),
                 status, status.isEmpty() ? Optional.of(silence(member, round)) : Optional.empty());
     }

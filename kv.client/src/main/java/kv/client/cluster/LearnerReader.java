@@ -36,7 +36,7 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
     private MemberView withQuotaRule(MemberView member) {
         double unused = member.quotaUsed() - member.countingInUse().quotaUsed();
         return !Verdict.isFull(member) && unused < MIN_VISIBLE_FRACTION ? member
-                : ask(member, "members", _ -> member.countingInUse()).orElse(member);
+                : ask(member, "members", object -> member.countingInUse()).orElse(member);
     }
 
     private Optional<LearnerState> askLearner(MemberView learner) {
@@ -55,7 +55,8 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
 
     private <T> Optional<T> ask(MemberView member, String name, Function<JsonObject, T> read) {
         try {
-            return member.clientUrls().stream().findFirst().filter(_ -> member.status().isPresent())
+            return member.clientUrls().stream().findFirst()
+                    .filter(unused -> member.status().isPresent())
                     .map(url -> session.post(
                             url, "/kvd/" + name + "?member=" + member.hexId(), "{}", call.get()))
                     .map(text -> JsonParser.parseString(text).getAsJsonObject()).map(read);

@@ -106,7 +106,7 @@ public record NoSpaceRecovery(Caller cluster, Function<String, Services> service
     /// 0.5.0, whose quota counts them.
     public static long keptTombstoneBytes(MemberCalls calls, long memberId) {
         return calls.askSome(id -> id == memberId, "integrity", IntegrityReport.class,
-                        (_, report) -> report.keptTombstoneBytes())
+                        (unused, report) -> report.keptTombstoneBytes())
                 .values().stream().findFirst().orElse(0L);
     }
 

@@ -31,7 +31,7 @@ record ProbeRound(Map<String, MemberProbe> probes) {
         for (String address : addresses) {
             Supplier<Caller> server = () -> new Caller(address.equals(ANY_ENDPOINT)
                     ? session.services() : session.servicesOf(address), call);
-            asked.computeIfAbsent(address, _ -> CompletableFuture.supplyAsync(
+            asked.computeIfAbsent(address, absent -> CompletableFuture.supplyAsync(
                     () -> MemberProbe.read(server), Thread::startVirtualThread));
         }
         Map<String, MemberProbe> probes = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ record ProbeRound(Map<String, MemberProbe> probes) {
         Map<Set<Long>, List<String>> groups = new LinkedHashMap<>();
         probes.forEach((address, probe) -> probe.members().ifPresent(list -> groups.computeIfAbsent(
                 list.getMembersList().stream().map(Member::getID).collect(Collectors.toSet()),
-                _ -> new ArrayList<>()).add(address)));
+                absent -> new ArrayList<>()).add(address)));
         groups.remove(Set.of(PROXY_ID));
         return groups;
     }

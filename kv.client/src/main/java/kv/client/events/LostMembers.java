@@ -31,11 +31,11 @@ public record LostMembers(Map<Long, Instant> downSince) {
         try {
             return new LostMembers(calls.askSome(
                     id -> view.member(id).flatMap(MemberView::status).isPresent(), "lost-members",
-                    LostMembersReport.class, (_, report) -> times(report, view, clock.instant()))
+                    LostMembersReport.class, (id, report) -> times(report, view, clock.instant()))
                     .values().stream().flatMap(one -> one.entrySet().stream())
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue,
                             (one, other) -> one.isAfter(other) ? one : other)));
-        } catch (KvException _) {
+        } catch (KvException e) {
             return UNKNOWN;
         }
     }

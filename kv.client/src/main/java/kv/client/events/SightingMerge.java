@@ -58,7 +58,8 @@ final class SightingMerge {
     }
 
     private void addEvent(EventSighting one) {
-        List<List<EventSighting>> like = byKind.computeIfAbsent(one.kind(), _ -> new ArrayList<>());
+        List<List<EventSighting>> like =
+                byKind.computeIfAbsent(one.kind(), absent -> new ArrayList<>());
         like.reversed().stream().filter(event -> belongsTo(one, event)).findFirst()
                 .ifPresentOrElse(event -> event.add(one), () -> like.add(startEvent(one)));
     }

@@ -113,7 +113,7 @@ public final class RangeRevert {
     ///
     /// @param outcomes receives the results in the order of the keys
     public void preview(Consumer<KeyResult> outcomes) {
-        revertInBatches(_ -> true, outcomes);
+        revertInBatches(request -> true, outcomes);
     }
 
     /// Like [#preview], but fails where the server would refuse the writes.

@@ -67,7 +67,7 @@ public sealed interface RevisionOrTime {
     private static Optional<UnaryOperator<Instant>> time(String text, ZoneId zone) {
         if (text.matches("[0-9]{4}-.*")) {
             Instant time = parseDateTime(text.replace(' ', 'T'), zone);
-            return Optional.of(_ -> time);
+            return Optional.of(instant -> time);
         }
         if (text.contains(":")) {
             LocalTime time = LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);

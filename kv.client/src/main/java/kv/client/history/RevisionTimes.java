@@ -35,7 +35,7 @@ public final class RevisionTimes {
     /// @throws KvException if the login is refused
     public static RevisionTimes read(MemberCalls calls) {
         var answers = calls.askAll("revision-times", MemberCalls.NO_REQUEST,
-                RevisionTimesReport.class, (_, report) -> MemberRevisionTimes.of(report));
+                RevisionTimesReport.class, (unused, report) -> MemberRevisionTimes.of(report));
         return new RevisionTimes(answers.values(), answers.missingAnswers().stream()
                 .map(unknown -> unknown.member() + ": " + unknown.reason())
                 .collect(Collectors.joining("; ")));

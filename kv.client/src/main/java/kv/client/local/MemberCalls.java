@@ -76,7 +76,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     ///     caller or the request
     public <R, T> MemberAnswers<T> askAll(
             String name, Object request, Class<R> type, BiFunction<String, R, T> convert) {
-        return ask(_ -> true, name, request,
+        return ask(unused -> true, name, request,
                 (member, json) -> convert.apply(member, ReportJson.read(json, type)));
     }
 
@@ -94,7 +94,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 .sorted(Comparator.comparing(MemberCalls::name)).toList();
         List<CompletableFuture<T>> asked = members.stream().map(member ->
                 start(() -> parse.apply(name(member), ask(member, name, request, call)))).toList();
-        asked.forEach(one -> one.whenComplete((_, failure) -> {
+        asked.forEach(one -> one.whenComplete((result, failure) -> {
             if (failure == null || refusal(failure).status() != StatusCode.UNAVAILABLE) {
                 asked.forEach(other ->
                         other.orTimeout(STRAGGLER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
@@ -141,7 +141,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                     }
                 }));
         Optional<KvException> refusal = first.handle(
-                (_, failure) -> Optional.ofNullable(failure).map(MemberCalls::refusal)).join();
+                (result, failure) -> Optional.ofNullable(failure).map(MemberCalls::refusal)).join();
         if (refusal.isPresent()) {
             throw refusal.get();
         }

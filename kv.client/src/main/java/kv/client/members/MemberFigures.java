@@ -30,10 +30,10 @@ public record MemberFigures(
     /// @param earlier an empty reading for the time since the member's start
     public static MemberFigures of(Scrape now, Scrape earlier) {
         Map<String, Double> trips = new TreeMap<>();
-        now.by("To", TRIP + "_count", _ -> true).keySet().forEach(peer ->
+        now.by("To", TRIP + "_count", unused -> true).keySet().forEach(peer ->
                 trip(peer, now, earlier).ifPresent(mean -> trips.put(peer, mean)));
         return new MemberFigures(slowest(SYNC, now, earlier), slowest(COMMIT, now, earlier), trips,
-                now.by("port", EXPIRY, _ -> true).values().stream()
+                now.by("port", EXPIRY, unused -> true).values().stream()
                         .filter(seconds -> seconds > 0) // 0 for a port without a certificate
                         .min(Double::compare)
                         .map(seconds -> Instant.ofEpochSecond(seconds.longValue())));

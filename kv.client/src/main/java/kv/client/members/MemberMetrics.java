@@ -50,6 +50,6 @@ public record MemberMetrics(ClientSession session, Duration limit) {
     public CompletableFuture<String> text(String endpoint) {
         return CompletableFuture
                 .supplyAsync(() -> session.page(endpoint, "/metrics"), Thread::startVirtualThread)
-                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> "");
+                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> "");
     }
 }

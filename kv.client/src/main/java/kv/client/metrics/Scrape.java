@@ -50,7 +50,7 @@ public final class Scrape {
             String labels = series.group(2);
             double value = number(series.group(3));
             if (!Double.isNaN(value)) {
-                scrape.byName.computeIfAbsent(series.group(1), _ -> new ArrayList<>(1))
+                scrape.byName.computeIfAbsent(series.group(1), absent -> new ArrayList<>(1))
                         .add(new Series(labels == null ? "" : labels, value));
             }
         }
@@ -72,12 +72,13 @@ public final class Scrape {
 
     /// The release of kvd that the member runs; empty for etcd. The API has etcd's version.
     public Optional<String> release() {
-        return by("kvd_version", "kvd_server_version", _ -> true).keySet().stream().findFirst();
+        return by("kvd_version", "kvd_server_version", unused -> true).keySet().stream()
+                .findFirst();
     }
 
     /// The sum of all series of a metric; empty if there are none.
     public OptionalDouble value(String name) {
-        return value(name, _ -> true);
+        return value(name, unused -> true);
     }
 
     /// The sum of the series whose labels match; empty if there are none.
@@ -118,6 +119,6 @@ public final class Scrape {
 
     /// The histogram `name`, whatever its labels are.
     public Buckets histogram(String name) {
-        return histogram(name, _ -> true);
+        return histogram(name, unused -> true);
     }
 }

@@ -45,19 +45,20 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     /// @return whether there is such a member
     public static boolean orderSnapshot(MemberCalls calls) {
         return calls.askAll("order-snapshot", MemberCalls.NO_REQUEST, BackupReport.class,
-                (_, report) -> report.writing()).values().contains(true);
+                (unused, report) -> report.writing()).values().contains(true);
     }
 
     static BackupStatus of(BackupReport report) {
         return new BackupStatus(report.writing(),
-                Optional.of(Duration.ofMillis(report.ageMs())).filter(_ -> !report.ageUnknown()),
+                Optional.of(Duration.ofMillis(report.ageMs()))
+                        .filter(duration -> !report.ageUnknown()),
                 Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
                 report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()));
     }
 
     private static Optional<Instant> time(long unixMs) {
         return Optional.of(Instant.ofEpochMilli(unixMs).truncatedTo(ChronoUnit.SECONDS))
-                .filter(_ -> unixMs > 0);
+                .filter(instant -> unixMs > 0);
     }
 
     /// Judges the state of the backup, and describes it in a sentence.
@@ -92,7 +93,7 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     }
 
     private String readBackSentence() {
-        return snapshotTime.filter(_ -> revision > 0)
+        return snapshotTime.filter(instant -> revision > 0)
                 .map(time -> " Its newest snapshot is from " + time
                         + checkedTime.map(last -> ", and was read back with the log at " + last)
                                 .orElse(", and the log after it is being read back") + ".")

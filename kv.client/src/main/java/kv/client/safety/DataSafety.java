@@ -37,10 +37,10 @@ public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
         }
         try {
             return of(calls.askSome(responding, "backup", BackupReport.class,
-                            (_, report) -> BackupStatus.of(report)),
+                            (unused, report) -> BackupStatus.of(report)),
                     calls.askSome(responding, "integrity", IntegrityReport.class,
                             DataSafety::findings));
-        } catch (KvException _) {
+        } catch (KvException e) {
             return UNKNOWN;
         }
     }
@@ -92,7 +92,8 @@ public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
                         + " others" + at, "Remove it, and add it again without data.", List.of())
                 : new Verdict(Level.CONCERN, "The data of " + members + " differs" + at,
                         "No majority agrees. Compare all members:",
-                        List.of("endpoint hashkv --cluster"))).filter(_ -> !members.isEmpty());
+                        List.of("endpoint hashkv --cluster")))
+                .filter(verdict -> !members.isEmpty());
     }
 
     /// The verdicts on damage, followed by the verdict on the backup, even if the backup is

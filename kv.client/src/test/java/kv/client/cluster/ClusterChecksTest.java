@@ -54,21 +54,21 @@ class ClusterChecksTest {
 
         private MessageLite answer(Object request) {
             return switch (request) {
-                case StatusRequest _ -> StatusResponse.newBuilder().setVersion(version)
+                case StatusRequest statusRequest -> StatusResponse.newBuilder().setVersion(version)
                         .setHeader(ResponseHeader.newBuilder().setMemberId(id)).setLeader(leader)
                         .build();
-                case MemberListRequest _ -> MemberListResponse.newBuilder().addAllMembers(
+                case MemberListRequest list -> MemberListResponse.newBuilder().addAllMembers(
                         members.get().stream().map(one -> Member.newBuilder().setID(one)
                                 .setName("m" + one).addClientURLs("m" + one).build()).toList())
                         .build();
-                case RangeRequest _ -> RangeResponse.getDefaultInstance();
+                case RangeRequest rangeRequest -> RangeResponse.getDefaultInstance();
                 default -> AlarmResponse.getDefaultInstance();
             };
         }
 
         @SuppressWarnings("unchecked")
         private <S> S service(Class<S> type) {
-            return proxy(type, (_, method, arguments) -> {
+            return proxy(type, (proxy, method, arguments) -> {
                 var reply = (Reply<MessageLite>) arguments[2];
                 String name = arguments[1] instanceof MemberListRequest list
                         && list.getLinearizable() ? "linearizable" : method.getName();
@@ -94,7 +94,7 @@ class ClusterChecksTest {
     }
 
     private void assertVerdict(Level level, String part, String... moreEndpoints) {
-        ClientSession session = proxy(ClientSession.class, (_, method, arguments) ->
+        ClientSession session = proxy(ClientSession.class, (proxy, method, arguments) ->
                 method.getName().equals("takesLogin") ? true
                         : Optional.ofNullable(arguments == null ? first : servers.get(arguments[0]))
                                 .map(Server::services).orElse(Services.none()));

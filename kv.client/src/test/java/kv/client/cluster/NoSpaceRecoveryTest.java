@@ -82,14 +82,15 @@ class NoSpaceRecoveryTest {
 
     private static MemberView member(int id) {
         return new MemberView(id, "m" + id, false, List.of("m" + id),
-                Optional.of(StatusResponse.getDefaultInstance()).filter(_ -> id != 3),
-                Optional.of("connection refused").filter(_ -> id == 3));
+                Optional.of(StatusResponse.getDefaultInstance()).filter(response -> id != 3),
+                Optional.of("connection refused").filter(unused -> id == 3));
     }
 
     @SuppressWarnings("unchecked")
     private Services services(String member) {
         Object both = Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {KvService.class, MaintenanceService.class}, (_, method, given) -> {
+                new Class<?>[] {KvService.class, MaintenanceService.class},
+                (proxy, method, given) -> {
                     calls.add(member + " " + method.getName());
                     ((Reply<MessageLite>) given[2]).complete(respond(given[1]));
                     return null;
@@ -100,9 +101,9 @@ class NoSpaceRecoveryTest {
 
     private MessageLite respond(Object request) {
         return switch (request) {
-            case CompactionRequest _ -> throw new KvException(ErrorCode.COMPACTED);
-            case DefragmentRequest _ -> DefragmentResponse.getDefaultInstance();
-            case StatusRequest _ -> StatusResponse.newBuilder()
+            case CompactionRequest compactionRequest -> throw new KvException(ErrorCode.COMPACTED);
+            case DefragmentRequest defragmentRequest -> DefragmentResponse.getDefaultInstance();
+            case StatusRequest statusRequest -> StatusResponse.newBuilder()
                     .setDbSizeQuota(100).setDbSizeInUse(usedPercent).build();
             case AlarmRequest alarm -> alarms(alarm);
             default -> RangeResponse.getDefaultInstance();

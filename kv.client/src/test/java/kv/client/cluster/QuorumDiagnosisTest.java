@@ -21,7 +21,7 @@ class QuorumDiagnosisTest {
     private final CompletableFuture<String> hung = new CompletableFuture<>();
     private final ClientSession session = (ClientSession) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ClientSession.class},
-            (_, _, arguments) -> switch ((String) arguments[0]) {
+            (proxy, method, arguments) -> switch ((String) arguments[0]) {
                 case "led" -> "etcd_server_has_leader 1\n";
                 case "alone" -> "etcd_server_has_leader 0\n";
                 case "hung" -> hung.join();

@@ -144,7 +144,7 @@ class TreeCopyTest {
         keys.put("a/1=x");
         assertEquals(StatusCode.ABORTED, assertThrows(KvException.class,
                 () -> tree("a/", "b/", true).run(keys, DEFAULT,
-                        (_, _) -> keys.put("a/" + keys.revision() + "=x"))).status());
+                        (outcome, key) -> keys.put("a/" + keys.revision() + "=x"))).status());
     }
 
     /// Returns the keys behind a server that refuses transactions with a put of `b/2`.
@@ -171,14 +171,14 @@ class TreeCopyTest {
         keys.put("a/1=x", "a/2=y");
         assertThrows(KvException.class, () -> tree("a/", "b/", false).run(
                 refusing(ErrorCode.PERMISSION_DENIED), new CopyOptions(false, true, 128),
-                (_, _) -> { }));
+                (outcome, key) -> { }));
     }
 
     @Test
     void leavesOutOnlyTheKeyWhoseLeaseHasEnded() {
         keys.put("a/1=x", "a/2=y", "a/3=z");
         tree("a/", "b/", false).run(refusing(ErrorCode.LEASE_NOT_FOUND), DEFAULT,
-                (outcome, _) -> outcomes.add(outcome.name()));
+                (outcome, key) -> outcomes.add(outcome.name()));
         assertEquals(List.of("CREATED", "EXPIRED", "CREATED"), outcomes);
     }
 }

@@ -28,7 +28,7 @@ class SnapshotFileTest {
     /// Saves the snapshot of a member that sends 512 bytes of data and then a checksum.
     private String save(Path target, int hashBytes) throws IOException {
         Object member = Proxy.newProxyInstance(MaintenanceService.class.getClassLoader(),
-                new Class<?>[] {MaintenanceService.class}, (_, _, arguments) -> {
+                new Class<?>[] {MaintenanceService.class}, (proxy, method, arguments) -> {
                     @SuppressWarnings("unchecked") // no other method is called
                     var pieces = (ReplyStream<SnapshotResponse>) arguments[2];
                     pieces.next(piece(512, hashBytes));

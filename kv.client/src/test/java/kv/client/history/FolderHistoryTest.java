@@ -63,16 +63,16 @@ class FolderHistoryTest {
     @SuppressWarnings("unchecked") // the history calls only range
     private static FolderHistory read(int most, boolean deletions) {
         Object kv = Proxy.newProxyInstance(KvService.class.getClassLoader(),
-                new Class<?>[] {KvService.class}, (_, _, arguments) -> {
+                new Class<?>[] {KvService.class}, (proxy, method, arguments) -> {
                     ((Reply<RangeResponse>) arguments[2])
                             .complete(RangeResponse.newBuilder().setHeader(NOW).build());
                     return null;
                 });
         Services services = Services.none().with(KvService.class, (KvService) kv)
-                .with(WatchService.class, (_, replies) -> watch(replies));
+                .with(WatchService.class, (call, replies) -> watch(replies));
         return FolderHistory.read(new Caller(services, ClientCall::unlimited),
                 KeyRange.prefix(ByteString.EMPTY),
-                new Selection(RevisionPeriod.ALL, most, deletions), _ -> { });
+                new Selection(RevisionPeriod.ALL, most, deletions), unused -> { });
     }
 
     @Test

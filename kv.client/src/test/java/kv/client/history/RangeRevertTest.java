@@ -57,7 +57,7 @@ class RangeRevertTest {
         keys.put("/new=2", "/set=2", "other=2");
         RangeRevert revert = revert(2, 0, false);
 
-        revert.preview(_ -> { });
+        revert.preview(result -> { });
         assertEquals(4, keys.revision());
         assertEquals(List.of("/gone RESTORED", "/new DELETED", "/set REVERTED"), run(revert));
         assertEquals(List.of("/gone=1", "/same=1", "/set=1", "other=2"), keys.texts());
@@ -119,7 +119,7 @@ class RangeRevertTest {
                 .toArray(String[]::new));
         List<Integer> reads = new ArrayList<>();
 
-        revert(1, 2, false).run(_ -> reads.add(keys.ranges()));
+        revert(1, 2, false).run(result -> reads.add(keys.ranges()));
 
         assertEquals(List.of(), keys.texts());
         assertEquals(2 + 8, keys.revision());

@@ -45,6 +45,6 @@ class HashComparisonTest {
         var view = new ClusterView(Optional.empty(), 1, 1, 1, 1, 9, List.of(behind), List.of(),
                 new ClusterView.Read(Optional.empty(), 1));
         assertEquals(7, HashComparison.read(
-                view, _ -> new Caller(Services.none(), ClientCall::unlimited)).revision());
+                view, unused -> new Caller(Services.none(), ClientCall::unlimited)).revision());
     }
 }

@@ -30,7 +30,7 @@ class ScrapeTest {
         assertEquals(OptionalDouble.of(9), SCRAPE.value("calls"));
         assertEquals(OptionalDouble.empty(), SCRAPE.value("missing"));
         assertEquals(Map.of("Put", 4.0, "Range \"all\"", 5.0),
-                SCRAPE.by("method", "calls", _ -> true));
+                SCRAPE.by("method", "calls", unused -> true));
         assertEquals(Map.of("Put", 1.0),
                 SCRAPE.by("method", "calls", labels -> labels.get("code").equals("Unknown")));
     }

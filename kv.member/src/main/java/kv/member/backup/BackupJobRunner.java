@@ -40,7 +40,7 @@ final class BackupJobRunner {
     }
 
     <T> CompletableFuture<T> completeOnLoop(CompletableFuture<T> elsewhere) {
-        return elsewhere.whenCompleteAsync((_, _) -> { }, this::runOnLoop);
+        return elsewhere.whenCompleteAsync((result, failure) -> { }, this::runOnLoop);
     }
 
     /// Runs a task in the next turn of the writer's loop. Any thread.

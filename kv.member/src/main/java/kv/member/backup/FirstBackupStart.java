@@ -31,7 +31,7 @@ final class FirstBackupStart {
                 return Long.parseLong(text.strip());
             }
             files.replaceText(path, nowMs + "\n");
-        } catch (IOException _) {
+        } catch (IOException e) {
             // The member runs without the file, as after its loss.
         }
         return nowMs;

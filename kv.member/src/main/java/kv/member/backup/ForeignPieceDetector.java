@@ -29,7 +29,7 @@ record ForeignPieceDetector(BackupDependencies dependencies) {
         }
         recent.snapshots().reversed().stream().limit(1).forEach(suspects::add);
         CompletableFuture<Boolean> found = dependencies.jobs()
-                .completeOnLoop(dependencies.source().catchUp()).thenApply(_ -> false);
+                .completeOnLoop(dependencies.source().catchUp()).thenApply(nothing -> false);
         for (BackupPiece piece : suspects.reversed().stream().limit(MAX_COMPARED_PIECES).toList()) {
             found = found.thenCompose(any -> any ? completedFuture(true) : isForeign(piece));
         }

@@ -89,7 +89,7 @@ final class HistoryMaintenance {
         nextRoundNs = nowNs + TimeUnit.MILLISECONDS.toNanos(roundIntervalMs());
         HistoryEnd end = shipping.end();
         dependencies.jobs().run(dependencies.archive()::catalog)
-                .thenCompose(catalog -> runRound(catalog, end)).whenComplete((_, failure) -> {
+                .thenCompose(catalog -> runRound(catalog, end)).whenComplete((nothing, failure) -> {
                     roundRunning = false;
                     if (failure == null) {
                         retries.onSuccess();
@@ -113,7 +113,7 @@ final class HistoryMaintenance {
             throw new IllegalStateException(
                     "history " + end.historyId() + " has vanished from the target");
         }
-        return check(own.get(), end).thenCompose(_ -> checkDataDiffers()).thenCompose(differs ->
+        return check(own.get(), end).thenCompose(done -> checkDataDiffers()).thenCompose(differs ->
                 withdrawals.update(catalog, own.get()).thenCompose(changed -> {
                     if (changed) {
                         makeNextRoundDue(); // the next round sees the change in the catalog
@@ -172,12 +172,12 @@ final class HistoryMaintenance {
         CompletableFuture<Void> stored =
                 wanted && !stopped ? storeSnapshot() : completedFuture(null);
         // Delete expired pieces even if storing has failed, because the target may be full.
-        return stored.handle((_, _) -> null).thenCompose(_ -> dependencies.jobs().run(() -> {
+        return stored.handle((done, e) -> null).thenCompose(done -> dependencies.jobs().run(() -> {
             retention.apply(catalog, own);
             return null;
-        })).thenCompose(_ -> {
+        })).thenCompose(result -> {
             notes.checkedSnapshot().filter(retention::isDamaged)
-                    .filter(_ -> restorability.isRestorable()).ifPresent(snapshot -> {
+                    .filter(piece -> restorability.isRestorable()).ifPresent(snapshot -> {
                         restorability.markBroken(snapshot, "its newest snapshot is damaged");
                         makeNextRoundDue();
                     });
@@ -200,10 +200,10 @@ final class HistoryMaintenance {
                     SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot,
                             notes.origin(), shipping.end().moment().timeMs(), () -> stopped);
                     return shipping.whenStored(upload.index())
-                            .thenCompose(_ -> dependencies.log().fingerprintAt(upload.index()))
+                            .thenCompose(done -> dependencies.log().fingerprintAt(upload.index()))
                             .thenCompose(print ->
                                     dependencies.jobs().run(() -> upload.store(history, print)))
-                            .whenComplete((_, _) -> upload.close());
+                            .whenComplete((piece, failure) -> upload.close());
                 }).thenCompose(piece -> restorability.verifyNewSnapshot(piece).thenRun(() -> {
                     snapshotRequested = false;
                     intactBySnapshot.remove(piece);

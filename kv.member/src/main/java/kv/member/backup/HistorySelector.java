@@ -62,7 +62,7 @@ final class HistorySelector {
         long index = dependencies.source().view().appliedIndex();
         return dependencies.jobs().run(() -> HistoryCandidate.find(dependencies.archive(), index))
                 .thenCompose(found -> dependencies.jobs()
-                        .completeOnLoop(dependencies.source().catchUp()).thenCompose(_ -> {
+                        .completeOnLoop(dependencies.source().catchUp()).thenCompose(nothing -> {
                             ReadView view = dependencies.source().view();
                             if (view.term() != term) {
                                 throw new IllegalStateException("another member leads");
@@ -130,7 +130,7 @@ final class HistorySelector {
         return candidate.problem().map(DamagedPiece::getMessage).or(() -> candidate.header()
                 .map(header -> HistoryEnd.after(last, header.moments().getLast()))
                 .filter(end -> end.isAheadOf(dependencies.nowMs()))
-                .map(_ -> "its time is ahead of this member's clock"));
+                .map(end -> "its time is ahead of this member's clock"));
     }
 
     /// Guesses whether a history belongs to this cluster when the log cannot prove it. A refounded

@@ -107,7 +107,7 @@ final class RestorabilityCheck {
                 throw new IOException("the target has not kept a snapshot: " + problem.get());
             }
             return snapshot;
-        }).thenAccept(_ -> markRestorable(snapshot, dependencies.nowMs()));
+        }).thenAccept(piece -> markRestorable(snapshot, dependencies.nowMs()));
     }
 
     private void markRestorable(BackupPiece snapshot, long checkedMs) {

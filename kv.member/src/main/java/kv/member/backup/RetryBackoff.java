@@ -63,7 +63,8 @@ final class RetryBackoff {
 
     private static String text(Throwable failure) {
         return switch (failure) {
-            case CompletionException _, UncheckedIOException _ -> text(failure.getCause());
+            case CompletionException error -> text(failure.getCause());
+            case UncheckedIOException e -> text(failure.getCause());
             case IllegalStateException refused -> refused.getMessage();
             case IOException plain when plain.getClass() == IOException.class -> plain.getMessage();
             default -> failure.toString();

@@ -58,7 +58,10 @@ public final class AvailabilityCheck implements Loop {
 
     private static boolean servedByLearner(TrackedCall call) {
         return switch (call.request()) {
-            case StatusRequest _, DefragmentRequest _, HashRequest _, HashKVRequest _ -> true;
+            case StatusRequest request -> true;
+            case DefragmentRequest request -> true;
+            case HashRequest request -> true;
+            case HashKVRequest request -> true;
             case RangeRequest range -> range.getSerializable();
             case null, default -> call.method().equals(MaintenanceMethods.SNAPSHOT.fullName());
         };

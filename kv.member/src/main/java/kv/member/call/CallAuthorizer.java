@@ -63,7 +63,7 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
         }
         Runnable late = () -> serveAfterWait(call, serve, refuse);
         callers.askPlugin(call, request == null ? 0 : request.getSerializedSize()).ifPresentOrElse(
-                check -> check.whenCompleteAsync((_, failure) -> {
+                check -> check.whenCompleteAsync((result, failure) -> {
                     if (failure instanceof KvException refusal) {
                         refuse.accept(refusal);
                     } else {
@@ -114,20 +114,28 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
     /// caller, so the cluster service does both.
     private static void require(TrackedCall call, Supplier<AccessCheck> access) {
         switch (call.request()) {
-            case CompactionRequest _, DefragmentRequest _, HashRequest _, HashKVRequest _,
-                    MoveLeaderRequest _, DowngradeRequest _, MemberRemoveRequest _,
-                    MemberPromoteRequest _ -> access.get().root();
+            case CompactionRequest request -> access.get().root();
+            case DefragmentRequest request -> access.get().root();
+            case HashRequest request -> access.get().root();
+            case HashKVRequest request -> access.get().root();
+            case MoveLeaderRequest request -> access.get().root();
+            case DowngradeRequest request -> access.get().root();
+            case MemberRemoveRequest request -> access.get().root();
+            case MemberPromoteRequest request -> access.get().root();
             case AlarmRequest alarm when alarm.getAction() != AlarmAction.GET ->
                     access.get().root();
-            case AlarmRequest _, StatusRequest _, MemberListRequest _, LeaseGrantRequest _,
-                    LeaseRevokeRequest _ -> access.get().identified();
+            case AlarmRequest request -> access.get().identified();
+            case StatusRequest request -> access.get().identified();
+            case MemberListRequest request -> access.get().identified();
+            case LeaseGrantRequest request -> access.get().identified();
+            case LeaseRevokeRequest request -> access.get().identified();
             case LeaseTimeToLiveRequest lease -> {
                 access.get().identified();
                 if (lease.getKeys()) {
                     access.get().leaseKeysReadable(lease.getID());
                 }
             }
-            case LeaseLeasesRequest _ -> {
+            case LeaseLeasesRequest request -> {
                 access.get().identified();
                 access.get().leasesReadable();
             }

@@ -15,7 +15,7 @@ public interface CallTrace {
     interface Starter {
 
         /// Traces no call.
-        Starter NONE = (_, _, _) -> CallTrace.NONE;
+        Starter NONE = (call, method, streamed) -> CallTrace.NONE;
 
         /// @param method such as `etcdserverpb.KV/Put`
         /// @param streamed whether the response is a stream

@@ -60,7 +60,7 @@ public final class SlowCallLog {
     /// The number of keys or operations that a message reports.
     static long keyOrOperationCount(MessageLite message) {
         return switch (message) {
-            case PutRequest _ -> 1;
+            case PutRequest request -> 1;
             case TxnRequest txn -> txn.getSuccessCount() + txn.getFailureCount();
             case RangeResponse range -> range.getCount();
             case DeleteRangeResponse deleted -> deleted.getDeleted();

@@ -24,7 +24,7 @@ public final class PeerUrls {
         try {
             Url.parse(url).toUri();
             return FORM.matcher(url).matches();
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

@@ -41,7 +41,8 @@ public record PluginConfig(
             }
             String[] parts = option.split("=", 2);
             String[] names = parts[0].split("\\.", 2);
-            byPlugin.computeIfAbsent(names[0], _ -> new LinkedHashMap<>()).put(names[1], parts[1]);
+            byPlugin.computeIfAbsent(names[0], absent -> new LinkedHashMap<>())
+                    .put(names[1], parts[1]);
         }
         Set<String> names = new TreeSet<>(disabled);
         names.remove("");

@@ -48,7 +48,7 @@ final class SlowLeaderDisk {
     /// The index of the last probe that another voter has synced.
     private long syncedProbeIndex;
     private boolean transferring;
-    private volatile LongUnaryOperator rank = _ -> 0;
+    private volatile LongUnaryOperator rank = unused -> 0;
 
     SlowLeaderDisk(RaftLoop.Timing timing) {
         this.timing = timing;

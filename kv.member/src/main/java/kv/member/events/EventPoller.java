@@ -80,7 +80,7 @@ final class EventPoller {
     }
 
     private void poll(DebouncedFault.Debounce kind, boolean bad, long nowNs) {
-        localFaults.computeIfAbsent(kind, _ -> new DebouncedFault(kind, member.id(), events))
+        localFaults.computeIfAbsent(kind, absent -> new DebouncedFault(kind, member.id(), events))
                 .onPoll(bad, previousPollNs, nowNs);
     }
 
@@ -128,7 +128,8 @@ final class EventPoller {
         Optional<String> reason = member.links().connectionFaults().stream()
                 .filter(fault -> fault.peer() == id && fault.outgoing())
                 .map(ConnectionFault::reason).findAny();
-        connectFaults.computeIfAbsent(id, _ -> new DebouncedFault(CONNECT_DEBOUNCE, id, events))
+        connectFaults
+                .computeIfAbsent(id, absent -> new DebouncedFault(CONNECT_DEBOUNCE, id, events))
                 .onPoll(reason.isPresent(), previousPollNs, nowNs, reason.orElse(""));
     }
 

@@ -158,8 +158,8 @@ public final class EventRecorder {
 
     /// The calls `events` and `lost-members`.
     public List<LocalCall> calls() {
-        return List.of(LocalCall.forRoot("events", (_, _) -> report()),
-                LocalCall.forUsers("lost-members", (_, _) -> lostMembersReport()));
+        return List.of(LocalCall.forRoot("events", (request, user) -> report()),
+                LocalCall.forUsers("lost-members", (request, user) -> lostMembersReport()));
     }
 
     private EventsReport report() {

@@ -33,7 +33,7 @@ public final class NamedPipe extends OutputStream {
     static boolean hasType(Path path, int type) {
         try {
             return ((Integer) Files.getAttribute(path, "unix:mode") & TYPE_BITS) == type;
-        } catch (IOException | UnsupportedOperationException _) {
+        } catch (IOException | UnsupportedOperationException e) {
             return false;
         }
     }

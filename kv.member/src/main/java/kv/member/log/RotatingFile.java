@@ -131,7 +131,7 @@ public final class RotatingFile extends OutputStream {
         out.close();
         boolean renamed = rename(full);
         Files.createDirectories(file.getParent());
-        open(Optional.of(full).filter(_ -> renamed && keepsMode));
+        open(Optional.of(full).filter(path -> renamed && keepsMode));
         if (!renamed) {
             sizeBytes = 0;
         }

@@ -30,7 +30,7 @@ public final class StandardStream {
         try {
             return RotatingFile.isStream(path) && Files.isSameFile(path, Path.of(name))
                     ? Optional.of(new FileOutputStream(descriptor)) : Optional.empty();
-        } catch (IOException _) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

@@ -98,7 +98,7 @@ public final class FairQueue<T> {
     }
 
     private void stopWaiting(Client client) {
-        waitingByHost.compute(client.host, (_, count) -> count == 1 ? null : count - 1);
+        waitingByHost.compute(client.host, (key, count) -> count == 1 ? null : count - 1);
     }
 
     /// Charges a client for the cost of an item, in any unit that is the same for all items.

@@ -40,7 +40,7 @@ final class OverlayEngine implements StorageEngine, StorageSnapshot {
     OverlayEngine(BoltFile file, EngineLoader.Contents contents) {
         this(new EmptyEngine(), new BoltRows(file), new CommitPoint(1, contents.consistentIndex()));
         for (Table table : contents.left()) {
-            baseRows.scan(table, new byte[0], null, (key, _) -> {
+            baseRows.scan(table, new byte[0], null, (key, value) -> {
                 changes.get(table).put(key, null);
                 return true;
             });

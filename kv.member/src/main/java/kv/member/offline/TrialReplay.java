@@ -47,8 +47,10 @@ public final class TrialReplay {
     /// TTL of a lease.
     private static List<Object> summary(StorageReads state) {
         List<Object> parts = new ArrayList<>(List.of(StateSnapshot.hashKv(state, 0)));
-        state.scan(Table.LEASE, new byte[0], null, (id, _) -> parts.add(ByteString.copyFrom(id)));
-        state.scan(Table.AUTH, new byte[0], null, (_, row) -> parts.add(ByteString.copyFrom(row)));
+        state.scan(Table.LEASE, new byte[0], null,
+                (id, value) -> parts.add(ByteString.copyFrom(id)));
+        state.scan(Table.AUTH, new byte[0], null,
+                (key, row) -> parts.add(ByteString.copyFrom(row)));
         return parts;
     }
 }

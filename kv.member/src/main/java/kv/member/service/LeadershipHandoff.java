@@ -92,7 +92,7 @@ final class LeadershipHandoff {
         long limitNs = Math.min(
                 TimeUnit.MILLISECONDS.toNanos(2 * timing.electionMs()), deadlineNs - nowNs);
         raft.accept(new RaftEvent.MoveLeader(
-                target, nowNs + limitNs, Runnable::run, _ -> onTransferEnd(target)));
+                target, nowNs + limitNs, Runnable::run, unused -> onTransferEnd(target)));
     }
 
     private void onTransferEnd(long target) {

@@ -95,7 +95,7 @@ public final class PriorityStepDown {
         transferCount = transferCount + 1;
         LOG.info("transferring leadership to a member of higher priority",
                 "transferee-member-id", Long.toHexString(target), "transfers", transferCount);
-        raft.accept(
-                new RaftEvent.MoveLeader(target, nowNs + 2 * electionNs, Runnable::run, _ -> { }));
+        raft.accept(new RaftEvent.MoveLeader(
+                target, nowNs + 2 * electionNs, Runnable::run, unused -> { }));
     }
 }

@@ -100,7 +100,7 @@ public final class ResponseMemory {
                     // Release the budget after the task in which the protocol counts the response.
                     call.call.loop().execute(call.budget::close);
                 }
-            } catch (ReadBudget.MustWaitForMemory _) {
+            } catch (ReadBudget.MustWaitForMemory e) {
                 await(call, Runnable::run, () -> attempt(call, lane, read));
             }
         }, call.refusal);
@@ -122,7 +122,7 @@ public final class ResponseMemory {
         };
         try {
             caller.budget.takeUncapped(sizeBytes);
-        } catch (ReadBudget.MustWaitForMemory _) {
+        } catch (ReadBudget.MustWaitForMemory e) {
             await(caller, call.loop(), run);
             return;
         }

@@ -116,7 +116,7 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
         }
         Optional<StorageEngine> readOnly = files.exists(first)
                 ? provider.openReadOnly(first, options)
-                : Optional.<StorageEngine>of(new EmptyEngine()).filter(_ -> log.holdsLog());
+                : Optional.<StorageEngine>of(new EmptyEngine()).filter(engine -> log.holdsLog());
         current = readOnly.isPresent() ? remember(new ReopenableEngine(readOnly.get()), first)
                 : open(first);
     }

@@ -88,7 +88,7 @@ public final class IndexFile {
     public void save(MvccStore store) {
         running = false;
         discard();
-        origin = origin.filter(_ -> files.exists(path));
+        origin = origin.filter(origin -> files.exists(path));
         Optional<IndexCheckpoint> newest = checkpoint(store);
         newest.ifPresent(state -> deleteIfUseless(state.origin()));
         Optional<IndexCheckpoint> last = newest.filter(IndexCheckpoint::isCommitted)

@@ -34,6 +34,7 @@ public final class ReadOnlyEngine implements AutoCloseable {
     /// @param scratch an existing directory, below which a copy is made if one is needed
     /// @throws IOException if a file cannot be read, or the copy cannot be written
     /// @throws kv.api.spi.storage.StorageException if the engine is damaged
+    @SuppressWarnings("try")
     public static ReadOnlyEngine open(DataDirectory directory, StorageProvider provider,
             StorageOptions options, WalDirectory log, Path scratch) throws IOException {
         EngineFiles found = new EngineFiles(DiskFiles.INSTANCE, directory, provider);
@@ -57,7 +58,7 @@ public final class ReadOnlyEngine implements AutoCloseable {
             }
             return new ReadOnlyEngine(engine, Optional.of(copy));
         } catch (IOException | RuntimeException | Error failed) {
-            try (StorageEngine _ = engine) {
+            try (StorageEngine storageEngine = engine) {
                 throw failed;
             } finally {
                 DiskFiles.INSTANCE.deleteTree(copy);

@@ -77,7 +77,7 @@ public final class AutoCompactor implements Loop {
         compacting = true;
         log(Level.INFO, "starting", due);
         member.compact().apply(due).whenComplete(
-                (_, failure) -> outcomes.put(() -> finish(nowNs, due, failure)));
+                (nothing, failure) -> outcomes.put(() -> finish(nowNs, due, failure)));
     }
 
     private void finish(long startNs, long revision, Throwable failure) {

@@ -61,7 +61,7 @@ public final class ChecksumPages {
         var marks =
                 parse(page, row -> row.length > DIGEST_FIELD_COUNT ? row[DIGEST_FIELD_COUNT] : 0);
         return CompletableFuture.allOf(hashes, digests, marks)
-                .thenApply(_ -> new DigestMonitor.MemberChecksums(
+                .thenApply(nothing -> new DigestMonitor.MemberChecksums(
                         member, hashes.join(), digests.join(), voter,
                         marks.join().contains(CONTRADICTED_MARK),
                         marks.join().contains(TRUSTED_MARK)));
@@ -71,6 +71,6 @@ public final class ChecksumPages {
             CompletableFuture<PeerAnswer> page, Function<long[], T> row) {
         return page.thenApply(answer -> answer.status() != HTTP_OK ? List.<T>of()
                 : Stream.of(new Gson().fromJson(answer.text(), long[][].class)).map(row).toList())
-                .exceptionally(_ -> List.of());
+                .exceptionally(failure -> List.of());
     }
 }

@@ -37,14 +37,14 @@ final class CompactionCheck {
 
     static Finding compare(long leader, KvHash own, List<PeerHash> peers) {
         Map<Integer, List<Long>> members = new LinkedHashMap<>();
-        members.computeIfAbsent(own.hash(), _ -> new ArrayList<>()).add(leader);
+        members.computeIfAbsent(own.hash(), absent -> new ArrayList<>()).add(leader);
         int checked = 0;
         for (PeerHash peer : peers) {
             String reason = skipped(own, peer);
             if (reason.isEmpty()) {
                 checked++;
                 members.computeIfAbsent(peer.held().orElseThrow().hash().hash(),
-                        _ -> new ArrayList<>()).add(peer.id());
+                        absent -> new ArrayList<>()).add(peer.id());
             } else {
                 LOG.warn("Skipped peer's hash", "number-of-peers", peers.size(),
                         "leader-id", Long.toHexString(leader), "peer-id", peer.name(),

@@ -46,7 +46,7 @@ public final class ContradictedStepDown {
     /// Creates the loop, which checks twice per election timeout whether to step down.
     public Loop loop() {
         return new PeriodicLoop(0, TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 2,
-                _ -> mustStepDown.getAsBoolean() ? attempt() : PeriodicLoop.DONE);
+                unused -> mustStepDown.getAsBoolean() ? attempt() : PeriodicLoop.DONE);
     }
 
     private Future<?> attempt() {

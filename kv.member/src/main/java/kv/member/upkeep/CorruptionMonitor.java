@@ -64,7 +64,7 @@ public final class CorruptionMonitor {
     }
 
     private Loop asLeader(long intervalNs, Supplier<CompletableFuture<Void>> check) {
-        return new PeriodicLoop(intervalNs, intervalNs, _ -> !parts.leads().getAsBoolean()
+        return new PeriodicLoop(intervalNs, intervalNs, unused -> !parts.leads().getAsBoolean()
                 ? PeriodicLoop.DONE : check.get().exceptionally(failure -> {
                     LOG.warn("failed to check hash KV", "error", failure.getMessage());
                     return null;
@@ -74,7 +74,7 @@ public final class CorruptionMonitor {
     private CompletableFuture<Void> checkAll() {
         return parts.own().apply(0).thenCompose(before ->
                 parts.peers().ask(before.hash().revision()).thenCompose(peers ->
-                        parts.confirm().get().thenCompose(_ -> parts.own().apply(0))
+                        parts.confirm().get().thenCompose(nothing -> parts.own().apply(0))
                                 .thenAccept(after -> PeriodicCheck
                                         .firstInconsistent(parts.selfId(), before, after, peers)
                                         .ifPresent(parts.alarm()))));
@@ -101,10 +101,10 @@ public final class CorruptionMonitor {
                 return checkCompactions(hashes, checked + 1);
             }
             switch (CompactionCheck.compare(parts.selfId(), own, peers)) {
-                case CompactionCheck.Open _ -> {
+                case CompactionCheck.Open open -> {
                     return checkCompactions(hashes, checked + 1);
                 }
-                case CompactionCheck.Same _ -> checkedRevision = own.revision();
+                case CompactionCheck.Same same -> checkedRevision = own.revision();
                 case CompactionCheck.Different(List<Long> members) ->
                         members.forEach(parts.alarm()::accept);
             }

@@ -86,7 +86,7 @@ public final class DigestMonitor {
 
     /// Creates the loop that compares the members' digests at an interval.
     public Loop loop(long intervalNs) {
-        return new PeriodicLoop(0, intervalNs, _ -> check());
+        return new PeriodicLoop(0, intervalNs, unused -> check());
     }
 
     private Future<?> check() {
@@ -150,8 +150,8 @@ public final class DigestMonitor {
                 new TreeMap<>(ChecksumKey.NEWEST_FIRST);
         for (MemberChecksums held : all) {
             BiConsumer<ChecksumKey, Record> add = (subject, value) -> subjects
-                    .computeIfAbsent(subject, _ -> new HashMap<>())
-                    .computeIfAbsent(value, _ -> new ArrayList<>()).add(held.member());
+                    .computeIfAbsent(subject, absent -> new HashMap<>())
+                    .computeIfAbsent(value, absent -> new ArrayList<>()).add(held.member());
             held.hashes().forEach(hash -> add.accept(
                     new ChecksumKey(hash.revision(), false, hash.compactRevision()), hash));
             held.digests().forEach(digest ->

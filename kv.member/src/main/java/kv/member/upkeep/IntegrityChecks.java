@@ -48,7 +48,7 @@ public final class IntegrityChecks {
         fileVerification = Optional.of(config.filesNs()).filter(ns -> ns > 0)
                 .map(ns -> new FileVerification(ns, verified, metrics));
         loops.add(digestMonitor.loop(config.compactionsNs()));
-        loops.add(new PeriodicLoop(0, config.compactionsNs(), _ -> quarantine.compare()));
+        loops.add(new PeriodicLoop(0, config.compactionsNs(), unused -> quarantine.compare()));
         loops.add(quarantine);
         fileVerification.ifPresent(loops::add);
     }

@@ -63,7 +63,7 @@ public final class PeerHashes {
     ///
     /// @param own those of this member
     CompletableFuture<List<DigestMonitor.MemberChecksums>> askHeld(CompactionHashes own) {
-        return askHeld(own, _ -> true);
+        return askHeld(own, row -> true);
     }
 
     /// Like [#askHeld(CompactionHashes)], without the other learners.
@@ -111,7 +111,7 @@ public final class PeerHashes {
 
     private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> asked) {
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
+                .thenApply(nothing -> asked.stream().map(CompletableFuture::join).toList());
     }
 
     private CompletableFuture<PeerHash> ask(

@@ -33,11 +33,12 @@ import org.junit.jupiter.api.Test;
 class CallAuthorizerTest {
 
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
     private final SimpleTokens tokens =
             new SimpleTokens(Long.MAX_VALUE / 2, Clock.SYSTEM, new Random(1), 0);
     private final CallAuthorizer authorizer = new CallAuthorizer(
-            new TokenCallers(tokens, store::view, false), store::view, (_, read, _) -> read.run());
+            new TokenCallers(tokens, store::view, false), store::view,
+            (call, read, refuse) -> read.run());
 
     @BeforeEach
     void addUsers() {

@@ -77,7 +77,7 @@ class ServiceGateTest {
     /// The calls that wait for this member to apply their login.
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
     private long nowNs;
     private KvException refusal;
     private boolean serviceThrows;
@@ -121,20 +121,20 @@ class ServiceGateTest {
                 one -> audited.add(one.call() + ": " + one.result())), Runnable::run);
         return new ServiceGate(clock,
                 new CallAuthorizer(new FakeCallerIdentifier(), store::view,
-                        (_, read, _) -> waiting.add(read)),
+                        (call, read, refuse) -> waiting.add(read)),
                 new ClientVersionCounter(metrics),
                 new AvailabilityCheck(() -> learner, () -> true, 1),
                 new ClientLimits(clock, () -> store.view().users()), audit,
                 new RequestDurationMetrics(metrics), new FailedCallCounter(metrics),
                 new SlowCallLog(clock, Long.MAX_VALUE),
                 new WatchSendMetrics(metrics), new TrafficMeter(clock, 1, Long.MAX_VALUE),
-                (_, _, _) -> new RecordingTrace());
+                (call, method, streamed) -> new RecordingTrace());
     }
 
     /// A service whose calls take two seconds each.
     private <S> S slowService(Class<S> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, _, arguments) -> {
+                (proxy, method, arguments) -> {
                     nowNs += 2 * SECOND_NS;
                     if (serviceThrows) {
                         throw refusal;
@@ -227,7 +227,7 @@ class ServiceGateTest {
 
     @Test
     void measuresTheTimeToSendWatchResponses() {
-        guarded(WatchService.class, (_, reply) -> {
+        guarded(WatchService.class, (call, reply) -> {
             reply.next(WatchResponse.newBuilder().setCreated(true).build());
             reply.next(WatchResponse.getDefaultInstance());
             reply.next(WatchResponse.getDefaultInstance());
@@ -302,7 +302,7 @@ class ServiceGateTest {
     @Test
     void theTraceOfAStreamEndsWhenItsClientCancels() {
         ClientCall call = ClientCall.unlimited();
-        guarded(WatchService.class, (_, reply) -> {
+        guarded(WatchService.class, (context, reply) -> {
             reply.next(WatchResponse.getDefaultInstance());
             return null;
         }, CallOrigin.CLIENT).watch(call, new SlowStream<>(SECOND_NS));
@@ -313,7 +313,7 @@ class ServiceGateTest {
     @Test
     void theTraceOfAStreamHasTheRefusalOfItsService() {
         refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        guarded(WatchService.class, (_, reply) -> {
+        guarded(WatchService.class, (call, reply) -> {
             reply.fail(refusal);
             return null;
         }, CallOrigin.CLIENT).watch(ClientCall.unlimited(), new SlowStream<>(SECOND_NS));
@@ -340,7 +340,7 @@ class ServiceGateTest {
             }
         };
         new GateAdapter(gate, CallOrigin.CLIENT).serve(ANY, KvMethods.PUT.fullName(), PUT, reply,
-                (_, parted) -> {
+                (context, parted) -> {
                     ReplyStream<PutResponse> parts = parted.inParts(1 << 20, 1).orElseThrow();
                     assertEquals(List.of("request", "response"), traced);
                     parts.next(PutResponse.getDefaultInstance());
@@ -402,9 +402,9 @@ class ServiceGateTest {
             var reply = new AwaitedReply<PutResponse>();
             var entrance = new GateAdapter(gate, CallOrigin.CLIENT);
             entrance.serve(caller, KvMethods.PUT.fullName(), PUT, reply,
-                    (_, later) -> later.fail(TrackedCall.toRefusal(fault)));
+                    (context, later) -> later.fail(TrackedCall.toRefusal(fault)));
             for (Executable call : List.<Executable>of(reply::await,
-                    () -> entrance.serve(caller, KvMethods.PUT.fullName(), PUT, reply, (_, _) -> {
+                    () -> entrance.serve(caller, KvMethods.PUT.fullName(), PUT, reply, (c, r) -> {
                         throw fault;
                     }))) {
                 assertEquals(user.equals("root"),

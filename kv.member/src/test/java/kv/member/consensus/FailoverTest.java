@@ -401,7 +401,7 @@ class FailoverTest {
     void forwardedWritesThatNeedNotWaitDoNotCountAgainstTheLimitOfHeldOnes() {
         var large = new TermProposal(one.id, two.id, 1,
                 List.of(CommandPayload.of(ScriptedMember.command("a", 3 << 20).build())));
-        IntStream.range(0, 3).forEach(_ -> one.enqueue(large));
+        IntStream.range(0, 3).forEach(unused -> one.enqueue(large));
 
         cluster.runUntilIdle();
 

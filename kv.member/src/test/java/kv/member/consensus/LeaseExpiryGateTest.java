@@ -43,14 +43,14 @@ class LeaseExpiryGateTest {
     private final ScriptedMember one = cluster.member(1);
     private final MetricRegistry metrics = MetricRegistry.none();
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
     private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),
             new SimpleTokens(Long.MAX_VALUE, cluster, new Random(1), 0), one.registry,
             new CommandMeter(metrics, new RequestMeters(cluster, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
-            _ -> { }, Wakeup.NONE, Wakeup.NONE);
+            event -> { }, Wakeup.NONE, Wakeup.NONE);
     private final LeaderGate gate = new LeaderLeaseProposer(one.proposer,
             () -> MemberPrograms.KVD_ALONE, new AuditRecorder("m", true, 1 << 20, cluster, metrics),
             one.loop.state(), apply, store::view);

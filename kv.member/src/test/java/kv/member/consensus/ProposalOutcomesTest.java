@@ -188,7 +188,7 @@ class ProposalOutcomesTest {
     @Test
     void aReportThatArrivesAtTheEndOfATurnCausesAnother() {
         one.sendEvent(new RaftEvent.MoveLeader(9, cluster.nowNs() + 1, Runnable::run,
-                _ -> one.loop.tell(new RaftEvent.Applied(1))));
+                unused -> one.loop.tell(new RaftEvent.Applied(1))));
 
         assertTrue(one.loop.doWork(cluster.nowNs() + 1) > 0);
     }

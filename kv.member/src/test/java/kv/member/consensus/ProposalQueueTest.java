@@ -30,7 +30,7 @@ class ProposalQueueTest {
                 0, payload, nowNs, Long.MAX_VALUE, Runnable::run, PendingProposal.Waiter.NONE);
         if (client != null) {
             proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
-                    new Class<?>[] {CallContext.class}, (_, _, _) -> client));
+                    new Class<?>[] {CallContext.class}, (proxy, method, given) -> client));
         }
         queue.put(proposal);
         return proposal;

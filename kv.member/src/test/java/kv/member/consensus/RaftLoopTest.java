@@ -99,7 +99,7 @@ class RaftLoopTest {
         outside.diskWorks = false;
         propose(1, 1_000 * TICK_NS);
         acknowledgeByBoth(2);
-        loop.tell(new RaftEvent.MoveLeader(3, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+        loop.tell(new RaftEvent.MoveLeader(3, nowNs + 100 * TICK_NS, Runnable::run, unused -> { }));
         stall(3 * ELECTION_TICKS);
         outside.sent.clear();
 
@@ -664,7 +664,7 @@ class RaftLoopTest {
         assertEquals(2, outside.sent(Append.class).stream()
                 .mapToLong(Append::lastIndex).max().orElseThrow(), "the transfer was aborted");
 
-        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, unused -> { }));
         forwardFor(1);
         receive(new Heartbeat(1, 2, 2, 0, Context.EMPTY));
         forwardFor(2);
@@ -681,7 +681,7 @@ class RaftLoopTest {
     private void beginTransfer() {
         lead(1, 2, 3);
         receive(AppendResponse.accept(1, 2, 1, 1));
-        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, _ -> { }));
+        loop.tell(new RaftEvent.MoveLeader(2, nowNs + 100 * TICK_NS, Runnable::run, unused -> { }));
     }
 
     private void forward(long from, int bytes) {

@@ -97,7 +97,7 @@ class RepeatedProposalsTest {
     void aTermProposalThatWaitsForATransferIsNotPassedOn() {
         cluster.delay(packet -> packet.is(Message.TimeoutNow.class));
         one.sendEvent(new RaftEvent.MoveLeader(three.id, cluster.nowNs() + ScriptedCluster.TICK_NS,
-                Runnable::run, _ -> { }));
+                Runnable::run, unused -> { }));
         assertEquals(WAITING, two.put("a").outcome());
 
         cluster.deliverDelayed();

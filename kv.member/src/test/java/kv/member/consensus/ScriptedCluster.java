@@ -31,8 +31,8 @@ final class ScriptedCluster implements Clock {
     private final Queue<Packet> inFlight = new ArrayDeque<>();
     private final List<Packet> delayed = new ArrayList<>();
     private final List<Packet> sent = new ArrayList<>();
-    private Predicate<Packet> dropRule = _ -> false;
-    private Predicate<Packet> delayRule = _ -> false;
+    private Predicate<Packet> dropRule = packet -> false;
+    private Predicate<Packet> delayRule = packet -> false;
     private long nowNs = TimeUnit.HOURS.toNanos(1);
 
     /// One message on the scripted network.
@@ -99,7 +99,7 @@ final class ScriptedCluster implements Clock {
 
     /// Stops dropping packets.
     void heal() {
-        dropRule = _ -> false;
+        dropRule = packet -> false;
     }
 
     /// Holds the matching packets back until [#deliverDelayed].
@@ -109,7 +109,7 @@ final class ScriptedCluster implements Clock {
 
     /// Delivers the delayed packets in their order, and delays no more.
     void deliverDelayed() {
-        delayRule = _ -> false;
+        delayRule = packet -> false;
         inFlight.addAll(delayed);
         delayed.clear();
         runUntilIdle();

@@ -179,7 +179,8 @@ class WalLoopTest {
         return new WalLoop(wal, event -> {
             reports.add(event + " at " + wal.durableIndex());
             batchesAtReports.add(loop.currentBatch());
-        }, new Stopwatch(Clock.SYSTEM, _ -> { }), new Stopwatch(Clock.SYSTEM, _ -> syncCount++),
+        }, new Stopwatch(Clock.SYSTEM, value -> { }),
+                new Stopwatch(Clock.SYSTEM, value -> syncCount++),
                 Wakeup.NONE);
     }
 

@@ -114,7 +114,7 @@ class EventLogTest {
 
     @Test
     void answersWhileItsDiskHangs() {
-        var log = new EventLog(DiskFiles.INSTANCE, file(), _ -> { });
+        var log = new EventLog(DiskFiles.INSTANCE, file(), runnable -> { });
         log.add(event("disk-stalled", 1));
         assertEquals(1, log.all().size());
         assertFalse(Files.exists(file()));

@@ -54,7 +54,7 @@ class OutputQueueTest {
 
     @Test
     void aLackOfThreadsLosesOnlyTheRecordsOfThatMoment() {
-        var threads = new ArrayDeque<Executor>(List.of(_ -> {
+        var threads = new ArrayDeque<Executor>(List.of(runnable -> {
             throw new InternalError("unable to create native thread");
         }, Runnable::run));
         requireOneLoss(new OutputQueue<>(new LogOutput("test", written, new JsonForm()),

@@ -101,9 +101,10 @@ class RotatingFileTest {
 
     /// As `/dev/stdout` does, if the output of the process goes to a file.
     @Test
+    @SuppressWarnings("try")
     void neverRenamesALinkToADescriptor() throws IOException {
         Path output = directory.toRealPath().resolve("output");
-        try (var _ = Files.newOutputStream(output);
+        try (var stream = Files.newOutputStream(output);
                 Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             Files.createSymbolicLink(directory.resolve("kvd.log"), descriptors
                     .filter(one -> leadsTo(one, output)).findFirst().orElseThrow());

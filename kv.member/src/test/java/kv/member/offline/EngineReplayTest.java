@@ -113,7 +113,7 @@ class EngineReplayTest {
     @Test
     void historyDoesNotPileUpWithinFewLargeEntries() {
         StorageEngine watched = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                new Class<?>[] {StorageEngine.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("commit")) {
                         maxRowCount = Math.max(maxRowCount, rows(engine, Table.KEY).size());
                     }
@@ -136,7 +136,7 @@ class EngineReplayTest {
     @Test
     void aGrowingStoreIsNotScannedForEachCompaction() {
         StorageEngine counted = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                new Class<?>[] {StorageEngine.class}, (proxy, method, arguments) -> {
                     scanCount +=
                             method.getName().equals("scan") && arguments[0] == Table.KEY ? 1 : 0;
                     return method.invoke(engine, arguments);
@@ -160,9 +160,9 @@ class EngineReplayTest {
         ByteString value = ByteString.copyFrom(new byte[1 << 20]);
         List<Integer> rowsAtSync = new ArrayList<>();
         StorageEngine watched = (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                new Class<?>[] {StorageEngine.class}, (proxy, method, arguments) -> {
                     int[] rows = {0};
-                    engine.scanSizes(Table.KEY, new byte[0], (_, _) -> ++rows[0] > 0);
+                    engine.scanSizes(Table.KEY, new byte[0], (key, valueSize) -> ++rows[0] > 0);
                     maxRowCount = Math.max(maxRowCount, rows[0]);
                     return switch (method.getName()) {
                         case "sizes" -> new StorageEngine.Sizes(0, 0);

@@ -31,7 +31,8 @@ class PriorityStepDownTest {
     private final LeaderPriorities priorities =
             new LeaderPriorities(1, OptionalLong.of(2), () -> true, () -> reports);
     private final Loop loop =
-            new PriorityStepDown(priorities, this::onRaftEvent, _ -> lastIndex++, 1_000).loop();
+            new PriorityStepDown(priorities, this::onRaftEvent, unused -> lastIndex++, 1_000)
+                    .loop();
 
     private void onRaftEvent(RaftEvent event) {
         if (event instanceof RaftEvent.Inspect inspect) {

@@ -106,7 +106,7 @@ class ReplicatedKvTest {
 
     @Test
     void tellsThatTheKeysWereDeletedIfTheResponseFails() {
-        AwaitedReply<DeleteRangeResponse> overloaded = deleteLargeValues(_ -> {
+        AwaitedReply<DeleteRangeResponse> overloaded = deleteLargeValues(runnable -> {
             throw new RejectedExecutionException();
         });
         assertEquals("kvd: the keys were deleted, but their previous pairs cannot be sent"

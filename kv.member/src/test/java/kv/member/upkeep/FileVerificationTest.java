@@ -58,7 +58,7 @@ class FileVerificationTest {
 
     private void start() {
         verification = new FileVerification(HOUR_NS, new FileVerification.Dependencies(
-                store::view, temp, log, Clock.SYSTEM, (step, _) -> step.run()),
+                store::view, temp, log, Clock.SYSTEM, (step, runnable) -> step.run()),
                 MetricRegistry.none());
         turn();
     }
@@ -93,9 +93,9 @@ class FileVerificationTest {
     void aPassReadsAMebibyteASecondAndContinuesAfterARestart() throws IOException {
         Files.createDirectory(temp.resolve("member"));
         long empty = pass();
-        IntStream.range(0, 32).forEach(_ -> putMebibyte());
+        IntStream.range(0, 32).forEach(unused -> putMebibyte());
         assertEquals(empty + 64, pass(), "each row is read twice");
-        IntStream.range(0, 61).forEach(_ -> turn());
+        IntStream.range(0, 61).forEach(unused -> turn());
         start();
         assertEquals(empty + 4, pass());
         assertEquals(empty + 64, pass());

@@ -83,10 +83,10 @@ final class DnsExchange {
         try {
             var message = new Message(wire);
             Header header = message.getHeader();
-            return Optional.of(message).filter(_ -> header.getFlag(Flags.QR)
+            return Optional.of(message).filter(unused -> header.getFlag(Flags.QR)
                     && header.getID() == query.getHeader().getID()
                     && query.getQuestion().equals(message.getQuestion()));
-        } catch (IOException | IllegalArgumentException _) {
+        } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -100,7 +100,7 @@ final class DnsExchange {
     private Optional<Message> runWithTimeout(Closeable socket, QueryAttempt attempt)
             throws IOException {
         var timer = new CompletableFuture<Void>().orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
-        timer.whenComplete((_, _) -> close(socket));
+        timer.whenComplete((nothing, failure) -> close(socket));
         try {
             return attempt.run();
         } catch (IOException e) {
@@ -113,7 +113,7 @@ final class DnsExchange {
     private static void close(Closeable socket) {
         try {
             socket.close();
-        } catch (IOException _) {
+        } catch (IOException e) {
             // A failed close does not matter: the socket is no longer used.
         }
     }

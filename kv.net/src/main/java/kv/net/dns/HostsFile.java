@@ -22,8 +22,8 @@ final class HostsFile {
     }
 
     private void add(InetAddress address, String name) {
-        addresses.computeIfAbsent(key(name), _ -> new ArrayList<>()).add(address);
-        names.computeIfAbsent(address, _ -> new ArrayList<>())
+        addresses.computeIfAbsent(key(name), absent -> new ArrayList<>()).add(address);
+        names.computeIfAbsent(address, absent -> new ArrayList<>())
                 .add(DomainNames.withoutFinalDot(name));
     }
 

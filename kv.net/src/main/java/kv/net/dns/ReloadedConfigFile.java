@@ -69,7 +69,7 @@ final class ReloadedConfigFile<T> {
                         splitIntoWords(Files.readString(path, StandardCharsets.ISO_8859_1))));
                 lastVersion = known;
             }
-        } catch (NoSuchFileException | AccessDeniedException _) {
+        } catch (NoSuchFileException | AccessDeniedException e) {
             return parser.apply(List.of());
         } catch (IOException e) {
             // Keep the last content: a lack of file descriptors must not make names unknown.

@@ -82,7 +82,8 @@ public final class Resolver {
     /// @throws LookupFailure if there is none
     public List<SrvTarget> services(String service, String domain) throws LookupFailure {
         String name = "_" + service + "._tcp." + domain;
-        return firstAnswer(name, List.of(LookupSource.DNS), _ -> newDnsLookup().services(name));
+        return firstAnswer(name, List.of(LookupSource.DNS),
+                source -> newDnsLookup().services(name));
     }
 
     /// Connects to the first address of a host that accepts the connection.

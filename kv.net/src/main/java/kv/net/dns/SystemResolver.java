@@ -20,7 +20,7 @@ public final class SystemResolver {
             Path linux = Path.of("/proc/sys/kernel/hostname");
             return Files.exists(linux) ? Files.readString(linux).strip()
                     : InetAddress.getLocalHost().getHostName();
-        } catch (IOException _) {
+        } catch (IOException e) {
             return "localhost";
         }
     }
@@ -28,7 +28,7 @@ public final class SystemResolver {
     static List<InetAddress> addresses(String host) {
         try {
             return DomainNames.isValid(host) ? List.of(InetAddress.getAllByName(host)) : List.of();
-        } catch (UnknownHostException _) {
+        } catch (UnknownHostException e) {
             return List.of();
         }
     }

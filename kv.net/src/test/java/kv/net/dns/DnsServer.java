@@ -50,7 +50,7 @@ final class DnsServer implements AutoCloseable {
             Thread.startVirtualThread(server::serveUdp);
             Thread.startVirtualThread(server::serveTcp);
             return server;
-        } catch (BindException _) {
+        } catch (BindException e) {
             try (tcp) {
                 return start();
             }
@@ -83,7 +83,7 @@ final class DnsServer implements AutoCloseable {
                     send(response.toWire(DATAGRAM_BYTES), packet);
                 }
             }
-        } catch (IOException _) {
+        } catch (IOException e) {
             // The test has closed the socket.
         }
     }
@@ -100,7 +100,7 @@ final class DnsServer implements AutoCloseable {
                 var out = new DataOutputStream(client.getOutputStream());
                 out.writeShort(wire.length);
                 out.write(wire);
-            } catch (IOException _) {
+            } catch (IOException e) {
                 // The test has closed the socket.
             }
         }

@@ -361,7 +361,7 @@ public final class Raft {
             case Heartbeat heartbeat -> role.heartbeat(heartbeat);
             case InstallSnapshot snapshot -> role.installSnapshot(snapshot);
             case Vote request -> elector.answer(request);
-            case TimeoutNow _ -> role.timeoutNow();
+            case TimeoutNow now -> role.timeoutNow();
             case Answer answer -> role.answer(answer);
         }
     }

@@ -235,11 +235,11 @@ final class RaftLog {
         long room = applyingBytesLimit - applying.totalBytes();
         return switch (storage.entries(handedOut + 1, end, room)) {
             case Loaded loaded -> handOut(loaded.entries());
-            case NotLoaded _ -> {
+            case NotLoaded loaded -> {
                 loading = true;
                 yield List.of();
             }
-            case Compacted _ -> throw new InvariantError(
+            case Compacted compacted -> throw new InvariantError(
                     "entry " + (handedOut + 1) + " was compacted before it was applied");
         };
     }

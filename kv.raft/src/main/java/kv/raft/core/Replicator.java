@@ -99,8 +99,8 @@ final class Replicator {
         }
         return switch (log.entries(progress.next(), raft.config().limits().messageBytes())) {
             case Loaded loaded -> sendAppend(progress, prevTerm, loaded.entries());
-            case NotLoaded _ -> false;
-            case Compacted _ -> sendSnapshot(progress);
+            case NotLoaded loaded -> false;
+            case Compacted compacted -> sendSnapshot(progress);
         };
     }
 
@@ -193,9 +193,10 @@ final class Replicator {
             return false;
         }
         switch (progress.state()) {
-            case Probe _, Refused _ -> progress.becomeReplicate();
-            case Replicate _ -> progress.inflights().freeTo(index);
-            case Snapshot _ -> resumeAfterSnapshot(progress);
+            case Probe probe -> progress.becomeReplicate();
+            case Refused refused -> progress.becomeReplicate();
+            case Replicate replicate -> progress.inflights().freeTo(index);
+            case Snapshot snapshot -> resumeAfterSnapshot(progress);
         }
         return true;
     }

@@ -57,7 +57,7 @@ class ValuesTest {
     @Test
     void zeroIsNoMemberBecauseItStandsForNoVoteAndNoLeader() {
         assertRefused(() -> NodeIds.of(0));
-        assertRefused(() -> RaftConfig.of(0, _ -> 0));
+        assertRefused(() -> RaftConfig.of(0, bound -> 0));
     }
 
     @Test

@@ -63,7 +63,7 @@ import kv.raft.testing.Words;
 /// ```
 final class ScenarioRunner {
 
-    private static final Predicate<Message> ANY = _ -> true;
+    private static final Predicate<Message> ANY = message -> true;
 
     private final StringBuilder out = new StringBuilder();
     private final Cluster cluster = new Cluster(out);
@@ -104,7 +104,7 @@ final class ScenarioRunner {
         commands.put("node", a -> cluster.add(a.number(0), a));
         commands.put("log", a -> log(member(a)));
         commands.put("status", a -> status(member(a).node().status()));
-        commands.put("network", _ -> cluster.network().forEach(
+        commands.put("network", arguments -> cluster.network().forEach(
                 message -> cluster.print(Words.of(message))));
     }
 
@@ -151,7 +151,7 @@ final class ScenarioRunner {
     private void addFaults() {
         commands.put("drop", a -> cluster.drop(filter(a)));
         commands.put("delay", a -> cluster.delay(filter(a)));
-        commands.put("arrive", _ -> cluster.arriveLate());
+        commands.put("arrive", arguments -> cluster.arriveLate());
         commands.put("repeat", a -> cluster.repeat(filter(a)));
         commands.put("compact", a -> member(a).compact(a.number(1)));
         commands.put("trim", a -> member(a).disk().compact(a.number(1)));

@@ -307,7 +307,7 @@ final class RandomCluster {
 
     private Member leader() {
         return members.stream().filter(member -> member.node().status().softState().role()
-                == RoleKind.LEADER).reduce((_, newest) -> newest).orElse(members.getFirst());
+                == RoleKind.LEADER).reduce((member, newest) -> newest).orElse(members.getFirst());
     }
 
     private boolean haveAll(String last) {

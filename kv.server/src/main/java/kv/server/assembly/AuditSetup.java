@@ -37,7 +37,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly,
     ///
     /// @throws RefusedStart if `--audit-file` cannot be written
     static void check(ProcessConfig.Audit audit) {
-        audit.file().filter(_ -> audit.toFile()).map(Path::toAbsolutePath)
+        audit.file().filter(path -> audit.toFile()).map(Path::toAbsolutePath)
                 .filter(file -> StandardStream.at(file).isEmpty())
                 .filter(file -> Files.exists(file)
                         ? Files.isDirectory(file) || !Files.isWritable(file)
@@ -52,7 +52,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly,
 
     void start(ThreadedMember member) {
         member.localCalls().add(LocalCall.forRoot("audit", config.process().audit().toFile()
-                ? openFileOutput(member) : (_, _) -> {
+                ? openFileOutput(member) : (request, user) -> {
                     throw new KvException(
                             StatusCode.FAILED_PRECONDITION, "it runs with --audit-file=off");
                 }));
@@ -72,7 +72,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly,
                 new AuditFile(files, file, audit.maxBytes(), InstantSource.system()),
                 FileThreads.parallel("kvd-audit")));
         var searches = new Semaphore(MAX_CONCURRENT_SEARCHES);
-        return (request, _) -> {
+        return (request, user) -> {
             if (!searches.tryAcquire()) {
                 throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
             }

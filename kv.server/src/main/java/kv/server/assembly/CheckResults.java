@@ -38,7 +38,7 @@ public final class CheckResults {
 
     /// Creates the collector for a real start, which prints nothing and rethrows a step's failure.
     static CheckResults ofStart() {
-        return new CheckResults(_ -> { }, false);
+        return new CheckResults(unused -> { }, false);
     }
 
     void reportOk(String topic, String text) {

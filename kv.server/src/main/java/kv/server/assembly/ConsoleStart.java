@@ -133,7 +133,7 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
         for (URI url : config.listen().admin()) {
             ListenConfig.Console asked = config.listen().console();
             var options = new ConsoleOptions(url, session, metrics,
-                    showsKeys(config, clientUrl, url), tls.filter(_ -> TlsPorts.secure(url)),
+                    showsKeys(config, clientUrl, url), tls.filter(supplier -> TlsPorts.secure(url)),
                     asked.environment(), asked.readOnly(), asked.maskedKeys(), own);
             try {
                 URI address = assembly.add(

@@ -20,7 +20,7 @@ record PeerUrlCheck(ClusterConfig config, long memberId) {
     /// Reports a difference in the log, and to `kvsh status`.
     void watch(RunningMember member) {
         member.localCalls().add(
-                LocalCall.forUsers("peer-urls", (_, _) -> compare(member.members())));
+                LocalCall.forUsers("peer-urls", (request, user) -> compare(member.members())));
         // At once, because the difference may prevent a quorum; again when the log is replayed.
         PeerUrlReport atStart = compare(member.members());
         log(atStart);

@@ -35,7 +35,7 @@ final class PluginHandlers {
         own.forEach(handler -> handler.prefixes().forEach(path -> owners.put(path, "kvd")));
         for (Plugin<HttpHandlerProvider> plugin : selection.handlers()) {
             if (plugin.uninitializedProvider().ports().contains(port)) {
-                all.add(created.computeIfAbsent(plugin, _ -> create(plugin)));
+                all.add(created.computeIfAbsent(plugin, absent -> create(plugin)));
                 all.getLast().prefixes().forEach(path -> claim(path, plugin, owners));
             }
         }

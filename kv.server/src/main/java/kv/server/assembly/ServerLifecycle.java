@@ -169,7 +169,7 @@ public final class ServerLifecycle implements AutoCloseable {
     }
 
     private static void awaitAny(CompletableFuture<?>... events) {
-        CompletableFuture.anyOf(events).exceptionally(_ -> null).join();
+        CompletableFuture.anyOf(events).exceptionally(failure -> null).join();
     }
 
     /// @return false if serving clients has failed, and the server has been stopped
@@ -235,12 +235,12 @@ public final class ServerLifecycle implements AutoCloseable {
                     member.services(CallOrigin.PROCESS),
                     Thread.ofVirtual().name("kvd-application").factory()));
         }
-        return member().flatMap(_ -> services);
+        return member().flatMap(member -> services);
     }
 
     /// The member; empty in a proxy, and once the server stops.
     public Optional<RunningMember> member() {
-        return runningMember.filter(_ -> stopReason.get() == null);
+        return runningMember.filter(member -> stopReason.get() == null);
     }
 
     @Override

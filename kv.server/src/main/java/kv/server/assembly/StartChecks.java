@@ -35,7 +35,7 @@ record StartChecks(ServerConfig config, Assembly assembly, CheckResults findings
                 () -> found.createAuthenticators(one -> assembly.add(Part.AUTHENTICATORS, one))));
         final var backup = plugins.flatMap(found -> config.storage().backup()
                 .flatMap(given -> findings.attempt("backup", () -> checkBackup(found, given))));
-        plugins.filter(_ -> config.process().tracing().isPresent())
+        plugins.filter(catalog -> config.process().tracing().isPresent())
                 .ifPresent(found -> findings.check("tracing", found::client));
         findings.check("tokens", this::checkTokens);
         return new Dependencies(engine, authenticators.orElse(Map.of()), backup);

@@ -38,7 +38,8 @@ public final class ClusterDiscovery {
         ClusterConfig cluster = config.cluster();
         String name = config.member().name();
         return switch (cluster.discovery()) {
-            case Discovery.Flags _, Discovery.Join _ -> config;
+            case Discovery.Flags flags -> config;
+            case Discovery.Join join -> config;
             case Discovery.Srv srv -> config.with(cluster.with(InitialCluster.parse(
                     inDns(name, cluster.advertisePeer()).find(srv)), cluster.token()));
             case Discovery.Keys keys -> register(config, keys.token(),
@@ -53,7 +54,8 @@ public final class ClusterDiscovery {
     public List<URI> peerUrls(ServerConfig config) {
         ClusterConfig cluster = config.cluster();
         SortedMap<String, List<URI>> members = switch (cluster.discovery()) {
-            case Discovery.Flags _, Discovery.Join _ -> cluster.initial();
+            case Discovery.Flags flags -> cluster.initial();
+            case Discovery.Join join -> cluster.initial();
             case Discovery.Srv srv ->
                     InitialCluster.parse(inDns(config.member().name(), List.of()).all(srv));
             case Discovery.Keys keys -> registered(

@@ -51,7 +51,8 @@ final class DiscoveryHttpClient implements AutoCloseable {
         for (int redirects = 0; ; redirects++) {
             PeerAnswer answer = client.ask(request(method, next, form)).join();
             Optional<URI> location = answer.header("Location")
-                    .filter(_ -> REDIRECT_STATUSES.contains(answer.status())).map(next::resolve);
+                    .filter(unused -> REDIRECT_STATUSES.contains(answer.status()))
+                    .map(next::resolve);
             String allowed = Url.of(next).secure() ? "https" : "https?";
             if (redirects == MAX_REDIRECTS || location.isEmpty()
                     || !Url.of(location.get()).scheme().matches(allowed)) {
@@ -67,7 +68,7 @@ final class DiscoveryHttpClient implements AutoCloseable {
             headers.put("Content-Type", "application/x-www-form-urlencoded");
         }
         // A proxy gets the whole URL, unless the request goes through a tunnel.
-        Optional<URI> relay = proxy.filter(_ -> !Url.of(url).secure());
+        Optional<URI> relay = proxy.filter(uri -> !Url.of(url).secure());
         String path = (relay.isPresent() ? "http://" + Dialer.hostHeader(url) : "")
                 + (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());

@@ -26,7 +26,8 @@ public final class FileLines {
     public static String of(Map<String, String> flags) {
         List<String> arguments =
                 flags.keySet().stream().map(name -> "--" + name + "=" + flags.get(name)).toList();
-        if (Flags.read(arguments, Map.of(), (_, _) -> true) instanceof Flags.Request.Print bad) {
+        if (Flags.read(arguments, Map.of(), (config, unused) -> true)
+                instanceof Flags.Request.Print bad) {
             throw RefusedStart.because(BadValue.REFUSAL, bad.err().replace(HelpText.USAGE, "")
                     + "kvd --help lists the settings");
         }

@@ -53,7 +53,7 @@ public final class Flags {
     ///
     /// @throws RefusedStart if the syntax is correct but the configuration cannot be used
     public static Request read(List<String> arguments, Map<String, String> environment) {
-        return read(arguments, environment, (_, _) -> false);
+        return read(arguments, environment, (config, unused) -> false);
     }
 
     /// Reads flags and `ETCD_*` variables, or the file that `--config-file` names.
@@ -109,7 +109,7 @@ public final class Flags {
 
     /// Creates the settings of a new cluster without transport plugins.
     public static ClusterConfig cluster(String initialCluster, String token, String advertisePeer) {
-        return cluster(initialCluster, token, advertisePeer, _ -> false);
+        return cluster(initialCluster, token, advertisePeer, unused -> false);
     }
 
     /// Creates the settings of the new cluster for `snapshot restore`, from values in the format of

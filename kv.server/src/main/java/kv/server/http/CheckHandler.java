@@ -75,7 +75,7 @@ public final class CheckHandler implements HttpHandler {
     ///     for a snapshot, before which a member does not even know that it is a learner
     private static CompletableFuture<Void> read(RunningMember member, boolean served) {
         return member.probe(false)
-                .thenCompose(_ -> unless(!served, "not ready to serve client requests"));
+                .thenCompose(nothing -> unless(!served, "not ready to serve client requests"));
     }
 
     private static CompletableFuture<Void> unless(boolean failed, String reason) {

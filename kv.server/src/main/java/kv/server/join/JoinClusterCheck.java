@@ -38,7 +38,7 @@ final class JoinClusterCheck implements AutoCloseable {
         Thread thread = Thread.ofPlatform().name("kvd-join-check").daemon()
                 .unstarted(() -> run(member));
         member.ready().copy().orTimeout(READY_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .whenComplete((_, _) -> thread.start());
+                .whenComplete((nothing, failure) -> thread.start());
     }
 
     private void run(RunningMember member) {
@@ -85,7 +85,7 @@ final class JoinClusterCheck implements AutoCloseable {
                                 + " data directory away");
             }
             return found == clusterId;
-        } catch (JoinObstacle _) {
+        } catch (JoinObstacle e) {
             return false;
         } catch (RefusedStart refusal) { // not repeated, because wrong passwords lock a user out
             LOG.warn("cannot tell whether --join names the cluster of the data", "endpoint", url,

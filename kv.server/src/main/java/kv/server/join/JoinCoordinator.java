@@ -97,10 +97,11 @@ public final class JoinCoordinator implements AutoCloseable {
                 .toList(), true, config.member().name(), List.of());
         var admission = new JoinAdmission(self, cluster.orElseThrow(), peers, intentFile,
                 Optional.of(new ReplacementCheck(peers, config.limits().maxLearners()))
-                        .filter(_ -> config.cluster().discovery() instanceof Discovery.Join flags
+                        .filter(check ->
+                                config.cluster().discovery() instanceof Discovery.Join flags
                                 && flags.replaces()), limits);
         ClusterBootstrap admitted =
-                retryLoop.runUntilResult(admission::runRound, _ -> working.run());
+                retryLoop.runUntilResult(admission::runRound, obstacle -> working.run());
         startedWithoutData = true;
         if (!limits.replica()) {
             limits.warnIfSmallest(admitted.others());
@@ -179,7 +180,7 @@ public final class JoinCoordinator implements AutoCloseable {
                 Clock.SYSTEM, this::wantsVote, () -> limits.replica() && member.learner());
         report.export(metrics);
         member.localCalls().add(LocalCall.forUsers(
-                "join", (_, _) -> report.status(clusterCheck.otherClusterId())));
+                "join", (request, user) -> report.status(clusterCheck.otherClusterId())));
         member.ready().thenRun(report::onServing);
         if (cluster.isPresent() && !startedWithoutData) {
             clusterCheck.start(member);

@@ -51,7 +51,7 @@ final class JoinReport {
     ///
     /// @param otherCluster the cluster that `--join` names, if the data belongs to another
     JoinStatusReport status(Optional<Long> otherCluster) {
-        Optional<JoinObstacle> shown = lastObstacle.filter(_ -> joining.getAsBoolean());
+        Optional<JoinObstacle> shown = lastObstacle.filter(obstacle -> joining.getAsBoolean());
         return new JoinStatusReport(state(), shown.map(JoinObstacle::getMessage).orElse(""),
                 shown.map(JoinObstacle::nextStep).orElse(""),
                 otherCluster.map(Long::toHexString).orElse(null));

@@ -49,7 +49,7 @@ record LeaderSettings(JsonObject localValues) {
         return localValues.entrySet().stream().flatMap(setting -> {
             var theirs = voters.stream().map(voter -> voter.get(setting.getKey()))
                     .filter(Objects::nonNull).toList();
-            return theirs.stream().limit(1).filter(_ -> !theirs.contains(setting.getValue()))
+            return theirs.stream().limit(1).filter(element -> !theirs.contains(setting.getValue()))
                     .map(value -> "--" + setting.getKey() + " is " + setting.getValue()
                             + " here, and " + value + " there");
         }).toList();

@@ -71,7 +71,7 @@ record PeerPortClient(Network network, long timeoutMs) {
                 .askAny(urls(member), url -> PeerRequest.get(url, path, timeoutMs))
                 .thenApply(answer -> Optional.of(
                         JsonParser.parseString(answer.text()).getAsJsonObject()))
-                .exceptionally(_ -> Optional.empty())).toList()
+                .exceptionally(failure -> Optional.empty())).toList()
                 .stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
     }
 

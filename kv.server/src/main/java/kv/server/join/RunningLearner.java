@@ -37,7 +37,7 @@ record RunningLearner(RunningMember member, BooleanSupplier passedCatchUpCheck)
     @Override
     public boolean caughtUp() {
         return passedCatchUpCheck.getAsBoolean()
-                && member.probe(false).handle((_, failure) -> failure == null).join();
+                && member.probe(false).handle((nothing, failure) -> failure == null).join();
     }
 
     @Override

@@ -52,7 +52,7 @@ public final class Plugin<P> {
     /// Returns the plugin's provider, and initializes it on first use.
     public synchronized P provider() {
         if (!initialized) {
-            origin.ifPresent(_ -> Logging.include(packageName));
+            origin.ifPresent(path -> Logging.include(packageName));
             if (provider instanceof PluginProvider initializing) {
                 initializing.initialize(context);
             }

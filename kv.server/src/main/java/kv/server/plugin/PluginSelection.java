@@ -109,7 +109,7 @@ public record PluginSelection(PluginCatalog catalog, ServerConfig config) {
         return Stream.of(
                 table(List.of("PLUGIN", "KIND", "FROM", "STATE"), all.stream().map(plugin ->
                         List.of(plugin.name(), plugin.kind().description(), plugin.origin()
-                                .map(_ -> plugin.module()).orElse("included"), state(plugin)))),
+                                .map(path -> plugin.module()).orElse("included"), state(plugin)))),
                 table(List.of("SETTING", "DEFAULT", "MEANING"), all.stream().flatMap(plugin ->
                         plugin.settings().declared().stream().map(setting -> List.of(
                                 plugin.name() + "." + setting.key(),

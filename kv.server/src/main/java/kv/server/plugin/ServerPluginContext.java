@@ -34,7 +34,7 @@ final class ServerPluginContext implements PluginContext {
         this.countsAsClient = countsAsClient;
         log = Log.named("kv.plugin." + settings.pluginName());
         ThreadFactory virtual = Thread.ofVirtual().name("kvd-plugin-" + settings.pluginName())
-                .uncaughtExceptionHandler((_, failure) -> log.failure(
+                .uncaughtExceptionHandler((thread, failure) -> log.failure(
                         "a task of the plugin " + settings.pluginName() + " has failed", failure))
                 .factory();
         threads = task -> {

@@ -214,13 +214,13 @@ public final class TlsPorts implements AutoCloseable {
     ///
     /// @param comparesAddresses whether a client's address must match its certificate
     public Optional<TlsPort> client(URI url, boolean comparesAddresses) {
-        return client.filter(_ -> secure(url)).map(context -> new TlsPort(context,
+        return client.filter(context -> secure(url)).map(context -> new TlsPort(context,
                 clients.asksCallers(), comparesAddresses, shared(url, config.listen().client())));
     }
 
     /// TLS settings of a peer URL; empty for a plain URL.
     public Optional<TlsPort> peer(URI url) {
-        return peer.filter(_ -> secure(url)).map(context -> new TlsPort(context,
+        return peer.filter(context -> secure(url)).map(context -> new TlsPort(context,
                 peers.asksCallers(), peers.checksAddresses(), shared(url, config.listen().peer())));
     }
 

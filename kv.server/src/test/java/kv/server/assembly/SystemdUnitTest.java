@@ -32,7 +32,7 @@ class SystemdUnitTest {
                 [ "$3" = strict.service ] && echo "${2#*=}=yes" || echo "${2#*=}=no"
                 """);
         Files.setPosixFilePermissions(systemctl, PosixFilePermissions.fromString("rwx------"));
-        var findings = new CheckResults(_ -> { });
+        var findings = new CheckResults(unused -> { });
         new SystemdUnit("plain.service").check(systemctl.toString(), findings);
         new SystemdUnit("strict.service").check(folder.resolve("missing").toString(), findings);
         assertFalse(findings.hasRefusal());

@@ -124,7 +124,7 @@ class EtcdTableTest {
     }
 
     private static void add(Map<String, List<String>> groups, String group, String name) {
-        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add('`' + name + '`');
+        groups.computeIfAbsent(group, absent -> new ArrayList<>()).add('`' + name + '`');
     }
 
     private static String section(String title, String head, Map<String, List<String>> groups) {
@@ -141,7 +141,7 @@ class EtcdTableTest {
                 "kv.transport", "plugins", "tests/kv.integration")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
                 files.filter(path -> path.toString().contains("/src/test/")).forEach(path -> tests
-                        .computeIfAbsent(path.getFileName().toString(), _ -> new ArrayList<>())
+                        .computeIfAbsent(path.getFileName().toString(), absent -> new ArrayList<>())
                         .add(path));
             }
         }

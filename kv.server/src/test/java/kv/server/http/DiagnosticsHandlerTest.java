@@ -32,7 +32,7 @@ class DiagnosticsHandlerTest {
         try (var operators = new Recording()) {
             WITH_SECRETS.forEach(event -> operators.enable(event).with("period", "everyChunk"));
             operators.start();
-            new DiagnosticsHandler(_ -> assertThrows(NumberFormatException.class,
+            new DiagnosticsHandler(unused -> assertThrows(NumberFormatException.class,
                     () -> Integer.parseInt("s3cret")), directory).handle(profile);
             profile.awaitEnd();
         }

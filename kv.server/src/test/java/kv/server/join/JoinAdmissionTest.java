@@ -50,7 +50,7 @@ class JoinAdmissionTest {
         return new JoinAdmission(new MemberRow(0, List.of(url), true, name, List.of()), cluster,
                 cluster.peers(), file(),
                 Optional.of(new ReplacementCheck(cluster.peers(), maxLearners))
-                        .filter(_ -> replaces),
+                        .filter(check -> replaces),
                 limits()).runRound();
     }
 

@@ -16,7 +16,7 @@ class JoinClusterCheckTest {
             new JoinClusterCheck(Map.of("first", new FakeCluster(1), "second", second));
 
     private boolean round() {
-        return comparison.runRound(FakeCluster.ID, _ -> false);
+        return comparison.runRound(FakeCluster.ID, unused -> false);
     }
 
     @Test

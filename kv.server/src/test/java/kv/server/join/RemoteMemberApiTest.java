@@ -51,11 +51,13 @@ class RemoteMemberApiTest {
     @BeforeEach
     void skipTheOldMember(@TempDir Path temp) throws IOException {
         ClientSession session = fake(ClientSession.class,
-                (_, _, arguments) -> arguments == null ? null : services((String) arguments[0]));
+                (proxy, method, arguments) ->
+                        arguments == null ? null : services((String) arguments[0]));
         api = new RemoteMemberApi(new Discovery.Join(
                 List.of(URI.create("http://old:1"), URI.create("http://follower:1")),
                 ClientTls.NONE, "root", Optional.of(Files.writeString(temp.resolve("p"), " a\r\n")),
-                false), () -> fake(ClientProvider.class, (_, _, _) -> session), Duration.ZERO);
+                false), () -> fake(ClientProvider.class, (proxy, method, given) -> session),
+                Duration.ZERO);
         assertTrue(assertThrows(JoinObstacle.class, api::list).getMessage().contains("etcd 3.4"));
         api.list();
         calls.clear();
@@ -68,7 +70,7 @@ class RemoteMemberApiTest {
 
     @SuppressWarnings("unchecked")
     private Services services(String url) {
-        InvocationHandler handler = (_, method, arguments) -> {
+        InvocationHandler handler = (proxy, method, arguments) -> {
             calls.add(url + " " + method.getName() + " "
                     + ((CallContext) arguments[0]).metadata("token").orElse(""));
             ((Reply<MessageLite>) arguments[2]).complete(answer(url, arguments[1]));
@@ -83,15 +85,15 @@ class RemoteMemberApiTest {
         return switch (request) {
             case AuthenticateRequest login -> AuthenticateResponse.newBuilder()
                     .setToken("[" + login.getPassword() + "]").build();
-            case StatusRequest _ -> StatusResponse.newBuilder()
+            case StatusRequest statusRequest -> StatusResponse.newBuilder()
                     .setVersion(url.contains("old") ? "3.4.23" : "3.5.0").build();
             case MemberListRequest list when list.getLinearizable() ->
                     MemberListResponse.getDefaultInstance();
-            case MemberRemoveRequest _ -> throw new KvException(StatusCode.UNKNOWN,
+            case MemberRemoveRequest remove -> throw new KvException(StatusCode.UNKNOWN,
                     "auth: authentication failed, password was given for no password user");
-            case MemberAddRequest _ -> throw new KvException(ErrorCode.UNHEALTHY);
+            case MemberAddRequest memberAddRequest -> throw new KvException(ErrorCode.UNHEALTHY);
             default -> Optional.of(MemberPromoteResponse.getDefaultInstance())
-                    .filter(_ -> url.contains("leader"))
+                    .filter(response -> url.contains("leader"))
                     .orElseThrow(() -> new KvException(ErrorCode.TIMEOUT));
         };
     }

@@ -114,6 +114,6 @@ class SpanExportTest {
     private static MetricRegistry counters(List<DoubleSupplier> sources) {
         return (MetricRegistry) Proxy.newProxyInstance(MetricRegistry.class.getClassLoader(),
                 new Class<?>[] {MetricRegistry.class},
-                (_, _, arguments) -> sources.add((DoubleSupplier) arguments[3]));
+                (proxy, method, arguments) -> sources.add((DoubleSupplier) arguments[3]));
     }
 }

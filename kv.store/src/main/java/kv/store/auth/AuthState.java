@@ -68,7 +68,7 @@ public final class AuthState {
     public Optional<Account> account(String name) {
         Account known = accounts.get(name);
         return known != null ? Optional.of(known)
-                : Optional.ofNullable(accounts.computeIfAbsent(name, _ -> user(name).map(
+                : Optional.ofNullable(accounts.computeIfAbsent(name, absent -> user(name).map(
                         user -> new Account(user, role -> role(role).orElse(null))).orElse(null)));
     }
 
@@ -85,7 +85,7 @@ public final class AuthState {
     /// Returns a role as it is stored.
     public Optional<Role> role(String name) {
         return tables.get(Table.AUTH_ROLES, AuthRows.key(name))
-                .map(row -> roles.computeIfAbsent(name, _ -> AuthRows.role(row)));
+                .map(row -> roles.computeIfAbsent(name, absent -> AuthRows.role(row)));
     }
 
     /// Returns a user as it is stored.
@@ -95,6 +95,6 @@ public final class AuthState {
 
     private List<String> names(Table table) {
         return names.computeIfAbsent(
-                table, _ -> tables.rows(table).keySet().stream().map(AuthRows::name).toList());
+                table, absent -> tables.rows(table).keySet().stream().map(AuthRows::name).toList());
     }
 }

@@ -47,7 +47,7 @@ public final class BoltStreamReader {
     /// @throws BoltDamage if the file is damaged or has an unknown table
     public static BoltStreamReader open(Path name, Source source) throws IOException {
         var reader = new BoltStreamReader(name, source);
-        reader.readLeaves((leaf, _) -> {
+        reader.readLeaves((leaf, unused) -> {
             for (int i = 0; i < leaf.count() && leaf.bucket(i); i++) {
                 reader.addTable(leaf, i);
             }

@@ -66,12 +66,12 @@ public final class EngineLoader {
     /// @param engine an empty engine, to which nothing else may write
     /// @param observer sees each row of the state, so that nobody has to read it back
     public EngineLoader(StorageEngine engine, RowSink observer) {
-        this(engine, observer, _ -> { });
+        this(engine, observer, unused -> { });
     }
 
     /// Creates a loader without an observer.
     public EngineLoader(StorageEngine engine) {
-        this(engine, (_, _, _) -> { });
+        this(engine, (table, key, value) -> { });
     }
 
     private EngineLoader(StorageEngine engine, RowSink observer, LongConsumer progress) {
@@ -94,7 +94,7 @@ public final class EngineLoader {
     /// @throws BoltDamage if the file is damaged or is not an etcd database
     public static void load(
             BoltFile file, StorageEngine engine, Contents contents, LongConsumer progress) {
-        new EngineLoader(engine, (_, _, _) -> { }, progress).load(file, contents);
+        new EngineLoader(engine, (table, key, value) -> { }, progress).load(file, contents);
     }
 
     /// Loads the content of a file, and finishes.

@@ -81,7 +81,7 @@ public final class CompactionPass {
     private void search(BoundedRowKeySorter rows) {
         dead = rows;
         walk = new CompactionIndexWalk(indexFloor, order.revision(), order.acceptedAt().orElse(0),
-                (version, _, _) -> rows.offer(version));
+                (version, endsAt, deletedKeyBytes) -> rows.offer(version));
     }
 
     Summary summary() {
@@ -132,7 +132,8 @@ public final class CompactionPass {
 
     private void deleteTombstones(StorageEngine engine, int batchRows) {
         List<byte[]> keys = new ArrayList<>();
-        engine.scan(Table.KEY, nextTombstone, RevisionKey.of(order.previous() + 1, 0), (key, _) -> {
+        byte[] end = RevisionKey.of(order.previous() + 1, 0);
+        engine.scan(Table.KEY, nextTombstone, end, (key, value) -> {
             if (RevisionKey.tombstone(key)) {
                 keys.add(key);
             }

@@ -37,7 +37,7 @@ record ReachableRows(Supplier<IndexRoot> index, long revision, boolean tombstone
         AtomicBoolean deleted = new AtomicBoolean();
         if (tombstones) {
             rows.scan(Table.KEY, RevisionKey.of(revision, 0), RevisionKey.of(revision + 1, 0),
-                    (key, _) -> {
+                    (key, value) -> {
                         deleted.set(RevisionKey.tombstone(key));
                         return !deleted.get();
                     });

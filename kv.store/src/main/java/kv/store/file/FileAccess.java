@@ -51,7 +51,7 @@ public interface FileAccess {
             if (parent != null && list(directory).isEmpty()) {
                 syncDirectory(parent);
             }
-        } catch (BrokenStore _) {
+        } catch (BrokenStore e) {
             // The parent of an operator's directory may be unreadable, or on a read-only image.
         }
     }
@@ -94,7 +94,7 @@ public interface FileAccess {
     default void deleteTree(Path path) throws IOException {
         try {
             delete(path);
-        } catch (DirectoryNotEmptyException _) {
+        } catch (DirectoryNotEmptyException e) {
             for (String name : list(path)) {
                 deleteTree(path.resolve(name));
             }

@@ -59,11 +59,12 @@ record PathAlias(Path path, Path alias) {
     private Throwable copy(Throwable failure, Throwable cause) {
         String message = shown(failure.getMessage());
         return switch (failure) {
-            case DamagedStorage _ -> new DamagedStorage(message, cause);
-            case StorageException _ -> new StorageException(message, cause);
+            case DamagedStorage storage -> new DamagedStorage(message, cause);
+            case StorageException error -> new StorageException(message, cause);
             case FileSystemException named -> copy(named).initCause(cause);
-            case IOException _ -> new IOException(message, cause);
-            case UncheckedIOException _ -> new UncheckedIOException(message, (IOException) cause);
+            case IOException error -> new IOException(message, cause);
+            case UncheckedIOException error ->
+                    new UncheckedIOException(message, (IOException) cause);
             case Error error -> error;
             default -> new RuntimeException(shown(failure.toString()), cause);
         };
@@ -74,12 +75,13 @@ record PathAlias(Path path, Path alias) {
         String other = shown(failure.getOtherFile());
         String why = failure.getReason();
         return switch (failure) {
-            case NoSuchFileException _ -> new NoSuchFileException(file, other, why);
-            case AccessDeniedException _ -> new AccessDeniedException(file, other, why);
-            case FileAlreadyExistsException _ -> new FileAlreadyExistsException(file, other, why);
-            case DirectoryNotEmptyException _ -> new DirectoryNotEmptyException(file);
-            case NotDirectoryException _ -> new NotDirectoryException(file);
-            case AtomicMoveNotSupportedException _ ->
+            case NoSuchFileException error -> new NoSuchFileException(file, other, why);
+            case AccessDeniedException error -> new AccessDeniedException(file, other, why);
+            case FileAlreadyExistsException error ->
+                    new FileAlreadyExistsException(file, other, why);
+            case DirectoryNotEmptyException error -> new DirectoryNotEmptyException(file);
+            case NotDirectoryException error -> new NotDirectoryException(file);
+            case AtomicMoveNotSupportedException error ->
                     new AtomicMoveNotSupportedException(file, other, why);
             default -> new FileSystemException(file, other, why);
         };

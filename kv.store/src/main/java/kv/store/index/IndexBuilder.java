@@ -54,7 +54,7 @@ final class IndexBuilder implements SortedVersions {
 
     IndexBuilder(Pages pages) {
         this.pages = pages;
-        Arrays.setAll(keys, _ -> new Key());
+        Arrays.setAll(keys, unused -> new Key());
     }
 
     /// Adds a version. The first version of a key may be a tombstone that a compaction has kept.

@@ -45,7 +45,7 @@ public final class IndexLoader {
     /// leaf is visited once. Every sorter must have been flushed.
     public synchronized void addTo(KeyIndex index) {
         index.tighten(true); // the member may have needed that
-        merge((bytes, key, version, _) -> index.add(
+        merge((bytes, key, version, end) -> index.add(
                 Versions.read(bytes, version, Arrays.copyOfRange(bytes, key, version))));
     }
 

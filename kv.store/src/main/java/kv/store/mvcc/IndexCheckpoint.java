@@ -76,7 +76,8 @@ public final class IndexCheckpoint {
     }
 
     private IndexRoot newestTree(BooleanSupplier canceled) {
-        return state.keys().index.published().filter(_ -> !canceled.getAsBoolean() && !isReplaced())
+        return state.keys().index.published()
+                .filter(root -> !canceled.getAsBoolean() && !isReplaced())
                 .orElseThrow(() -> new UncheckedIOException(new IOException("canceled")));
     }
 }

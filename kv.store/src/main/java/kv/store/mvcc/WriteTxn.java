@@ -227,7 +227,8 @@ public final class WriteTxn {
     /// @throws KvException if the lease does not exist
     public LeaseRevokeResponse leaseRevoke(long id) {
         Lease lease = state.lessor.require(id);
-        state.lessor.drainKeys(id, key -> changes.delete(new Interval(key, null, true), _ -> { }));
+        state.lessor.drainKeys(id,
+                key -> changes.delete(new Interval(key, null, true), unused -> { }));
         state.lessor.remove(lease);
         state.batches.open().change(Table.LEASE, LeaseRow.key(id), null);
         return LeaseRevokeResponse.newBuilder()

@@ -108,7 +108,7 @@ public final class Pins {
     }
 
     private static void remove(ConcurrentSkipListMap<Long, Integer> revisions, long revision) {
-        revisions.computeIfPresent(revision, (_, count) -> count == 1 ? null : count - 1);
+        revisions.computeIfPresent(revision, (key, count) -> count == 1 ? null : count - 1);
     }
 
     /// Rejects new pins because another state has replaced this one. Existing pins remain. Called

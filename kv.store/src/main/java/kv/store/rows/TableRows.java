@@ -92,7 +92,7 @@ public final class TableRows {
     /// @param changes the new values by their keys; null deletes a row
     public TableRows with(Table table, Map<byte[], byte[]> changes) {
         NavigableMap<byte[], byte[]> rows = new TreeMap<>(rows(table));
-        changes.forEach((key, value) -> rows.compute(key, (_, _) -> value));
+        changes.forEach((key, value) -> rows.compute(key, (bytes, unused) -> value));
         Map<Table, NavigableMap<byte[], byte[]>> changed = new EnumMap<>(tables);
         changed.put(table, rows);
         return new TableRows(changed, heapBytes - heapBytes(rows(table)) + heapBytes(rows));

@@ -86,7 +86,7 @@ public final class UnfinishedRevision {
 
     private static List<byte[]> rowKeysFrom(StorageReads rows, byte[] from, int limit) {
         List<byte[]> keys = new ArrayList<>();
-        rows.scanSizes(Table.KEY, from, (key, _) -> {
+        rows.scanSizes(Table.KEY, from, (key, valueSize) -> {
             if (RevisionKey.valid(key)) {
                 keys.add(key);
             }

@@ -47,7 +47,7 @@ public final class SegmentWatch {
     private Optional<BrokenStore> watchNewer() throws IOException {
         List<SegmentName> all = directory.segments();
         if (all.isEmpty() || watched != null && all.getLast().sequence() <= watched.sequence()) {
-            return Optional.ofNullable(watched).map(_ -> BrokenStore.displaced(directory.path(),
+            return Optional.ofNullable(watched).map(name -> BrokenStore.displaced(directory.path(),
                     "no longer has this member's log, whose files were moved or deleted"));
         }
         watchedKey = fileKey(all.getLast());

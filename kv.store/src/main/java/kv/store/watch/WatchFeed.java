@@ -142,7 +142,7 @@ public final class WatchFeed {
             ring.skipTo(published);
         }
         Encoder encoder = new Encoder(published + 1, state.revision(),
-                EventBatch.pendingBytes(state, published + 1, _ -> true));
+                EventBatch.pendingBytes(state, published + 1, slice -> true));
         state.rows().forEachPending(published + 1, state.revision(), encoder);
         encoder.finish(state.revision());
     }

@@ -14,7 +14,8 @@ final class WatchHistoryHolds {
     }
 
     void remove(long next) {
-        watcherCountByRevision.computeIfPresent(next, (_, count) -> count == 1 ? null : count - 1);
+        watcherCountByRevision.computeIfPresent(next,
+                (key, count) -> count == 1 ? null : count - 1);
     }
 
     /// Publishes to other threads the oldest revision that the tracked watchers or the hub's synced

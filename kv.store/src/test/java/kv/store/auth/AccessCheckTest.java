@@ -37,7 +37,7 @@ class AccessCheckTest {
     private static final ByteString OTHER = ByteString.copyFromUtf8("other");
 
     private final WriteTxn txn = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance()).begin(1, 1);
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance()).begin(1, 1);
 
     @BeforeEach
     void addUsers() {

@@ -80,11 +80,12 @@ class EtcdUsersTest {
         assertEquals(List.of("a", "b"), state.roleNames());
     }
 
+    @SuppressWarnings("try")
     private void replay(String name) throws IOException {
         edits.storeFirstRevision();
         GoldenLog golden = GoldenLog.unpack(name, temp);
         OpenedWal opened = Wal.open(golden.directory(), WalPosition.START, 0);
-        try (Wal _ = opened.wal()) {
+        try (Wal wal = opened.wal()) {
             for (EncodedEntry entry : opened.contents().entries()) {
                 if (entry.type() == 0) {
                     apply(InternalRaftRequest.parseFrom(entry.content()));

@@ -102,7 +102,7 @@ class BoltStreamTest {
             }
         };
         String message = assertThrows(BoltDamage.class,
-                () -> reader(damaged, 100).readRows((_, _, _) -> { })).getMessage();
+                () -> reader(damaged, 100).readRows((table, key, value) -> { })).getMessage();
         assertTrue(message.contains(problem), message);
     }
 
@@ -119,7 +119,7 @@ class BoltStreamTest {
                 byte[] key = BigEndian.of(i);
                 assertArrayEquals(tables.get(Table.KEY, key), rows.get(Table.KEY, key));
                 byte[][] first = {null};
-                rows.scan(Table.KEY, key, null, (found, _) -> {
+                rows.scan(Table.KEY, key, null, (found, value) -> {
                     first[0] = found;
                     return false;
                 });

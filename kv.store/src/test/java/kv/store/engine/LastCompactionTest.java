@@ -18,7 +18,7 @@ class LastCompactionTest {
     /// A fake engine whose last compaction before the start was at revision 5.
     private final StorageEngine engine = (StorageEngine) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {StorageEngine.class},
-            (_, method, _) -> switch (method.getName()) {
+            (proxy, method, given) -> switch (method.getName()) {
                 case "get" -> MetaRows.revision(5);
                 case "lastCommit" -> new CommitPoint(committedSequence, 1);
                 default -> releasedSequence;

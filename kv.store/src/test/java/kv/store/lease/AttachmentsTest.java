@@ -11,7 +11,7 @@ class AttachmentsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 64, 900, 5_000, 50_000})
     void releasesTheEntriesOfRemovedKeys(int keyBytes) {
-        Attachments attachments = new Attachments(new KeyIndex(), _ -> true, 0);
+        Attachments attachments = new Attachments(new KeyIndex(), unused -> true, 0);
         byte[] key = new byte[keyBytes];
         int leases = 500 + 2_000_000 / (100 + keyBytes);
         int attached = leases / 20;

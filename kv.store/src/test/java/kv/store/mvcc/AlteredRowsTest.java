@@ -75,7 +75,7 @@ class AlteredRowsTest {
     private static void alter(StorageEngine engine, byte[] row, byte[] value) {
         Map<byte[], byte[]> rows = rows(engine);
         engine.commit(EngineBatch.deleting(List.copyOf(rows.keySet()), null, engine.lastCommit()));
-        rows.compute(row, (_, _) -> value);
+        rows.compute(row, (bytes, unused) -> value);
         engine.commit(new Rows(engine.lastCommit().sequence() + 1,
                 engine.lastCommit().consistentIndex(), 0, rows));
     }

@@ -139,7 +139,7 @@ class CompactedRowsTest {
         HeapEngine behind = new HeapEngine(halfCompacted());
         live.settle();
         CheckedFile file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
-        assertTrue(live.store().checkpoint(_ -> "m").orElseThrow().write(file, () -> false));
+        assertTrue(live.store().checkpoint(engine -> "m").orElseThrow().write(file, () -> false));
         assertEquals("it is newer than the stored data", assertThrows(IOException.class,
                 () -> SavedIndex.read(file, behind, "m", OPTIONS.memory().plan())).getMessage());
     }
@@ -160,7 +160,7 @@ class CompactedRowsTest {
 
     private static StorageEngine counting(StorageEngine engine, AtomicInteger reads) {
         return (StorageEngine) Proxy.newProxyInstance(StorageEngine.class.getClassLoader(),
-                new Class<?>[] {StorageEngine.class}, (_, method, arguments) -> {
+                new Class<?>[] {StorageEngine.class}, (proxy, method, arguments) -> {
                     if (arguments != null && arguments[0] == Table.KEY) {
                         reads.incrementAndGet();
                     }

@@ -90,7 +90,7 @@ class IndexCheckpointTest {
     /// Saves the index of a state while the store moves on, with further changes after each saved
     /// leaf.
     private void save() throws IOException {
-        IndexCheckpoint state = live.store().checkpoint(_ -> "m").orElseThrow();
+        IndexCheckpoint state = live.store().checkpoint(engine -> "m").orElseThrow();
         while (!state.isCommitted()) {
             change();
         }
@@ -145,7 +145,7 @@ class IndexCheckpointTest {
         apply(txn -> txn.deleteRange(DeleteRangeRequest.newBuilder()
                 .setKey(key(first)).setRangeEnd(key(first + 20)).build()));
         states.stream().filter(state -> UnfinishedRevision.isIn(new HeapEngine(state)))
-                .findFirst().flatMap(this::compare).ifPresent(_ -> unfinishedStateCount++);
+                .findFirst().flatMap(this::compare).ifPresent(index -> unfinishedStateCount++);
     }
 
     private void apply(Function<WriteTxn, Object> entry) {
@@ -250,7 +250,7 @@ class IndexCheckpointTest {
     }
 
     private boolean saveNow(boolean canceled) throws IOException {
-        return live.store().checkpoint(_ -> "m").orElseThrow().write(file, () -> canceled);
+        return live.store().checkpoint(engine -> "m").orElseThrow().write(file, () -> canceled);
     }
 
     private static void fill(LiveStore store, int from, int to, String value) {

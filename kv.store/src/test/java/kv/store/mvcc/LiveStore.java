@@ -94,7 +94,7 @@ final class LiveStore {
         store.committer().finishBatches(log::size);
         CheckedFile file = new CheckedFile(DiskFiles.INSTANCE, directory.resolve("index"));
         try {
-            store.checkpoint(_ -> "").orElseThrow().write(file, () -> false);
+            store.checkpoint(engine -> "").orElseThrow().write(file, () -> false);
             crash(Optional.of(SavedIndex.read(file, engine, "", options.memory().plan())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -71,7 +71,7 @@ class StoredDataMemoryTest {
         AtomicReference<Runnable> atScan = new AtomicReference<>(() -> { });
         MvccStore.Prepared prepared = behind.store.prepare((StorageEngine) Proxy.newProxyInstance(
                 StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
-                (_, method, arguments) -> {
+                (proxy, method, arguments) -> {
                     if (method.getName().equals("scanBriefly")) {
                         atScan.getAndSet(() -> { }).run();
                     }
@@ -128,7 +128,7 @@ class StoredDataMemoryTest {
         HeapEngine invalid = new HeapEngine(HeapState.EMPTY);
         StorageEngine engine = (StorageEngine) Proxy.newProxyInstance(
                 StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
-                (_, method, arguments) -> {
+                (proxy, method, arguments) -> {
                     if (method.getName().equals("scanBriefly") && arguments[0] == Table.LEASE) {
                         ((StorageEngine.BriefVisitor) arguments[3])
                                 .row(new byte[3], 3, new byte[] {-1}, 1);

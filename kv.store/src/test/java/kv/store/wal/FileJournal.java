@@ -41,7 +41,7 @@ final class FileJournal {
             open.add(identity);
         }
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     if (RECORDED.contains(method.getName())) {
                         add(method.getName(),
                                 real instanceof StoreFile file ? file.path() : (Path) arguments[0]);

@@ -35,7 +35,7 @@ class LogShortageTest {
     @BeforeEach
     void write() {
         FileAccess files = (FileAccess) Proxy.newProxyInstance(FileAccess.class.getClassLoader(),
-                new Class<?>[] {FileAccess.class}, (_, method, arguments) -> {
+                new Class<?>[] {FileAccess.class}, (proxy, method, arguments) -> {
                     if (noDescriptors && method.getName().equals("open")) {
                         throw new FileSystemException("a.wal", null, "Too many open files");
                     }

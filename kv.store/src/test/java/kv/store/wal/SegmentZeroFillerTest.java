@@ -62,6 +62,6 @@ class SegmentZeroFillerTest {
                 }
             }
         }
-        assertEquals(all, Wal.inspect(log, all.size(), _ -> true).entries());
+        assertEquals(all, Wal.inspect(log, all.size(), entry -> true).entries());
     }
 }

@@ -144,7 +144,7 @@ class WalSyncTest {
         assertEquals(1, directory.segments().size());
         assertEquals(List.of(), wal.read(1, 2, Long.MAX_VALUE));
         wal.close();
-        WalContents left = Wal.inspect(directory, 0, _ -> true);
+        WalContents left = Wal.inspect(directory, 0, entry -> true);
         assertEquals(voted, left.state());
         assertEquals(wal.metadata(), left.metadata());
     }

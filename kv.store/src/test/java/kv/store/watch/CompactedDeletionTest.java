@@ -44,7 +44,8 @@ class CompactedDeletionTest {
 
     private List<Long> storedRevisions() {
         List<Long> revisions = new ArrayList<>();
-        engine.scan(Table.KEY, new byte[0], null, (key, _) -> revisions.add(RevisionKey.main(key)));
+        engine.scan(Table.KEY, new byte[0], null,
+                (key, value) -> revisions.add(RevisionKey.main(key)));
         return revisions;
     }
 }

@@ -184,7 +184,7 @@ class WatchHistoryHoldsTest {
 
     @Test
     void anEventLoopThatHasEndedHoldsNothing() {
-        WatchHub hub = new WatchHub(world.store.watch(), _ -> {
+        WatchHub hub = new WatchHub(world.store.watch(), runnable -> {
             throw new RejectedExecutionException();
         }, new WatchHub.Shared(Runnable::run, () -> 0, WatchedStore.LIMITS));
         hub.open(new TestClient()).create(1, TestClient.options("mine", "", 0));

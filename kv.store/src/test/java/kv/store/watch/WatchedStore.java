@@ -140,7 +140,7 @@ final class WatchedStore {
                 })));
         store.replaceBy(store.prepare((StorageEngine) Proxy.newProxyInstance(
                 StorageEngine.class.getClassLoader(), new Class<?>[] {StorageEngine.class},
-                (_, method, arguments) -> {
+                (proxy, method, arguments) -> {
                     if (method.getName().equals("scanBriefly") && !due.isEmpty()
                             && store.watch().reads().pins().retired()) {
                         due.remove().run();

@@ -51,7 +51,7 @@ public final class BlockingConnection implements RemotePort.Connection {
             }
             try {
                 current = received.take();
-            } catch (InterruptedException _) {
+            } catch (InterruptedException e) {
                 throw new InterruptedIOException();
             }
             ended = current.capacity() == 0;

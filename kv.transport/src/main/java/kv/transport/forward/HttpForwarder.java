@@ -62,7 +62,7 @@ public final class HttpForwarder {
         } else {
             // The server may close an idle connection at the same moment.
             new ResponseRelay(call, () -> release(url, reused),
-                    RETRYABLE_METHODS.contains(exchange.method()) ? _ -> dial(url, call)
+                    RETRYABLE_METHODS.contains(exchange.method()) ? failure -> dial(url, call)
                             : status::completeExceptionally).start(reused);
         }
         return status;
@@ -95,7 +95,7 @@ public final class HttpForwarder {
             }
             var retirement = channel.eventLoop().schedule(
                     () -> retire(url, channel), CONNECTION_LIFETIME_MS, TimeUnit.MILLISECONDS);
-            channel.closeFuture().addListener(_ -> {
+            channel.closeFuture().addListener(future -> {
                 retirement.cancel(false);
                 retire(url, channel);
             });
@@ -105,7 +105,7 @@ public final class HttpForwarder {
     }
 
     private Deque<Channel> idleChannelsTo(URI url) {
-        return idleChannels.computeIfAbsent(url, _ -> new ConcurrentLinkedDeque<>());
+        return idleChannels.computeIfAbsent(url, absent -> new ConcurrentLinkedDeque<>());
     }
 
     private void release(URI url, Channel channel) {

@@ -41,9 +41,10 @@ record Malformed(int code, String reason) {
 
     private static Malformed of(Throwable cause) {
         return switch (cause) {
-            case TooLongHttpContentException _ -> new Malformed(413, "Request Entity Too Large");
-            case TooLongHttpHeaderException _ -> tooLongHeader();
-            case TooLongHttpLineException _ -> tooLongHeader();
+            case TooLongHttpContentException failure ->
+                    new Malformed(413, "Request Entity Too Large");
+            case TooLongHttpHeaderException failure -> tooLongHeader();
+            case TooLongHttpLineException failure -> tooLongHeader();
             default -> badRequest("");
         };
     }

@@ -84,7 +84,7 @@ final class RequestClock extends ChannelInboundHandlerAdapter {
         phase = Phase.IDLE;
         arm(config.idleMs(), counts::idleExpired);
         ScheduledFuture<?> idle = alarm;
-        sent.addListener(_ -> {
+        sent.addListener(future -> {
             if (alarm == idle) {
                 IdleMark.set(ctx.channel());
             }

@@ -41,7 +41,7 @@ public final class LingeringClose extends ChannelInboundHandlerAdapter {
         if (tls == null) {
             channel.shutdownOutput();
         } else {
-            tls.closeOutbound().addListener(_ -> channel.shutdownOutput());
+            tls.closeOutbound().addListener(future -> channel.shutdownOutput());
         }
     }
 

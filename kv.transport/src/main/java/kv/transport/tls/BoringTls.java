@@ -152,13 +152,13 @@ final class BoringTls {
     private static boolean isValidSniName(String name) {
         try {
             return new SNIHostName(name).getAsciiName().equals(name);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
     private Optional<ReferenceCountedOpenSslContext> context(ContextKey use) {
-        return contexts.computeIfAbsent(use, _ -> {
+        return contexts.computeIfAbsent(use, absent -> {
             try {
                 var context = (ReferenceCountedOpenSslContext) builder(use).build();
                 if (use.server()) {

@@ -60,7 +60,7 @@ record ClientHello(ByteBuf bytes) {
                 }
             }
             return Set.of();
-        } catch (IndexOutOfBoundsException _) {
+        } catch (IndexOutOfBoundsException e) {
             return Set.of();
         }
     }

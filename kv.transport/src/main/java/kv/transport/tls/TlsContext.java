@@ -289,8 +289,8 @@ public final class TlsContext {
     synchronized SslHandler accept(
             boolean asksClients, List<String> applicationProtocols, ClientHello hello) {
         SSLContext java = current();
-        return boring.filter(_ -> hello.offersTls13())
-                .filter(_ -> !asksClients || provider == TlsProvider.BORINGSSL
+        return boring.filter(tls -> hello.offersTls13())
+                .filter(tls -> !asksClients || provider == TlsProvider.BORINGSSL
                         || BoringTls.hasAlpnMarker(hello) || hello.needsHybridKeyExchange())
                 .flatMap(tls -> tls.accept(asksClients, applicationProtocols))
                 .orElseGet(() -> JavaTls.handler(engine(java, asksClients, applicationProtocols)));
@@ -308,7 +308,7 @@ public final class TlsContext {
         SSLEngine engine = java.createSSLEngine();
         engine.setUseClientMode(false);
         settings.protocols().apply(engine).setNeedClientAuth(asksClients);
-        engine.setHandshakeApplicationProtocolSelector((_, wanted) ->
+        engine.setHandshakeApplicationProtocolSelector((self, wanted) ->
                 applicationProtocols.stream().filter(wanted::contains).findFirst().orElse(""));
         return engine;
     }

@@ -46,7 +46,7 @@ public final class TlsFailures {
             return "the other side does not speak TLS"; // Netty's message has all received bytes
         }
         Throwable reason = causes(failure).filter(CertificateException.class::isInstance)
-                .findFirst().or(() -> causes(failure).reduce((_, last) -> last)).orElseThrow();
+                .findFirst().or(() -> causes(failure).reduce((error, last) -> last)).orElseThrow();
         String text = reason.getMessage() == null ? "malformed handshake" : reason.getMessage();
         Matcher alert = ALERT.matcher(text);
         if (alert.find()) {

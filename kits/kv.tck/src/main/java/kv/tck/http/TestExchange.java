@@ -45,7 +45,7 @@ public class TestExchange implements HttpExchange {
         if (parts.length > 1) {
             for (String pair : parts[1].split("&")) {
                 String[] named = pair.split("=", 2);
-                query.computeIfAbsent(decode(named[0]), _ -> new ArrayList<>())
+                query.computeIfAbsent(decode(named[0]), absent -> new ArrayList<>())
                         .add(named.length > 1 ? decode(named[1]) : "");
             }
         }

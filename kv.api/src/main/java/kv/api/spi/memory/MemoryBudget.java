@@ -185,7 +185,7 @@ public final class MemoryBudget {
                 hold(0, false);
                 wantedBytes = Math.min(sizeBytes, limitBytes);
                 whenGranted = () -> runOn(loop, granted);
-                waitingByClient.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(this);
+                waitingByClient.computeIfAbsent(client, absent -> new LinkedHashSet<>()).add(this);
                 waitingCount++;
             }
             grantWaiting();

@@ -138,7 +138,7 @@ public final class BackupArchive {
     public Optional<Long> writerId(BackupPiece piece) throws IOException {
         try {
             return Optional.of(header(piece).origin().memberId());
-        } catch (DamagedPiece _) {
+        } catch (DamagedPiece e) {
             return Optional.empty();
         }
     }
@@ -198,7 +198,7 @@ public final class BackupArchive {
             throws IOException {
         try {
             return newestMoment(known, log, timeMs);
-        } catch (DamagedPiece _) {
+        } catch (DamagedPiece e) {
             return known;
         }
     }
@@ -272,7 +272,7 @@ public final class BackupArchive {
     private Optional<LogPiece> readIfIntact(BackupPiece piece) throws IOException {
         try {
             return Optional.of(readLog(piece));
-        } catch (DamagedPiece _) {
+        } catch (DamagedPiece e) {
             return Optional.empty();
         }
     }

@@ -28,7 +28,7 @@ public record BackupExpiry(BackupArchive archive) {
         for (BackupHistory later : all) {
             Optional<PieceOrigin> heir = ancestry.writer(later)
                     .filter(writer -> line.contains(writer.notes().lineage().parentId()));
-            heir.ifPresent(_ -> line.add(later.id()));
+            heir.ifPresent(origin -> line.add(later.id()));
             long ageMs = newestMs(later) - newestMs(history);
             if (heir.filter(writer -> ageMs >= Math.max(ownMs, writer.retentionMs())).isPresent()) {
                 return true;

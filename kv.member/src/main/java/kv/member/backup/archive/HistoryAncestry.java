@@ -15,7 +15,7 @@ public record HistoryAncestry(BackupArchive archive, List<BackupHistory> histori
                 history.snapshots().reversed().stream()).toList()) {
             try {
                 return Optional.of(archive.header(piece).origin());
-            } catch (DamagedPiece _) {
+            } catch (DamagedPiece e) {
                 // try the next piece, which records the same lineage
             }
         }

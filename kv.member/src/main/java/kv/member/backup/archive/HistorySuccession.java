@@ -31,7 +31,7 @@ public record HistorySuccession(List<BackupHistory> histories,
     /// The histories in the order of their ids, but each after its ancestors.
     public List<BackupHistory> oldestFirst() {
         Function<BackupHistory, List<String>> line =
-                history -> selfAndAncestorIds(history, _ -> true);
+                history -> selfAndAncestorIds(history, lineage -> true);
         return histories.stream()
                 .sorted(Comparator.comparing(line.andThen(Collections::max))
                         .thenComparing(line.andThen(List::size))).toList();

@@ -38,7 +38,7 @@ final class PiecePrefetcher {
                 Math.clamp(MAX_BYTES / (PieceCodec.sizeBytes(read.entries()) + 1), 1, MAX_PIECES);
         threads.ifPresent(executor -> later.stream().limit(count).forEach(next ->
                 prefetches.computeIfAbsent(next,
-                        _ -> CompletableFuture.supplyAsync(() -> tryRead(next), executor))));
+                        absent -> CompletableFuture.supplyAsync(() -> tryRead(next), executor))));
         return read;
     }
 
@@ -47,7 +47,7 @@ final class PiecePrefetcher {
     private Optional<LogPiece> tryRead(BackupPiece piece) {
         try {
             return Optional.of(archive.readLog(piece));
-        } catch (IOException _) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

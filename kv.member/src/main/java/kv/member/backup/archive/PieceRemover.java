@@ -24,8 +24,8 @@ public record PieceRemover(BackupArchive archive, Action action) {
 
     /// Removes a whole history.
     public void removeHistory(BackupHistory history) throws IOException {
-        remove(history.snapshots(), _ -> true);
-        removeLogs(history, Long.MAX_VALUE, _ -> true);
+        remove(history.snapshots(), piece -> true);
+        removeLogs(history, Long.MAX_VALUE, piece -> true);
     }
 
     /// Removes the pieces before the snapshot `base`. The first piece of the newest hour stays in

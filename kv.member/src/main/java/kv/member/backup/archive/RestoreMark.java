@@ -30,7 +30,7 @@ public record RestoreMark(String historyId, long index) {
             return Optional.of(CONTENT.matcher(StandardCharsets.UTF_8.decode(content.flip())))
                     .filter(Matcher::matches)
                     .map(words -> new RestoreMark(words.group(1), Long.parseLong(words.group(2))));
-        } catch (IOException _) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

@@ -44,10 +44,10 @@ final class AuditedCalls {
     static boolean covers(MessageLite request, boolean writes) {
         return switch (request) {
             case PutRequest put -> writes && !put.getKey().isEmpty();
-            case RangeRequest _ -> false;
+            case RangeRequest rangeRequest -> false;
             case TxnRequest txn -> covers(txn, writes);
             case DeleteRangeRequest deletion -> writes || !deletion.getRangeEnd().isEmpty();
-            case LeaseGrantRequest _ -> writes;
+            case LeaseGrantRequest leaseGrantRequest -> writes;
             default -> detail(request).isPresent();
         };
     }
@@ -88,8 +88,10 @@ final class AuditedCalls {
             case AlarmRequest alarm when alarm.getAction() != AlarmRequest.AlarmAction.GET ->
                     "action=" + alarm.getAction() + " alarm=" + alarm.getAlarm() + " "
                             + member(alarm.getMemberID());
-            case DefragmentRequest _, SnapshotRequest _, AuthEnableRequest _,
-                    AuthDisableRequest _ -> "";
+            case DefragmentRequest defragmentRequest -> "";
+            case SnapshotRequest snapshotRequest -> "";
+            case AuthEnableRequest authEnableRequest -> "";
+            case AuthDisableRequest authDisableRequest -> "";
             default -> authDetail(request);
         });
     }

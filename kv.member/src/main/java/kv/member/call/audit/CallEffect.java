@@ -56,7 +56,7 @@ final class CallEffect {
             case DeleteRangeRequest deletion -> addDelete(deletion,
                     response instanceof DeleteRangeResponse done ? done.getDeleted() : 0);
             case TxnRequest txn -> addTxn(txn, response instanceof TxnResponse done ? done : null);
-            case LeaseRevokeRequest _ -> {
+            case LeaseRevokeRequest leaseRevokeRequest -> {
                 leaseKeys.firstKeys()
                         .forEach(key -> addKeyRange(ByteString.copyFrom(key), ByteString.EMPTY));
                 changedKeyCount = response == null ? 0 : leaseKeys.count();

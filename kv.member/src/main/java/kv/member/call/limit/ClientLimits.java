@@ -231,7 +231,7 @@ public final class ClientLimits {
     /// @return null for all other calls
     private ReserveKind reserveKind(LimitedCall call) {
         return switch (call.request()) {
-            case AlarmRequest _ -> ReserveKind.Call.ALARM;
+            case AlarmRequest request -> ReserveKind.Call.ALARM;
             case AuthenticateRequest login -> new ReserveKind.Login(
                     accounts.get().account(login.getName()).isPresent() ? login.getName() : "",
                     renewingPeers.contains(call.peer()));
@@ -243,7 +243,8 @@ public final class ClientLimits {
     /// dead.
     private boolean isExempt(LimitedCall call) {
         return switch (call.request()) {
-            case StatusRequest _, MemberListRequest _ -> true;
+            case StatusRequest request -> true;
+            case MemberListRequest request -> true;
             case RangeRequest range ->
                     range.getKey().equals(HEALTH_KEY) && range.getRangeEnd().isEmpty();
             case null, default -> call.method().equals(KEEP_ALIVE_METHOD)

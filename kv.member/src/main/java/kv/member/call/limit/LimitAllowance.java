@@ -79,7 +79,7 @@ final class LimitAllowance {
     }
 
     TokenBucket reserve(ReserveKind kind, long nowNs) {
-        return reserves.computeIfAbsent(kind, _ -> new TokenBucket(RESERVE_CALL_COUNT,
+        return reserves.computeIfAbsent(kind, absent -> new TokenBucket(RESERVE_CALL_COUNT,
                 kind == ReserveKind.Call.ALARM ? SECOND_NS : PASSWORD_PERIOD_NS, nowNs));
     }
 

@@ -43,11 +43,11 @@ public final class LimitCalls {
 
     /// The calls under `/kvd/` that list and change limits. Only root may make them.
     public List<LocalCall> calls() {
-        return List.of(LocalCall.forRoot("limits", (_, _) -> list()),
-                LocalCall.change("set-limit", (request, _) -> set(RateLimit.of(read(request)))),
+        return List.of(LocalCall.forRoot("limits", (request, user) -> list()),
+                LocalCall.change("set-limit", (request, user) -> set(RateLimit.of(read(request)))),
                 LocalCall.change("lift-limit",
-                        (request, _) -> lift(LimitSubject.of(read(request)))),
-                LocalCall.change("lift-all-limits", (_, _) -> liftAll()));
+                        (request, user) -> lift(LimitSubject.of(read(request)))),
+                LocalCall.change("lift-all-limits", (request, user) -> liftAll()));
     }
 
     private static LimitRecord read(JsonObject request) {

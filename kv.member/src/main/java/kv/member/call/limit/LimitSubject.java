@@ -45,7 +45,7 @@ record LimitSubject(Kind kind, String name) {
             if (host.equals(text) || text.contains(":")) {
                 return host;
             }
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             // refused below
         }
         throw invalid("\"" + text + "\" is not an IP address; give one without a port, as"

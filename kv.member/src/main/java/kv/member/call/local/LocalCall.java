@@ -48,7 +48,7 @@ public record LocalCall(String name, Rights rights, boolean mutating, Handler ha
     /// Creates the call that lists the members. etcd's `MemberList` needs a token, which nobody
     /// gets without a quorum.
     public static LocalCall members(Supplier<List<MemberRow>> members) {
-        return forUsers("members", (_, _) -> new MemberListReport(members.get().stream()
+        return forUsers("members", (request, user) -> new MemberListReport(members.get().stream()
                 .map(row -> new MemberListReport.Entry(
                         Long.toHexString(row.id()), row.name(), row.clientUrls())).toList()));
     }

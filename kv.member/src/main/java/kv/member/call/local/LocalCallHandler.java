@@ -221,8 +221,10 @@ public final class LocalCallHandler implements HttpHandler {
     private static KvException refusal(Throwable failure, boolean root) {
         return switch (failure instanceof CompletionException ? failure.getCause() : failure) {
             case KvException refusal -> refusal;
-            case JsonParseException _, IllegalStateException _, UnsupportedOperationException _,
-                    NumberFormatException _, ClassCastException _, NullPointerException _ -> {
+            case RuntimeException e when e instanceof JsonParseException
+                    || e instanceof IllegalStateException || e instanceof NumberFormatException
+                    || e instanceof UnsupportedOperationException
+                    || e instanceof ClassCastException || e instanceof NullPointerException -> {
                 LOG.debug("a request to kvd's own calls is invalid", "error", failure);
                 yield invalid("the request is not a JSON object with the fields of this call");
             }

@@ -42,7 +42,7 @@ public final class OpenWatches {
     /// @return the action that removes the stream; must be run on the same loop when the stream has
     ///     ended
     public Runnable add(CallContext call, String user, WatchStream stream) {
-        StreamNode head = rings.computeIfAbsent(call.loop(), _ -> new StreamNode(null, null));
+        StreamNode head = rings.computeIfAbsent(call.loop(), absent -> new StreamNode(null, null));
         var link = new StreamNode(TrafficSource.ofKey(user, call.peer(), ByteString.EMPTY), stream);
         link.previous = head;
         link.next = head.next;

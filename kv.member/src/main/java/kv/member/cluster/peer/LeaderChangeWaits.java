@@ -50,14 +50,14 @@ public final class LeaderChangeWaits {
         if (hasNewLeaderSince(asked)) {
             fail(wait);
         }
-        return wait.whenComplete((_, _) -> remove(wait));
+        return wait.whenComplete((result, failure) -> remove(wait));
     }
 
     /// Runs `task` once: after a delay, or earlier if there is a new leader since `asked`.
     public void afterDelayOrNewLeader(RaftView asked, long delayMs, Runnable task) {
         var delay = new CompletableFuture<Void>();
         clock.after(delayMs, () -> delay.complete(null));
-        untilNewLeader(asked, delay).whenComplete((_, _) -> task.run());
+        untilNewLeader(asked, delay).whenComplete((nothing, failure) -> task.run());
     }
 
     private synchronized void add(CompletableFuture<?> wait, RaftView asked) {

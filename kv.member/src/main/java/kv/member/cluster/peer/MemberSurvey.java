@@ -34,7 +34,7 @@ public final class MemberSurvey {
     /// Whether each member needs etcd's compaction hashes, by member id. Unlike a response, the
     /// value is kept while the member is down.
     private final Map<Long, Boolean> needsHashes = new ConcurrentHashMap<>();
-    private volatile Consumer<ReportedPrograms> listener = _ -> { };
+    private volatile Consumer<ReportedPrograms> listener = programs -> { };
 
     /// The program that a member has last reported.
     ///
@@ -71,7 +71,7 @@ public final class MemberSurvey {
     public CompletableFuture<ReportedPrograms> ask() {
         return CompletableFuture.allOf(membership.get().members().stream()
                 .filter(member -> member.id() != selfId).map(this::ask)
-                .toArray(CompletableFuture[]::new)).thenApply(_ -> {
+                .toArray(CompletableFuture[]::new)).thenApply(nothing -> {
                     ReportedPrograms all = programs();
                     listener.accept(all);
                     return all;
@@ -90,10 +90,10 @@ public final class MemberSurvey {
     /// @return the programs of the peers that have responded, as if there were no other members
     public CompletableFuture<ReportedPrograms> askNewPeers(List<MemberRow> peers) {
         return CompletableFuture.allOf(peers.stream().map(peer -> ask(peer).thenCompose(
-                _ -> responses.containsKey(peer.id())
+                nothing -> responses.containsKey(peer.id())
                         ? CompletableFuture.completedFuture(null) : ask(peer)))
                 .toArray(CompletableFuture[]::new))
-                .thenApply(_ -> new ReportedPrograms(responses.entrySet().stream().collect(
+                .thenApply(nothing -> new ReportedPrograms(responses.entrySet().stream().collect(
                         Collectors.toMap(Map.Entry::getKey, one -> one.getValue().program())),
                         true));
     }

@@ -59,7 +59,7 @@ public interface Network {
             List<URI> urls, Function<URI, PeerRequest> request) {
         CompletableFuture<PeerAnswer> answer = ask(request.apply(urls.getFirst()));
         return urls.size() == 1 ? answer : answer.exceptionallyCompose(
-                _ -> askAny(urls.subList(1, urls.size()), request));
+                failure -> askAny(urls.subList(1, urls.size()), request));
     }
 
     /// Links to no other members.

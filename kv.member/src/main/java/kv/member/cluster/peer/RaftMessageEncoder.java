@@ -48,7 +48,7 @@ public final class RaftMessageEncoder {
                     wire.setType(MessageType.MsgHeartbeatResp), response.context());
             case Message.InstallSnapshot snapshot -> wire.setType(MessageType.MsgSnap)
                     .setSnapshot(WireSnapshots.of(snapshot.snapshot()));
-            case Message.TimeoutNow _ -> wire.setType(MessageType.MsgTimeoutNow);
+            case Message.TimeoutNow now -> wire.setType(MessageType.MsgTimeoutNow);
             case Message.ReadIndex question -> asEntry(
                     wire.setType(MessageType.MsgReadIndex), question.context());
             case Message.ReadIndexResponse response -> asEntry(

@@ -76,7 +76,7 @@ public final class Promotion {
     ///     `not leader`
     private CompletableFuture<List<MemberRow>> promoteHere(CallContext call, long id) {
         CompletableFuture<List<MemberRow>> done = new CompletableFuture<>();
-        done.whenComplete((_, failure) -> counts.ended(failure));
+        done.whenComplete((result, failure) -> counts.ended(failure));
         raft.tell(new RaftEvent.Inspect(status -> {
             try {
                 check(status, id);
@@ -130,7 +130,7 @@ public final class Promotion {
     /// one, that entry is applied or lost for good.
     private CompletableFuture<List<MemberRow>> promoteAgain(
             CallContext call, long id, Optional<String> token, boolean wasVoter) {
-        return forwarding.catchUp().get().thenCompose(_ -> {
+        return forwarding.catchUp().get().thenCompose(nothing -> {
             if (isVoter(id) && !wasVoter) {
                 return CompletableFuture.completedFuture(membership.get().members());
             }

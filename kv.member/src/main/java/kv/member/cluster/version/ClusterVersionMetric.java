@@ -26,7 +26,7 @@ public final class ClusterVersionMetric {
     }
 
     public Loop loop() {
-        return PeriodicLoop.every(CHECK_INTERVAL_NS, _ -> check());
+        return PeriodicLoop.every(CHECK_INTERVAL_NS, unused -> check());
     }
 
     private void check() {

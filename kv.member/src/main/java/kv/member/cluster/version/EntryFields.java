@@ -155,7 +155,7 @@ public final class EntryFields {
     }
 
     private static Row always(String message, String fields, ApplyDeviation... deviations) {
-        return since(ETCD_34, message, fields, "", _ -> false, deviations);
+        return since(ETCD_34, message, fields, "", builder -> false, deviations);
     }
 
     private static Row since(PeerVersion version, String message, String fields, String what,

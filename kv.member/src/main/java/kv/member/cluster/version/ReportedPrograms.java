@@ -24,7 +24,7 @@ public record ReportedPrograms(Map<Long, ReportedProgram> byMemberId, boolean al
     /// The lowest etcd version of all members; empty if a member has not responded.
     public Optional<PeerVersion> lowestVersion() {
         return byMemberId.values().stream().map(ReportedProgram::version)
-                .min(PeerVersion::compareTo).filter(_ -> allResponded);
+                .min(PeerVersion::compareTo).filter(version -> allResponded);
     }
 
     /// Whether all members are known to run kvd.

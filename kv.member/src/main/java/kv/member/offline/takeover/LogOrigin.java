@@ -79,7 +79,7 @@ enum LogOrigin {
         }
         EtcdMember member = new EtcdMemberReader(log.files(), snap, kept).read(false);
         WalContents now = readEntryAt(log, member.at().index());
-        return Optional.of(member).filter(_ -> now.metadata().equals(member.metadata())
+        return Optional.of(member).filter(etcdMember -> now.metadata().equals(member.metadata())
                 && now.entries().equals(readEntryAt(kept, member.at().index()).entries()));
     }
 

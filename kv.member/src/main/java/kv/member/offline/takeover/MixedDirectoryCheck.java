@@ -64,7 +64,7 @@ public record MixedDirectoryCheck(FileAccess files, DataDirectory directory, Wal
                 Path.of(System.getProperty("java.io.tmpdir")))) {
             return LogOrigin.of(directory.root(), log, stored.engine());
         } catch (IOException | StoreRefusal | StorageException | BoltDamage | UnlistedMember
-                | InvariantError _) {
+                | InvariantError e) {
             return LogOrigin.UNKNOWN; // damage is reported by the checks that follow
         }
     }

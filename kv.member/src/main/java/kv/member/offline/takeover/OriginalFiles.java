@@ -169,7 +169,7 @@ final class OriginalFiles {
         try {
             files.rename(from, to);
             return true;
-        } catch (AtomicMoveNotSupportedException _) {
+        } catch (AtomicMoveNotSupportedException e) {
             return false;
         }
     }

@@ -43,7 +43,7 @@ public final class StrayDatabase {
 
     private static boolean hasRows(BoltBucket bucket) {
         List<byte[]> first = new ArrayList<>();
-        bucket.forEach((key, _) -> {
+        bucket.forEach((key, value) -> {
             first.add(key);
             return false;
         });

@@ -90,7 +90,7 @@ public final class TakeoverPreview {
     private static long keyIndexBytes(BoltFile database, boolean running) {
         AtomicLong bytes = new AtomicLong();
         try {
-            new BoltRows(database).scan(Table.KEY, new byte[0], null, (_, value) -> {
+            new BoltRows(database).scan(Table.KEY, new byte[0], null, (key, value) -> {
                 // Add a quarter, because the leaves and pages of the index are not full.
                 bytes.addAndGet(keyBytes(value) * 5L / 4 + INDEX_BYTES_PER_KEY);
                 return true;

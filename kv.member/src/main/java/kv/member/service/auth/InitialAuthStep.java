@@ -19,7 +19,7 @@ enum InitialAuthStep {
     static Optional<InitialAuthStep> next(AuthState users) {
         InitialAuthStep step = firstMissing(users);
         return Optional.of(step)
-                .filter(_ -> !users.enabled() && users.revision() == 1 + step.ordinal());
+                .filter(next -> !users.enabled() && users.revision() == 1 + step.ordinal());
     }
 
     private static InitialAuthStep firstMissing(AuthState users) {

@@ -87,7 +87,7 @@ public record LocalLogin(CallAuthorizer access, Logins logins, ClientLimits limi
         CompletableFuture<Optional<String>> found =
                 CompletableFuture.completedFuture(Optional.empty());
         for (AuthenticateRequest login : tries) {
-            found = found.exceptionally(_ -> Optional.empty()).thenCompose(user -> user.isPresent()
+            found = found.exceptionally(e -> Optional.empty()).thenCompose(user -> user.isPresent()
                     ? CompletableFuture.completedFuture(user) : logins.checkLocally(login));
         }
         return found.thenApply(user -> {

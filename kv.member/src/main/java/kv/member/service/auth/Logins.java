@@ -76,7 +76,7 @@ public final class Logins {
         var user = new CompletableFuture<Optional<String>>();
         passwords.check(given.password(),
                 account(context.view().get().users(), given.name()).passwordHash(),
-                right -> user.complete(Optional.of(given.name()).filter(_ -> right)));
+                right -> user.complete(Optional.of(given.name()).filter(unused -> right)));
         return user;
     }
 

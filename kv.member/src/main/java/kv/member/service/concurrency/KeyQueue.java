@@ -96,7 +96,7 @@ final class KeyQueue {
     ///     compaction
     void ifFirstAtCreation(long createRevision, Runnable then, Runnable otherwise) {
         RangeRequest older = before(createRevision).setRevision(createRevision).build();
-        services.onError(_ -> otherwise.run())
+        services.onError(failure -> otherwise.run())
                 .range(older, found -> (found.getKvsCount() == 0 ? then : otherwise).run());
     }
 
@@ -138,7 +138,7 @@ final class KeyQueue {
         WatchCreateRequest watch = WatchCreateRequest.newBuilder().setKey(key)
                 .setStartRevision(fromRevision).addFilters(WatchCreateRequest.FilterType.NOPUT)
                 .build();
-        watching = services.watch(watch, _ -> {
+        watching = services.watch(watch, response -> {
             watching.end();
             deleted.run();
         }, LocalServices.Flow.unlimited());

@@ -110,7 +110,7 @@ final class LocalServices {
     ///
     /// @param request must change only what the call itself has written
     void cleanUp(TxnRequest request) {
-        start(() -> backend.kv().txn(NestedCall.cleanUp(call), request, reply(_ -> { })));
+        start(() -> backend.kv().txn(NestedCall.cleanUp(call), request, reply(response -> { })));
     }
 
     void range(RangeRequest request, Consumer<RangeResponse> answered) {

@@ -156,7 +156,8 @@ public final class LeaseRouting implements LeaderLeases {
         }
         byte[] body = LeaseMessages.wrap(request);
         await(query, leader.view(), leader.post("/leases/internal", PROTOBUF, body)
-                .whenComplete((_, _) -> keyLists.release(request.getKeys() ? 1 : 0)), done);
+                .whenComplete((answer, failure) -> keyLists.release(request.getKeys() ? 1 : 0)),
+                done);
     }
 
     @Override

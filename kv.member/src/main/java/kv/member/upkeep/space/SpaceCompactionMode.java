@@ -51,7 +51,7 @@ public record SpaceCompactionMode(
     public Loop alarmLoop(boolean chosen, FileAccess files, Path dataDirectory) {
         var alarm = new LocalNoSpaceAlarm(quota, files, dataDirectory);
         return PeriodicLoop.every(SpaceCompactionSchedule.CHECK_INTERVAL_NS,
-                _ -> alarm.check(!growth.isReplaying(),
+                unused -> alarm.check(!growth.isReplaying(),
                         chosen && memoryUsage().fraction() < SpaceUsage.FULL_FRACTION
                                 && quotaUsages().allMatch(fill ->
                                         fill.fraction() - fill.fractionOf(quota.exemptBytes())

@@ -160,7 +160,7 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
         long writtenBytes = member.store().writtenBytes();
         tooFull = fills.stream().map(fill -> {
             UsageTracker limit = trackers.computeIfAbsent(fill.name(),
-                    _ -> new UsageTracker(TARGET_FRACTION, compacted, writtenBytes, nowNs));
+                    absent -> new UsageTracker(TARGET_FRACTION, compacted, writtenBytes, nowNs));
             limit.onMeasurement(fill, writtenBytes, nowNs);
             return limit;
         }).filter(limit -> limit.usedFraction() >= BEGIN_FRACTION).toList();

@@ -30,8 +30,9 @@ class MemberSurveyTest {
     private String response = LEVEL_0;
     private long linkedSinceNs = 5;
     private final MemberSurvey survey = new MemberSurvey(1, () -> new PeerVersion(3, 7),
-            () -> members, _ -> CompletableFuture.completedFuture(RemoteCluster.program(response)),
-            _ -> linkedSinceNs);
+            () -> members,
+            unused -> CompletableFuture.completedFuture(RemoteCluster.program(response)),
+            unused -> linkedSinceNs);
 
     private static MemberRow member(long id) {
         return new MemberRow(id, List.of("http://127.0.0.1:" + id), false, "", List.of());
@@ -134,7 +135,8 @@ class MemberSurveyTest {
         var responses =
                 List.of(Optional.<ReportedProgram>empty(), RemoteCluster.program(ETCD)).iterator();
         MemberSurvey slow = new MemberSurvey(1, () -> new PeerVersion(3, 7), () -> members,
-                _ -> CompletableFuture.completedFuture(responses.next()), _ -> linkedSinceNs);
+                unused -> CompletableFuture.completedFuture(responses.next()),
+                unused -> linkedSinceNs);
         assertEquals(Optional.of(new PeerVersion(3, 4)),
                 slow.askAgainIfIncomplete().join().lowestVersion());
     }

@@ -141,11 +141,11 @@ class EngineLoopTest {
     }
 
     private EngineLoop loop(MvccStore store) {
-        Stopwatch times = new Stopwatch(Clock.SYSTEM, _ -> { });
+        Stopwatch times = new Stopwatch(Clock.SYSTEM, value -> { });
         return new EngineLoop(store.committer(),
                 new EngineMeter(MetricRegistry.none(), times, times),
                 new EngineLoop.SyncPolicy(100, HOUR_NS, SYNC_BYTES, HOUR_NS),
-                () -> Long.MAX_VALUE, (at, _) -> releasedIndexes.add(at.index()), Wakeup.NONE,
+                () -> Long.MAX_VALUE, (at, unused) -> releasedIndexes.add(at.index()), Wakeup.NONE,
                 Wakeup.NONE);
     }
 
@@ -173,7 +173,7 @@ class EngineLoopTest {
     private StorageEngine engine() {
         StorageEngine heap = new HeapEngine(HeapState.EMPTY);
         return (StorageEngine) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {StorageEngine.class}, (_, method, arguments) ->
+                new Class<?>[] {StorageEngine.class}, (proxy, method, arguments) ->
                         switch (method.getName()) {
                             case "sizes" -> sizes;
                             case "garbage" -> garbage;

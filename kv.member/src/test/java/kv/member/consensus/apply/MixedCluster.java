@@ -52,7 +52,7 @@ import kv.transport.peer.PeerVersion;
 final class MixedCluster {
 
     final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
-            _ -> ResponseHeader.getDefaultInstance());
+            revision -> ResponseHeader.getDefaultInstance());
     final Cluster cluster = new Cluster(store.view().tables(), new LearnerLimit(3));
     final Alarms alarms = new Alarms(store.view().tables());
     final List<PendingProposal> proposed = new ArrayList<>();
@@ -72,9 +72,9 @@ final class MixedCluster {
                 new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0), registry,
                 new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
                         new SlowRequests(metrics, Long.MAX_VALUE)))),
-                _ -> { }, Wakeup.NONE, Wakeup.NONE);
+                event -> { }, Wakeup.NONE, Wakeup.NONE);
         MemberSurvey survey = new MemberSurvey(1, () -> localVersion, cluster::membership,
-                _ -> CompletableFuture.completedFuture(program()), _ -> 0);
+                unused -> CompletableFuture.completedFuture(program()), unused -> 0);
         Proposer proposer = new Proposer(new RequestIds(1, 1), registry, proposed::add,
                 Clock.SYSTEM, CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
                         new OldestMemberCheck(survey, cluster, alarms, store::view)));

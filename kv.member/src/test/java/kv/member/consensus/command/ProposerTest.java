@@ -47,7 +47,7 @@ class ProposerTest {
 
     private void changeMembers() {
         proposer.proposeChange(ClientCall.unlimited(),
-                ConfChange.single(ConfChange.Kind.REMOVE, 2), _ -> new byte[1], Waiter.NONE);
+                ConfChange.single(ConfChange.Kind.REMOVE, 2), unused -> new byte[1], Waiter.NONE);
     }
 
     private static void assertOverloaded(Executable proposal) {

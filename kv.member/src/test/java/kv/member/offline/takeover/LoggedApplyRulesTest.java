@@ -64,7 +64,7 @@ class LoggedApplyRulesTest {
         EtcdMember read = reader.read(false);
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, read.database());
                 var engine = new HeapEngine(HeapState.EMPTY)) {
-            EngineLoader.load(file, engine, read.contents(file), _ -> { });
+            EngineLoader.load(file, engine, read.contents(file), unused -> { });
             assertEquals(OLDER, new Cluster(TableRows.load(engine), new LearnerLimit(1)).rules());
         }
     }
@@ -79,7 +79,7 @@ class LoggedApplyRulesTest {
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, read.database());
                 var takenOver = new HeapEngine(HeapState.EMPTY);
                 var received = new HeapEngine(HeapState.EMPTY)) {
-            EngineLoader.load(file, takenOver, read.contents(file), _ -> { });
+            EngineLoader.load(file, takenOver, read.contents(file), unused -> { });
             LoadedSnapshot.load(DiskFiles.INSTANCE, read.database(), new EngineLoader(received),
                     new SnapshotMeta(read.at().index(), read.at().term(),
                             read.members().configuration()),

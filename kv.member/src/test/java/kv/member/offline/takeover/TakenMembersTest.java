@@ -73,7 +73,7 @@ class TakenMembersTest {
                         member(4, true).encode()))), new WalState(2, 0, 11));
         wal.sync();
         wal.close();
-        log = Wal.inspect(directory, 0, _ -> true);
+        log = Wal.inspect(directory, 0, entry -> true);
     }
 
     private void writeSnapshotFile() throws IOException {

@@ -31,7 +31,7 @@ class TokenCallersTest {
     private static final CallContext CERTIFIED = certified(Map.of());
 
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), _ -> ResponseHeader.getDefaultInstance());
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
     private final SimpleTokens tokens =
             new SimpleTokens(Long.MAX_VALUE / 2, Clock.SYSTEM, new Random(1), 0);
     private final TokenCallers callers = new TokenCallers(tokens, store::view, true);
@@ -40,7 +40,7 @@ class TokenCallersTest {
     private static CallContext certified(Map<String, String> metadata) {
         CallContext plain = ClientCall.unlimited().with(metadata);
         return (CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
-                new Class<?>[] {CallContext.class}, (_, method, arguments) ->
+                new Class<?>[] {CallContext.class}, (proxy, method, arguments) ->
                         method.getName().equals("commonName")
                                 ? Optional.of("ann") : method.invoke(plain, arguments));
     }

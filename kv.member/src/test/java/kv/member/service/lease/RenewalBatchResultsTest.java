@@ -26,7 +26,7 @@ class RenewalBatchResultsTest {
     private final Lessor lessor = new Lessor(2);
     private final List<String> answers = new ArrayList<>();
     private final LeaseLoop loop = new LeaseLoop(lessor, world,
-            LeaseLoop.Timing.from(world, 0), _ -> { }, Wakeup.NONE);
+            LeaseLoop.Timing.from(world, 0), unused -> { }, Wakeup.NONE);
     private final Lease shortLease;
 
     /// A clock that the test sets, and a log that commits nothing.

@@ -58,15 +58,15 @@ class SpaceCompactionScheduleTest {
 
     private SpaceCompactionSchedule start(Duration retention) {
         var made = new SpaceCompactionSchedule(retention, new SpaceCompactionSchedule.Dependencies(
-                store, () -> leads, () -> usages.get(), _ -> oldEnoughRevision));
+                store, () -> leads, () -> usages.get(), duration -> oldEnoughRevision));
         made.start(nowNs);
         return made;
     }
 
     private long storedBytes() {
-        return storedBytesByIndex.computeIfAbsent(store.appliedIndex(), _ -> {
+        return storedBytesByIndex.computeIfAbsent(store.appliedIndex(), absent -> {
             long[] bytes = {0};
-            store.committer().engine().scan(Table.KEY, new byte[0], null, (_, row) -> {
+            store.committer().engine().scan(Table.KEY, new byte[0], null, (key, row) -> {
                 int factor = KeyValueCodec.key(row)[0] == 'j' ? shrinkFactor : 1;
                 bytes[0] += (row.length + 64) / factor;
                 return true;

@@ -52,7 +52,7 @@ public final class FeatureGates {
     static String join(String earlier, String later) {
         Map<String, Boolean> gates = given(earlier);
         given(later).forEach((gate, on) -> gates.merge(gate, on,
-                (before, _) -> List.of(ALL_ALPHA, ALL_BETA).contains(gate) ? before : on));
+                (before, unused) -> List.of(ALL_ALPHA, ALL_BETA).contains(gate) ? before : on));
         return gates.entrySet().stream().map(gate -> gate.getKey() + "=" + gate.getValue())
                 .collect(Collectors.joining(","));
     }

@@ -60,7 +60,7 @@ public record InstalledJars(Path path, ClassLoader loader, Map<String, List<Stri
             jars.put(name, providesPlugins(archive) ? "plugin" : "library");
             requireModules(archive, archives);
             archive.services().forEach((service, providers) -> services
-                    .computeIfAbsent(service, _ -> new ArrayList<>()).addAll(providers));
+                    .computeIfAbsent(service, absent -> new ArrayList<>()).addAll(providers));
         }
         return new InstalledJars(entry, new ChildFirstLoader("plugin " + entry.getFileName(),
                 urls.toArray(URL[]::new), shared, services), services, jars);

@@ -63,7 +63,7 @@ record PluginArchive(Path path, Set<String> fileNames, Optional<ModuleDescriptor
 
     /// Whether any class contains one of the texts, such as the name of a type that it uses.
     boolean mentions(List<String> texts) throws IOException {
-        return read(path, (_, source) -> {
+        return read(path, (names, source) -> {
             for (String name : fileNames) {
                 if (name.endsWith(".class") && texts.stream().anyMatch(
                         new String(source.read(name), StandardCharsets.ISO_8859_1)::contains)) {

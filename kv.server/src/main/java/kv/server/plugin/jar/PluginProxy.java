@@ -90,7 +90,7 @@ public record PluginProxy(Object target, ClassLoader loader, Optional<PluginFail
     }
 
     private <T extends Throwable> T withMarker(T failure) {
-        failureMarker.filter(_ -> PluginFailure.findIn(failure).isEmpty())
+        failureMarker.filter(pluginFailure -> PluginFailure.findIn(failure).isEmpty())
                 .ifPresent(failure::addSuppressed);
         return failure;
     }

@@ -21,7 +21,7 @@ class HttpProxyTest {
     @Test
     void startsWithoutTimeouts(@TempDir Path directory) throws Exception {
         var run = (Flags.Request.Run) Flags.read(List.of("--proxy=on", "--proxy-dial-timeout=0",
-                "--proxy-read-timeout=0"), Map.of(), (_, _) -> false);
+                "--proxy-read-timeout=0"), Map.of(), (config, unused) -> false);
         try (HttpProxy proxy = HttpProxy.open(run.config(), directory, List::of,
                 new RemoteCluster(Network.NONE, 1_000), new HttpForwarder(null),
                 MetricRegistry.none())) {

@@ -140,7 +140,7 @@ public final class EventBatch {
     public static long pendingBytes(KeyReads state, long from, Predicate<Slice> wanted) {
         long[] sum = new long[1];
         state.rows().forEachPending(from, state.revision(),
-                (_, row) -> sum[0] += wanted.test(keyOf(row)) ? row.length() + FRAME_BYTES : 0);
+                (key, row) -> sum[0] += wanted.test(keyOf(row)) ? row.length() + FRAME_BYTES : 0);
         return sum[0];
     }
 

@@ -111,10 +111,10 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             return;
         }
         switch (frame) {
-            case CloseWebSocketFrame _ -> breakOff(WebSocketCloseStatus.NORMAL_CLOSURE);
-            case PingWebSocketFrame _ ->
+            case CloseWebSocketFrame close -> breakOff(WebSocketCloseStatus.NORMAL_CLOSURE);
+            case PingWebSocketFrame ping ->
                     ctx.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
-            case PongWebSocketFrame _ -> { }
+            case PongWebSocketFrame pong -> { }
             default -> {
                 messageDue = false;
                 unread.add(ByteBufUtil.getBytes(frame.content()));
@@ -163,7 +163,7 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             messages.answered();
             if (!closing) {
                 channel.writeAndFlush(frame(Unpooled.wrappedBuffer(text), last))
-                        .addListener(_ -> readiness.remove(text.length));
+                        .addListener(future -> readiness.remove(text.length));
             }
         });
     }
@@ -202,21 +202,22 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             closing = true;
             unread.clear();
             channel.writeAndFlush(new CloseWebSocketFrame(status))
-                    .addListener(_ -> LingeringClose.of(channel));
+                    .addListener(future -> LingeringClose.of(channel));
         }
     }
 
     @Override
     public void onClose(Runnable action) {
-        channel.closeFuture().addListener(_ -> action.run());
+        channel.closeFuture().addListener(future -> action.run());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         switch (cause) {
             case CorruptedWebSocketFrameException invalid -> breakOff(invalid.closeStatus());
-            case TooLongFrameException _ -> breakOff(WebSocketCloseStatus.MESSAGE_TOO_BIG);
-            case IOException _, CodecException _ -> ctx.close();
+            case TooLongFrameException failure -> breakOff(WebSocketCloseStatus.MESSAGE_TOO_BIG);
+            case IOException failure -> ctx.close();
+            case CodecException error -> ctx.close();
             default -> ctx.fireExceptionCaught(cause).close();
         }
     }

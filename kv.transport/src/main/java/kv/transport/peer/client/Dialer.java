@@ -54,7 +54,7 @@ public final class Dialer {
     /// @param local the address to connect from; empty for any
     record Route(Function<Url, Optional<Url>> proxies, Optional<InetAddress> local) {
 
-        static final Route DIRECT = new Route(_ -> Optional.empty(), Optional.empty());
+        static final Route DIRECT = new Route(url -> Optional.empty(), Optional.empty());
     }
 
     /// Creates a dialer for URLs without TLS.
@@ -101,7 +101,7 @@ public final class Dialer {
     /// Returns a dialer that reaches `https` URLs through a tunnel of an HTTP proxy.
     public Dialer through(URI httpProxy) {
         Optional<Url> proxy = Optional.of(Url.of(httpProxy));
-        return with(new Route(url -> proxy.filter(_ -> url.scheme().equals("https")),
+        return with(new Route(url -> proxy.filter(unused -> url.scheme().equals("https")),
                 route.local()));
     }
 
@@ -136,7 +136,7 @@ public final class Dialer {
     ///         the connection cannot be opened
     public CompletableFuture<Channel> dial(URI url, ChannelHandler... handlers) {
         CompletableFuture<Channel> dialed = new CompletableFuture<>();
-        ready(url).whenComplete((_, failure) -> {
+        ready(url).whenComplete((result, failure) -> {
             if (failure == null) {
                 attempt(url, List.of(handlers), true, dialed);
             } else {

@@ -56,7 +56,7 @@ public final class PeerClient {
                     pools.computeIfAbsent(request.url(), this::pool).ask(request, answer);
                 }
             });
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException e) {
             answer.completeExceptionally(ConnectionPool.closedFailure());
         }
         return answer;
@@ -71,7 +71,7 @@ public final class PeerClient {
     /// @return fails with the reason if the new connection does not work
     public CompletableFuture<Void> renew(PeerRequest request) {
         return open(request.url())
-                .thenCompose(connection -> connection.ask(request).thenApply(_ -> connection))
+                .thenCompose(connection -> connection.ask(request).thenApply(answer -> connection))
                 .whenCompleteAsync((successor, failure) -> {
                     if (failure != null) {
                         Optional.ofNullable(pools.get(request.url()))
@@ -109,7 +109,7 @@ public final class PeerClient {
                 pools.values().forEach(ConnectionPool::close);
                 pools.clear();
             });
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException e) {
             // The event loops have stopped, which has closed the connections.
         }
     }

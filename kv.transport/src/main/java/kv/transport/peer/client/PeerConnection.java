@@ -48,7 +48,7 @@ public final class PeerConnection {
     ///
     /// @return the open connection; fails if it cannot be opened
     static CompletableFuture<PeerConnection> open(Dialer dialer, URI url) {
-        return dialer.ready(url).thenCompose(_ -> {
+        return dialer.ready(url).thenCompose(result -> {
             var connection = new PeerConnection(url, dialer.outdated(url));
             return dialer.dial(url, new HttpClientCodec(),
                     new HttpObjectAggregator(MAX_ANSWER_BYTES), connection.answers)
@@ -92,7 +92,7 @@ public final class PeerConnection {
     CompletableFuture<PeerAnswer> ask(PeerRequest request, long limitMs) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
         limit(answer, limitMs, channel.eventLoop());
-        answer.whenComplete((_, failure) -> {
+        answer.whenComplete((peerAnswer, failure) -> {
             if (failure != null) {
                 close();
             }
@@ -112,14 +112,14 @@ public final class PeerConnection {
         try {
             Future<?> timer = loop.schedule(() -> answer.completeExceptionally(
                     new TimeoutException()), limitMs, TimeUnit.MILLISECONDS);
-            answer.whenComplete((_, _) -> timer.cancel(false));
+            answer.whenComplete((peerAnswer, failure) -> timer.cancel(false));
             // A loop that stops cancels its timers.
-            timer.addListener(_ -> {
+            timer.addListener(future -> {
                 if (!answer.isDone()) {
                     answer.completeExceptionally(ConnectionPool.closedFailure());
                 }
             });
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException e) {
             answer.completeExceptionally(ConnectionPool.closedFailure());
         }
     }

@@ -30,7 +30,7 @@ final class ProxyTunnel extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     void open(Channel toProxy, Url proxy, HostPort target) {
-        opened.whenComplete((_, failure) -> {
+        opened.whenComplete((channel, failure) -> {
             if (failure != null) {
                 toProxy.close();
             }

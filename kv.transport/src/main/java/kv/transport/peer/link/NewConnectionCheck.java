@@ -67,7 +67,7 @@ final class NewConnectionCheck {
             trialRunning = true;
             nextTrialProbe = probeCount + PROBES_PER_TRIAL;
             peer.links().client().renew(probe).whenCompleteAsync(
-                    (_, failure) -> onResult(probe.url(), failure), peer.home());
+                    (nothing, failure) -> onResult(probe.url(), failure), peer.home());
         }
         warnIfDue();
     }

@@ -95,7 +95,7 @@ final class SnapshotPost {
         } catch (IOException | ExecutionException | LinkageError failed) {
             failure = String.valueOf(failed.getMessage());
             cause = failed;
-        } catch (TimeoutException _) {
+        } catch (TimeoutException e) {
             failure = "the receiver has not confirmed the snapshot in time";
         } catch (InterruptedException interrupted) {
             failure = "interrupted";

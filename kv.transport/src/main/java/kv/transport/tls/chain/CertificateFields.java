@@ -79,9 +79,9 @@ record CertificateFields(DistinguishedName issuer, DistinguishedName subject,
         Optional<String> unsupported = extensions.firstUnreadCritical()
                 .map(ASN1ObjectIdentifier::getId)
                 .or(() -> Optional.of("Subject Alternative Name")
-                        .filter(_ -> criticalNames && names.size() == 0))
+                        .filter(unused -> criticalNames && names.size() == 0))
                 .or(() -> constraints.filter(own -> criticalConstraints && !own.allKindsSupported())
-                        .map(_ -> "Name Constraints"));
+                        .map(nameConstraints -> "Name Constraints"));
         return new CertificateFields(
                 Asn1.readField("Issuer", () -> DistinguishedName.read(parts.get(2))),
                 Asn1.readField("Subject", () -> DistinguishedName.read(parts.get(4))),

@@ -87,8 +87,8 @@ public final class PrivateKeys {
         try {
             ASN1Sequence key = ASN1Sequence.getInstance(encoded);
             return switch (key.getObjectAt(1)) {
-                case ASN1Integer _ -> new PrivateKeyInfo(RSA, key).getEncoded();
-                case ASN1OctetString _ -> new PrivateKeyInfo(new AlgorithmIdentifier(
+                case ASN1Integer integer -> new PrivateKeyInfo(RSA, key).getEncoded();
+                case ASN1OctetString string -> new PrivateKeyInfo(new AlgorithmIdentifier(
                         X9ObjectIdentifiers.id_ecPublicKey,
                         ECPrivateKey.getInstance(key).getParametersObject()), key).getEncoded();
                 default -> encoded;

@@ -120,7 +120,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         if (number > 0) {
             var ended = new CompletableFuture<Void>();
             ended.orTimeout(HANG_WARNING_MS, TimeUnit.MILLISECONDS)
-                    .exceptionally(_ -> warnOfHang());
+                    .exceptionally(failure -> warnOfHang());
             read(number);
             ended.complete(null);
             afterRead.run();

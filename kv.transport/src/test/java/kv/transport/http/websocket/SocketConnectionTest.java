@@ -36,7 +36,7 @@ class SocketConnectionTest {
     }
 
     private void readAll() {
-        socket.read(_ -> readAll());
+        socket.read(bytes -> readAll());
     }
 
     @Test

@@ -95,7 +95,7 @@ class DialerTest {
         };
         assertEquals("the transport for [in] cannot dial",
                 dialer.over(Transports.of(List.of(listening))).dial(URI.create("in://a"))
-                        .handle((_, failure) -> failure.getMessage()).join());
+                        .handle((channel, failure) -> failure.getMessage()).join());
     }
 
     @Test
@@ -139,7 +139,7 @@ class DialerTest {
     @Test
     void sendsWholeUrlsAndItsLoginToAProxy() throws IOException {
         Url url = Url.parse("http://u:p@127.0.0.1:" + server.getLocalPort());
-        new PeerClient(dialer.with(new Dialer.Route(_ -> Optional.of(url), Optional.empty())))
+        new PeerClient(dialer.with(new Dialer.Route(unused -> Optional.of(url), Optional.empty())))
                 .ask(PeerRequest.get(URI.create("http://gone:1"), "/version", 30_000));
         try (Socket proxy = server.accept()) {
             var in = new BufferedReader(

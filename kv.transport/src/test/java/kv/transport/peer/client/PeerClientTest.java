@@ -267,7 +267,7 @@ class PeerClientTest {
         var dials = new AtomicInteger();
         // The peer never answers the handshake.
         Dialer dialer = new Dialer(TestPort.LOOPS, TIMEOUT_MS, PeerClientTest::anyCertificates)
-                .with(new Dialer.Route(_ -> {
+                .with(new Dialer.Route(url -> {
                     dials.incrementAndGet();
                     return Optional.empty();
                 }, Optional.empty()));

@@ -99,7 +99,7 @@ class RecordedChainsTest {
             List<Boolean> etcd = List.of(recorded.get(i)).subList(0, 3).stream()
                     .map("yes"::equals).toList();
             Optional<String> known = DIFFERENCES.keySet().stream().filter(recipe::contains)
-                    .findFirst().filter(_ -> !kvd.contains(true));
+                    .findFirst().filter(unused -> !kvd.contains(true));
             if (!kvd.equals(etcd)) {
                 known.ifPresentOrElse(listed::add,
                         () -> wrong.add(recipe + ": etcd " + etcd + ", kvd " + kvd));
@@ -171,7 +171,7 @@ class RecordedChainsTest {
 
     private boolean servedAsMember(TestPort port, TlsContext client, String host) {
         return MemberCall.ask(port, client, host).thenApply(outcomes::add)
-                .exceptionally(_ -> false).join();
+                .exceptionally(failure -> false).join();
     }
 
     private static boolean served(TestPort port, TlsContext client, String host)

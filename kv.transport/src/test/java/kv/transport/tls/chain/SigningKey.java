@@ -38,7 +38,7 @@ record SigningKey(String type, KeyPair keys, boolean needsBouncyCastle) {
 
     /// @param spec the algorithm, then a curve or a size, then anything that makes it another key
     static SigningKey of(String spec) {
-        return CACHE.computeIfAbsent(spec, _ -> generate(spec.split(" ")));
+        return CACHE.computeIfAbsent(spec, absent -> generate(spec.split(" ")));
     }
 
     private static SigningKey generate(String... spec) {

@@ -83,8 +83,10 @@ public final class PluginCallerIdentifier implements CallerIdentifier {
 
     @Override
     public Optional<CompletableFuture<?>> askPlugin(CallContext call, int requestBytes) {
-        return CallerIdentifier.token(call).filter(_ -> fallback.knowsLogin(call)).flatMap(token ->
-                pluginOfToken(token).map(plugin -> validTokens.check(plugin, token, requestBytes)));
+        return CallerIdentifier.token(call)
+                .filter(unused -> fallback.knowsLogin(call))
+                .flatMap(token -> pluginOfToken(token)
+                        .map(plugin -> validTokens.check(plugin, token, requestBytes)));
     }
 
     private Optional<PluginCredentialChecker> pluginOfToken(String token) {

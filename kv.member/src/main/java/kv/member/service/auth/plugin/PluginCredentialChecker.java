@@ -173,7 +173,8 @@ public final class PluginCredentialChecker {
                     "a plugin cannot admit the user root; grant the role root to another user");
             case Verdict.Valid valid when !userExists.test(valid.user()) -> new Verdict.Invalid(
                     "the user " + valid.user() + " does not exist; add it to admit this client");
-            case Verdict.Valid _, Verdict.Invalid _ -> given;
+            case Verdict.Valid valid -> given;
+            case Verdict.Invalid invalid -> given;
         };
         if (verdict instanceof Verdict.Invalid invalid) {
             LOG.warn("refused credentials", "plugin", name, "reason", invalid.reason());

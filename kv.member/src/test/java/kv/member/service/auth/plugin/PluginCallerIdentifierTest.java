@@ -249,7 +249,8 @@ class PluginCallerIdentifierTest {
         own.issue("own", 2, "root");
         List<String> ended = new ArrayList<>();
         List.of("own.1", "refused").forEach(
-                token -> callers.endOnInvalidToken(call(token), _ -> ended.add(token), () -> { }));
+                token -> callers.endOnInvalidToken(call(token), failure -> ended.add(token),
+                        () -> { }));
         clock.set(1);
         assertEquals(List.of("refused"), ended);
     }

@@ -114,7 +114,7 @@ class SimpleTokensTest {
     @Test
     void endIfASnapshotBringsAnotherPasswordOrLacksTheUser() {
         MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY), MvccOptions.defaults(),
-                _ -> ResponseHeader.getDefaultInstance());
+                revision -> ResponseHeader.getDefaultInstance());
         WriteTxn txn = store.begin(1, 1);
         List<String> names = List.of("root", "ann", "bob");
         names.forEach(name -> txn.userEdits().addUser(

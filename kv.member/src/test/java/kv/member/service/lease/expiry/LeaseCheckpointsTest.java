@@ -62,7 +62,7 @@ class LeaseCheckpointsTest {
         timers.begin(0);
 
         assertEquals(List.of(),
-                timers.takeCheckpoints(TimeUnit.SECONDS.toNanos(20), 1, _ -> false));
+                timers.takeCheckpoints(TimeUnit.SECONDS.toNanos(20), 1, unused -> false));
     }
 
     @Test
@@ -135,7 +135,7 @@ class LeaseCheckpointsTest {
     }
 
     private int entriesAfterFiveIntervals() {
-        IntStream.range(0, 5).forEach(_ -> world.after(8));
+        IntStream.range(0, 5).forEach(unused -> world.after(8));
         return world.log.size();
     }
 

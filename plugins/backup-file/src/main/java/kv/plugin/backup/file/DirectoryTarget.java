@@ -72,7 +72,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
                 if (Files.getLastModifiedTime(file).toInstant().isBefore(limit)) {
                     Files.delete(file);
                 }
-            } catch (NoSuchFileException _) {
+            } catch (NoSuchFileException e) {
                 // its writer has finished
             }
         }
@@ -117,7 +117,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
             createFolder(folder.getParent());
             try {
                 Files.createDirectory(folder);
-            } catch (FileAlreadyExistsException _) {
+            } catch (FileAlreadyExistsException e) {
                 // another writer was faster
             }
         }
@@ -164,7 +164,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
     private void add(String name, List<StoredObject> found) throws IOException {
         try {
             found.add(new StoredObject(name, Files.size(root.resolve(name))));
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException e) {
             // deleted since its folder was read
         }
     }
@@ -174,7 +174,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
         List<Path> entries = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder)) {
             stream.forEach(entries::add);
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException e) {
             return List.of();
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
@@ -191,7 +191,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
                     folder = folder.getParent()) {
                 Files.deleteIfExists(folder);
             }
-        } catch (DirectoryNotEmptyException _) {
+        } catch (DirectoryNotEmptyException e) {
             // only empty folders are deleted
         }
     }

@@ -73,7 +73,7 @@ final class PrometheusRegistry implements MetricRegistry {
 
     @Override
     public synchronized void remove(String name, Map<String, String> labels) {
-        if (families.get(name) instanceof Family(_, _, SuppliedSeries series)) {
+        if (families.get(name) instanceof Family(var kind, var labelNames, SuppliedSeries series)) {
             series.remove(labels);
         }
     }

@@ -72,7 +72,8 @@ final class Gateway implements HttpHandler {
             if (route.method().mayIdle()) {
                 exchange.mayIdle();
             }
-            GrpcMethodMetrics counts = byMethod.computeIfAbsent(method, _ -> metrics.of(route));
+            GrpcMethodMetrics counts =
+                    byMethod.computeIfAbsent(method, absent -> metrics.of(route));
             switch (route) {
                 case Route.OfUnary<?, ?, ?> unary ->
                         UnaryCall.serve(exchange, unary, counts, memory);

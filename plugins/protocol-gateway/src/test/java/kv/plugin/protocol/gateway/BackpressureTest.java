@@ -32,7 +32,7 @@ class BackpressureTest {
     /// Sends requests to a watch service that accepts another one only while the client reads its
     /// responses.
     private SlowClient watch(String body) {
-        WatchService service = (_, reply) -> {
+        WatchService service = (call, reply) -> {
             responses = reply;
             return new RequestSink<>() {
                 @Override

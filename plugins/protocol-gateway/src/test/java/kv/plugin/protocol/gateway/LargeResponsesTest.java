@@ -38,7 +38,7 @@ class LargeResponsesTest {
     @SuppressWarnings("unchecked")
     private KvService service() {
         return (KvService) Proxy.newProxyInstance(KvService.class.getClassLoader(),
-                new Class<?>[] {KvService.class}, (_, _, arguments) -> {
+                new Class<?>[] {KvService.class}, (proxy, method, arguments) -> {
                     var reply = (Reply<RangeResponse>) arguments[2];
                     if (((RangeRequest) arguments[1]).getKey().isEmpty()) {
                         open.add(reply);

@@ -20,7 +20,7 @@ class SocketCallTest {
 
     private <T> T recording(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
-                (_, method, _) -> called.add(method.getName())));
+                (proxy, method, given) -> called.add(method.getName())));
     }
 
     /// An unread message would hide that the client has closed the socket.

@@ -46,8 +46,8 @@ class BusyClientsTest {
 
     @Test
     void aClientMayCancelAllItsCalls() {
-        forEachCall(BusyClientsTest::open, _ -> new byte[0]);
-        forEachCall(BusyClientsTest::cancel, _ -> new byte[0]);
+        forEachCall(BusyClientsTest::open, unused -> new byte[0]);
+        forEachCall(BusyClientsTest::cancel, unused -> new byte[0]);
         assertFalse(client.receivedGoAway);
     }
 

@@ -54,7 +54,7 @@ class FlowTest {
     private final List<ReplyStream<WatchResponse>> watches = new ArrayList<>();
     private final List<EmbeddedClient> clients = new ArrayList<>();
     private final Http2Protocol protocol = new Http2Protocol(
-            Services.none().with(KvService.class, kv()).with(WatchService.class, (_, reply) -> {
+            Services.none().with(KvService.class, kv()).with(WatchService.class, (call, reply) -> {
                 watches.add(reply);
                 return new NoRequests();
             }), ProtocolLimits.standard(), MetricRegistry.none(), memory);
@@ -76,7 +76,7 @@ class FlowTest {
     @SuppressWarnings("unchecked")
     private KvService kv() {
         return (KvService) Proxy.newProxyInstance(KvService.class.getClassLoader(),
-                new Class<?>[] {KvService.class}, (_, _, arguments) -> {
+                new Class<?>[] {KvService.class}, (proxy, method, arguments) -> {
                     puts.add((Reply<PutResponse>) arguments[2]);
                     return null;
                 });

@@ -46,7 +46,7 @@ final class ReclaimerThread {
             while (awaitNextTurn(next)) {
                 next = turn.run(takeWoken());
             }
-        } catch (StorageException | IllegalStateException | InterruptedException _) {
+        } catch (StorageException | IllegalStateException | InterruptedException e) {
             stop(); // the engine has failed or is closed, which its next call reports
         }
     }

@@ -136,7 +136,7 @@ record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds)
         try (ReadOptions options = new ReadOptions().setFillCache(false)) {
             PerfContext counts = db.getPerfContext();
             counts.reset();
-            scanBriefly(table, from, to, options, (_, _, _, _) -> true);
+            scanBriefly(table, from, to, options, (key, keySize, value, valueSize) -> true);
             return counts.getBlobReadByte();
         } finally {
             db.setPerfLevel(before);

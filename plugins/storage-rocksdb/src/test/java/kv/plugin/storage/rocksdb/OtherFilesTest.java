@@ -56,7 +56,7 @@ class OtherFilesTest {
     @Test
     void aCreationThatWasInterruptedBeforeItsLastStepIsRepeated() throws IOException {
         new RocksProvider().open(place, StorageOptions.small()).close();
-        for (File file : place.toFile().listFiles((_, name) -> !name.startsWith("MANIFEST"))) {
+        for (File file : place.toFile().listFiles((unused, name) -> !name.startsWith("MANIFEST"))) {
             Files.delete(file.toPath());
         }
         Files.createDirectories(place.resolve("creating/private"));
@@ -67,7 +67,7 @@ class OtherFilesTest {
     }
 
     private File[] files(String prefix) {
-        return place.toFile().listFiles((_, name) -> name.startsWith(prefix));
+        return place.toFile().listFiles((file, name) -> name.startsWith(prefix));
     }
 
     private long bytes(String prefix) {

@@ -31,6 +31,6 @@ class SmallFileMergerTest {
     }
 
     private static int tables(Path place) {
-        return place.toFile().list((_, name) -> name.endsWith(".sst")).length;
+        return place.toFile().list((file, name) -> name.endsWith(".sst")).length;
     }
 }

@@ -48,9 +48,10 @@ class SpaceReclaimerTest {
     }
 
     @Test
+    @SuppressWarnings("try")
     void aCleaningReportsAShortageAndContinuesInVeryLittleRoom() {
         put(0, 3_000, row -> row % 5 == 0 ? LARGE_VALUE_BYTES : SMALL_VALUE_BYTES);
-        try (StorageSnapshot _ = engine.snapshot()) {
+        try (StorageSnapshot snapshot = engine.snapshot()) {
             delete(IntStream.range(0, 3_000).filter(row -> row % 5 == 0 && row % 15 > 0));
             disk.leaveFree(0);
         }
@@ -68,7 +69,7 @@ class SpaceReclaimerTest {
 
     @Test
     void garbageIsFreedEarlierToKeepTheFilesBelowTheTargetSize() {
-        put(0, 600, _ -> LARGE_VALUE_BYTES);
+        put(0, 600, unused -> LARGE_VALUE_BYTES);
         delete(IntStream.range(0, 600).filter(row -> row % 3 == 0));
         await(() -> engine.garbage().bytes() > 6_000_000, this::state);
         engine.setTargetSize(16_000_000);
@@ -77,7 +78,7 @@ class SpaceReclaimerTest {
 
     @Test
     void aTargetSizeLeavesATenthOfGarbageAlone() {
-        put(0, 600, _ -> LARGE_VALUE_BYTES);
+        put(0, 600, unused -> LARGE_VALUE_BYTES);
         engine.setTargetSize(1);
         delete(IntStream.range(0, 600).filter(row -> row % 15 == 0));
         await(() -> engine.garbage().bytes() > 1_280_000, this::state);
@@ -87,7 +88,7 @@ class SpaceReclaimerTest {
 
     @Test
     void aDiskThatIsTooSmallIsReportedBeforeThereIsGarbage() {
-        put(0, 600, _ -> LARGE_VALUE_BYTES);
+        put(0, 600, unused -> LARGE_VALUE_BYTES);
         disk.leaveFree(40);
         engine.sync();
         await(() -> engine.garbage().missingBytes() > 0, this::state);
@@ -136,17 +137,18 @@ class SpaceReclaimerTest {
         await(() -> engine.sizes().inUseBytes() < 17_300_000, this::state);
         engine.sync();
         commitDeletions(IntStream.range(0, 12_000).filter(row -> row % 80 == 40));
-        put(12_000, 12_030, _ -> LARGE_VALUE_BYTES);
+        put(12_000, 12_030, unused -> LARGE_VALUE_BYTES);
         await(() -> engine.sizes().inUseBytes() < 13_500_000, this::state);
     }
 
     @Test
+    @SuppressWarnings("try")
     void snapshotsThatOverlapEachOtherDoNotPutAMergeOff() {
         fillTwoLevels();
         StorageSnapshot[] open = {engine.snapshot()};
         delete(IntStream.range(0, 12_000).filter(row -> row % 40 == 0));
         await(() -> {
-            try (StorageSnapshot _ = open[0]) {
+            try (StorageSnapshot snapshot = open[0]) {
                 open[0] = engine.snapshot();
                 commitDeletions(IntStream.empty());
             }
@@ -157,7 +159,7 @@ class SpaceReclaimerTest {
     @Test
     void rowsThatASnapshotHasKeptInTheLastLevelGoAfterACrash(@TempDir Path copy)
             throws IOException {
-        put(0, 200, _ -> LARGE_VALUE_BYTES);
+        put(0, 200, unused -> LARGE_VALUE_BYTES);
         engine.snapshot();
         delete(IntStream.range(0, 190));
         engine.defragment();
@@ -176,19 +178,20 @@ class SpaceReclaimerTest {
             try (StorageSnapshot snapshot = engine.snapshot()) {
                 delete(IntStream.range(0, 3_000).filter(row -> row % 100 == residue));
                 // Reads of different lengths, so that some end while RocksDB merges the deletions.
-                snapshot.scan(Table.KEY, key(0), key(10 * residue), (_, _) -> true);
+                snapshot.scan(Table.KEY, key(0), key(10 * residue), (key, value) -> true);
             }
             await(() -> engine.sizes().inUseBytes() < before - 28 * LARGE_VALUE_BYTES, this::state);
         }
     }
 
     @Test
+    @SuppressWarnings("try")
     void aReleaseIsReportedOnlyWhenTheSizeShowsIt() {
         fillTwoLevels();
         for (int round = 0; round < 2; round++) {
             int residue = 40 * round;
             long before = engine.sizes().inUseBytes();
-            try (StorageSnapshot _ = round == 0 ? null : engine.snapshot()) {
+            try (StorageSnapshot snapshot = round == 0 ? null : engine.snapshot()) {
                 delete(IntStream.range(0, 12_000).filter(row -> row % 80 == residue));
             }
             await(this::isReleased, this::state);
@@ -211,11 +214,12 @@ class SpaceReclaimerTest {
     }
 
     @Test
+    @SuppressWarnings("try")
     void onlyAnOlderSnapshotHoldsUpTheReportOfARelease() {
-        put(0, 200, _ -> LARGE_VALUE_BYTES);
+        put(0, 200, unused -> LARGE_VALUE_BYTES);
         StorageSnapshot older = engine.snapshot();
         delete(IntStream.range(0, 190));
-        try (StorageSnapshot _ = engine.snapshot()) {
+        try (StorageSnapshot snapshot = engine.snapshot()) {
             // Each round waits for a turn of the reclaimer, which follows the merge.
             for (int files : new int[] {0, 1_000, 0, 1_000}) {
                 disk.leaveFree(files);
@@ -235,13 +239,13 @@ class SpaceReclaimerTest {
 
     @Test
     void aLongScanDoesNotMakeACleaningCopyTheStore() {
-        put(0, 900, _ -> LARGE_VALUE_BYTES);
+        put(0, 900, unused -> LARGE_VALUE_BYTES);
         long before = disk.leaveFree(1000) - 1000L * FILE_BYTES;
-        engine.scan(Table.KEY, new byte[0], null, (_, _) -> {
+        engine.scan(Table.KEY, new byte[0], null, (key, value) -> {
             delete(IntStream.range(0, 900).filter(row -> row % 2 == 0));
             // The held files count as garbage too, so this is reached after the first steps.
             await(() -> engine.garbage().bytes() > 15_200_000, this::state);
-            IntStream.range(0, 20).forEach(_ -> delete(IntStream.empty()));
+            IntStream.range(0, 20).forEach(unused -> delete(IntStream.empty()));
             return false;
         });
         assertTrue(disk.peakBytes() < before + 16 * FILE_BYTES, this::state);
@@ -254,12 +258,12 @@ class SpaceReclaimerTest {
     @EnabledOnOs(OS.LINUX)
     void valuesThatAreReplacedAtRandomAreWrittenLessThanTwice() throws IOException {
         int[] rows = IntStream.range(0, 1_000).toArray();
-        put(0, rows.length, _ -> LARGE_VALUE_BYTES);
+        put(0, rows.length, unused -> LARGE_VALUE_BYTES);
         long before = WatchedDisk.writtenBytes();
         int replaced = 100;
         int end = 5 * rows.length;
         for (int next = rows.length; next < end; next += replaced) {
-            put(next, next + replaced, _ -> LARGE_VALUE_BYTES);
+            put(next, next + replaced, unused -> LARGE_VALUE_BYTES);
             delete(IntStream.range(next, next + replaced).map(row -> {
                 int place = random.nextInt(rows.length);
                 int old = rows[place];

@@ -54,7 +54,7 @@ final class WatchedDisk implements AutoCloseable {
         for (File file : directory.toFile().listFiles()) {
             try {
                 Files.copy(file.toPath(), other.resolve(file.getName()));
-            } catch (NoSuchFileException _) {
+            } catch (NoSuchFileException e) {
                 // RocksDB deletes replaced files in the background.
             }
         }

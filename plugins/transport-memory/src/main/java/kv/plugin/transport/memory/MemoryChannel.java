@@ -52,7 +52,7 @@ final class MemoryChannel extends AbstractChannel {
             if (channel.isRegistered()) {
                 channel.eventLoop().execute(task);
             }
-        } catch (RejectedExecutionException _) {
+        } catch (RejectedExecutionException e) {
             // The server of that channel has stopped.
         }
     }

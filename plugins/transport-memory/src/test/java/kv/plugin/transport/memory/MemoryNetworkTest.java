@@ -79,7 +79,7 @@ class MemoryNetworkTest {
         new Random(1).nextBytes(sent);
         Channel caller = dial("b", "a");
         ChannelFuture written = caller.writeAndFlush(Unpooled.wrappedBuffer(sent));
-        written.addListener(_ -> caller.close());
+        written.addListener(future -> caller.close());
         caller.eventLoop().submit(() -> { }).sync();
         assertFalse(written.isDone());
 

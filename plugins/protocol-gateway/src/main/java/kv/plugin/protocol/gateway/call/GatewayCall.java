@@ -50,7 +50,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
                 return;
             }
             deadline.orTimeout(leftNs, TimeUnit.NANOSECONDS).whenCompleteAsync(
-                    (_, late) -> {
+                    (nothing, late) -> {
                         if (late != null) {
                             expire();
                         }

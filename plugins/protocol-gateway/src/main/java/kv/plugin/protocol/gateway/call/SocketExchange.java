@@ -41,7 +41,7 @@ public record SocketExchange(HttpExchange handshake, WebSocket socket, byte[] bo
 
     /// Discards all further messages. An unread one would hide the pings and the end behind it.
     void ignoreMessages() {
-        socket.read(_ -> ignoreMessages());
+        socket.read(bytes -> ignoreMessages());
     }
 
     @Override

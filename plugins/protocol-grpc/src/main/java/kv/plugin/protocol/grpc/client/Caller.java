@@ -36,7 +36,7 @@ final class Caller {
             new ConcurrentHashMap<>();
 
     Caller(Channel channel) {
-        this(channel, _ -> Optional.empty());
+        this(channel, context -> Optional.empty());
     }
 
     /// @param guard returns the reason if a call must not be sent

@@ -25,7 +25,7 @@ final class FailoverCall<Q, R> extends ClientCall<Q, R> {
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
     private final SynchronizationContext serial = new SynchronizationContext(
-            (_, failure) -> cancel("the call has failed", failure));
+            (thread, failure) -> cancel("the call has failed", failure));
     /// The caller's operations on this call, kept for as long as another attempt may have to replay
     /// them.
     private final List<Consumer<ClientCall<Q, R>>> replaySteps = new ArrayList<>();

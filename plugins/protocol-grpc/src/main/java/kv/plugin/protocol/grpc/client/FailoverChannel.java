@@ -136,7 +136,7 @@ final class FailoverChannel extends Channel {
             return;
         }
         ManagedChannel endpoint = order.get(probes.size());
-        probes.add(probe(endpoint).whenComplete((end, _) -> {
+        probes.add(probe(endpoint).whenComplete((end, failure) -> {
             if (end == ProbeResult.RESPONSE) {
                 found.complete(endpoint);
             }
@@ -153,6 +153,6 @@ final class FailoverChannel extends Channel {
         new Caller(endpoint).call(HealthMethods.CHECK,
                 kv.api.service.ClientCall.within(Duration.ofSeconds(PROBE_TIMEOUT_SECONDS)),
                 HealthCheckRequest.getDefaultInstance(), reply);
-        return reply.future().handle((_, failure) -> ProbeResult.of(failure));
+        return reply.future().handle((response, failure) -> ProbeResult.of(failure));
     }
 }

@@ -97,9 +97,9 @@ public final class GrpcSession implements ClientSession {
     /// Why a call must not go to a URL from the list of members, which the user has not chosen.
     private Optional<KvException> refusal(String url, CallContext call) {
         return call.metadata("token").or(() -> call.metadata("authorization"))
-                .filter(_ -> !takesLogin(url))
-                .map(_ -> new KvException(StatusCode.UNAVAILABLE, url + " has no TLS, so the login"
-                        + " is not sent there: advertise an https URL"));
+                .filter(unused -> !takesLogin(url))
+                .map(unused -> new KvException(StatusCode.UNAVAILABLE, url + " has no TLS, so the"
+                        + " login is not sent there: advertise an https URL"));
     }
 
     private List<MemberEndpoint> parse(List<String> endpoints) {
@@ -139,7 +139,7 @@ public final class GrpcSession implements ClientSession {
 
     private synchronized ManagedChannel channel(Route route) {
         EventLoops open = loops();
-        return channels.computeIfAbsent(route, _ -> connect(route, open));
+        return channels.computeIfAbsent(route, absent -> connect(route, open));
     }
 
     private synchronized EventLoops loops() {

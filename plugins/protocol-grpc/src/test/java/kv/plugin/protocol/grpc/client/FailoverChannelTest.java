@@ -60,7 +60,7 @@ class FailoverChannelTest {
     }
 
     private static StatusCode end(AwaitedReply<?> reply) {
-        return reply.future().handle((_, failure) ->
+        return reply.future().handle((result, failure) ->
                 failure == null ? StatusCode.OK : ((KvException) failure).status()).join();
     }
 
