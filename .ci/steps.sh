@@ -71,6 +71,19 @@ provide() {
     [ "$path" = "$work/bin/$program" ] || ln -sf "$(realpath -s "$path")" "$work/bin/$program"
 }
 
+# Sets $jdk21 to the home of a JDK 21: the one in KVD_JDK_21, or else that of conda-forge.
+provide_jdk21() {
+    jdk21=${KVD_JDK_21:-$work/openjdk/lib/jvm}
+    if [ -z "${KVD_JDK_21-}" ] && [ ! -d "$jdk21" ] && command -v micromamba >/dev/null; then
+        micromamba create -q -y -p "$work/openjdk" -c conda-forge openjdk=21 \
+            >"$work/conda.log" 2>&1 || tail -n 20 "$work/conda.log" >&2
+    fi
+    [[ $("$jdk21/bin/javac" -version 2>/dev/null) == "javac 21"* ]] \
+        && jdk21=$(realpath -s "$jdk21") && return
+    problem "a JDK 21 is missing: set KVD_JDK_21 to its home, or install micromamba, which takes" \
+        "it from conda-forge's openjdk"
+}
+
 find_jdk25() {
     local home
     for home in "${JAVA_HOME_25_X64:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/java/* /opt/jdk*; do
