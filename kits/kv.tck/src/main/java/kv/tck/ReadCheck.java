@@ -17,7 +17,7 @@ import kv.tck.RecognizableRows.Row;
 /// The ways to read rows from a storage engine. The damage test tries all, because an engine may
 /// implement each separately, and skip an integrity check in one of them.
 enum ReadCheck {
-    GET, SCAN, SEEK, SCAN_BRIEFLY, SCAN_SIZES;
+    GET, SCAN, SEEK, SCAN_BRIEFLY, SCAN_SIZES, GET_ALL;
 
     private static final byte[] TABLE_START = {};
 
@@ -51,6 +51,8 @@ enum ReadCheck {
         Iterator<Row> expected = rows.iterator();
         switch (this) {
             case GET -> expected.forEachRemaining(row -> get(reads, row));
+            case GET_ALL -> getAll(reads, table, rows.stream().map(Row::key).toList())
+                    .forEach(value -> assertValue(expected.next(), value));
             case SCAN -> reads.scan(table, TABLE_START, null,
                     (key, value) -> assertValue(next(expected, key), value));
             case SEEK -> rows.forEach(row -> reads.scan(table, row.key(), null,
@@ -65,6 +67,11 @@ enum ReadCheck {
             });
         }
         assertFalse(expected.hasNext(), () -> this + " misses a row of " + table);
+    }
+
+    private static List<byte[]> getAll(StorageReads reads, Table table, List<byte[]> keys) {
+        return reads instanceof StorageEngine engine ? engine.getAll(table, keys)
+                : keys.stream().map(key -> reads.get(table, key)).toList();
     }
 
     private void get(StorageReads reads, Row row) {

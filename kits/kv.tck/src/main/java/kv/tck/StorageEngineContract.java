@@ -244,6 +244,14 @@ public abstract class StorageEngineContract extends StorageDamageContract {
     }
 
     @Test
+    void readsSeveralRowsInTheGivenOrder() {
+        engine.commit(next().put(Table.META, "a", "1").put(Table.META, "b", ""));
+        assertArrayEquals(new byte[][] {{}, null, bytes("1"), {}}, engine.getAll(Table.META,
+                List.of(bytes("b"), bytes("absent"), bytes("a"), bytes("b"))).toArray());
+        assertEquals(List.of(), engine.getAll(Table.META, List.of()));
+    }
+
+    @Test
     void answersFromTheCacheTheSameOrNothing() {
         engine.commit(next().put(Table.META, "k", "v"));
         byte[] cached = engine.getIfCached(Table.META, bytes("k"));

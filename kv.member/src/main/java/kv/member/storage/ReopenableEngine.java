@@ -1,5 +1,6 @@
 package kv.member.storage;
 
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import kv.api.spi.storage.CommitPoint;
@@ -51,6 +52,11 @@ final class ReopenableEngine implements StorageEngine {
     @Override
     public byte[] get(Table table, byte[] key) {
         return engine.get(table, key);
+    }
+
+    @Override
+    public List<byte[]> getAll(Table table, List<byte[]> keys) {
+        return engine.getAll(table, keys);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package kv.api.spi.storage;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /// An ordered byte map with ten tables.
@@ -43,6 +44,13 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
     /// return null without looking, as the default does. Safe on event loops.
     default byte[] getIfCached(Table table, byte[] key) {
         return null;
+    }
+
+    /// Returns the values of several rows in the order of their keys in `keys`, with null for a row
+    /// that does not exist. Each may be from another commit. The default reads one after the other;
+    /// an engine that would wait for its disk each time should read several at once.
+    default List<byte[]> getAll(Table table, List<byte[]> keys) {
+        return keys.stream().map(key -> get(table, key)).toList();
     }
 
     /// Creates a snapshot of the last commit.

@@ -45,7 +45,8 @@ final class RocksEngine implements StorageEngine {
             DiskHeadroom room, RocksSettings settings, RocksDB db,
             List<ColumnFamilyHandle> families) {
         this.settings = settings;
-        this.reads = new RocksReads(db, families, new CacheOdds());
+        this.reads = new RocksReads(
+                db, families, new CacheOdds(), new ConcurrentGets(System::nanoTime));
         this.upkeep = new SpaceReclaimer(reads, room, this::rewrite);
         for (Table table : Table.values()) {
             familyIds[table.ordinal()] = reads.family(table).getID();
@@ -101,6 +102,16 @@ final class RocksEngine implements StorageEngine {
         Lock passage = enter();
         try {
             return reads.get(reads.family(table), read, key);
+        } finally {
+            passage.unlock();
+        }
+    }
+
+    @Override
+    public List<byte[]> getAll(Table table, List<byte[]> keys) {
+        Lock passage = enter();
+        try {
+            return reads.gets().getAll(keys, key -> reads.get(reads.family(table), read, key));
         } finally {
             passage.unlock();
         }
@@ -245,6 +256,7 @@ final class RocksEngine implements StorageEngine {
     private void release() {
         snapshots.forEach(RocksSnapshot::release);
         snapshots.clear();
+        reads.gets().close();
         try {
             if (failure == null) {
                 flush();

@@ -26,7 +26,8 @@ import org.rocksdb.Slice;
 /// @param families the column family of the commit point, then one for each table in the order of
 ///        the enum
 /// @param odds decides whether [#getIfCached] looks into the cache
-record RocksReads(RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds) {
+record RocksReads(
+        RocksDB db, List<ColumnFamilyHandle> families, CacheOdds odds, ConcurrentGets gets) {
 
     private static final int KEY_ROOM = 64;
     private static final int VALUE_ROOM = 4096;
