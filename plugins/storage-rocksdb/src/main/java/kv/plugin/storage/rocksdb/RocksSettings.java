@@ -131,6 +131,9 @@ final class RocksSettings implements AutoCloseable {
                 .setBytesPerSync(SYNC_EVERY_BYTES)
                 // Larger blocks are then written without a copy.
                 .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
+                // Lets the kernel read ahead where a file is read in order. RocksDB's own
+                // read-ahead of iterators does not reach blob files.
+                .setAdviseRandomOnOpen(false)
                 .setSkipStatsUpdateOnDbOpen(true)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
