@@ -156,7 +156,8 @@ public final class Member {
         var files = new FileVerification.Dependencies(state.store()::view,
                 config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
-                (step, again) -> context.pool().run(ReadLane.HASH, step, failure -> again.run()));
+                (step, again) -> context.pool().run(ReadLane.HASH, step, failure -> again.run()),
+                world.memory().plannedBytes(MemoryShare.RECOVERY) / 4);
         return new IntegrityChecks(config.corruption(), quarantine,
                 () -> loops.leadingTerm() != 0, files, loops.engine(), world.metrics());
     }

@@ -48,8 +48,9 @@ public final class FileVerification implements Loop {
     /// @param view returns the newest state
     /// @param readRunner runs a step (its first argument) on a thread that may block. If the step
     ///     is refused or has to be repeated, it runs the second argument
+    /// @param memoryBytes the most heap that a pass may hold
     public record Dependencies(Supplier<ReadView> view, Path dataDirectory, WalDirectory log,
-            Clock clock, BiConsumer<Runnable, Runnable> readRunner) {
+            Clock clock, BiConsumer<Runnable, Runnable> readRunner, long memoryBytes) {
     }
 
     private record Pass(RowScrubber rows, SegmentScrubber segments) {
@@ -106,8 +107,9 @@ public final class FileVerification implements Loop {
 
     private void advance(ReadView view) {
         if (pass == null) {
-            pass = new Pass(positionFile.read().orElseGet(() -> new RowScrubber(view.revision())),
-                    new SegmentScrubber(dependencies.log()));
+            RowScrubber rows = positionFile.read(dependencies.memoryBytes())
+                    .orElseGet(() -> new RowScrubber(view.revision(), dependencies.memoryBytes()));
+            pass = new Pass(rows, new SegmentScrubber(dependencies.log()));
             stepCount = 0;
         }
         if (!view.verify(pass.rows(), STEP_BYTES) && !pass.segments().step(STEP_BYTES)) {

@@ -22,11 +22,11 @@ final class VerificationPositionFile {
         file = new CheckedFile(files, DataDirectory.verification(dataDirectory));
     }
 
-    Optional<RowScrubber> read() {
+    Optional<RowScrubber> read(long memoryBytes) {
         try {
             return !file.files().exists(file.path()) ? Optional.empty() : file.read(in ->
                     in.readInt() == FORMAT_VERSION
-                            ? Optional.of(RowScrubber.read(in)) : Optional.empty());
+                            ? Optional.of(RowScrubber.read(in, memoryBytes)) : Optional.empty());
         } catch (IOException unusable) {
             warn(unusable);
             return Optional.empty();

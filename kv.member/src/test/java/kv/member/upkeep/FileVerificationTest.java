@@ -58,7 +58,7 @@ class FileVerificationTest {
 
     private void start() {
         verification = new FileVerification(HOUR_NS, new FileVerification.Dependencies(
-                store::view, temp, log, Clock.SYSTEM, (step, runnable) -> step.run()),
+                store::view, temp, log, Clock.SYSTEM, (step, again) -> step.run(), 0),
                 MetricRegistry.none());
         turn();
     }

@@ -15,7 +15,7 @@ import kv.store.schema.RevisionKey;
 /// its checksums, and looks each row of a key up in the key index. Then it walks the index, to find
 /// rows that are missing. The engine's own `verify` cannot pause: it may hold up commits.
 ///
-/// Between two steps it holds only a position, which is valid in any state of any store. So it
+/// Between two steps it needs only a position, which is valid in any state of any store. So it
 /// continues after a compaction, a snapshot or a restart. One thread at a time.
 public final class RowScrubber {
 
@@ -27,6 +27,7 @@ public final class RowScrubber {
     private static final int LOOKUP_COST_BYTES = 2048;
 
     private final long endRevision;
+    private final ScannedRows scanned;
     /// The position in `TABLES` of the table being scanned, or the number of tables during the walk
     /// of the key index.
     private int phase;
@@ -38,13 +39,15 @@ public final class RowScrubber {
 
     /// @param endRevision the newest revision to check; without this bound the check would never
     ///     catch up with writes
-    public RowScrubber(long endRevision) {
+    /// @param memoryBytes the memory in which it may remember the rows that it has read
+    public RowScrubber(long endRevision, long memoryBytes) {
         this.endRevision = endRevision;
+        scanned = new ScannedRows(memoryBytes);
     }
 
     /// Restores a check at the position that [#write] has saved.
-    public static RowScrubber read(DataInput in) throws IOException {
-        var check = new RowScrubber(in.readLong());
+    public static RowScrubber read(DataInput in, long memoryBytes) throws IOException {
+        var check = new RowScrubber(in.readLong(), memoryBytes);
         check.phase = in.readUnsignedByte();
         check.nextRevision = in.readLong();
         check.nextKey = new byte[in.readInt()];
@@ -104,7 +107,11 @@ public final class RowScrubber {
                 if (RevisionKey.main(key) > end) {
                     return false;
                 }
-                comparison.requireIndexed(Arrays.copyOf(key, keySize), value, valueSize);
+                byte[] row = Arrays.copyOf(key, keySize);
+                comparison.requireIndexed(row, value, valueSize);
+                if (!RevisionKey.tombstone(row)) {
+                    scanned.add(RevisionKey.main(row), RevisionKey.sub(row), valueSize);
+                }
             }
             remainingBytes -= ROW_COST_BYTES + keySize + valueSize;
             if (remainingBytes <= 0) {
@@ -137,7 +144,9 @@ public final class RowScrubber {
             if (version == null) {
                 return;
             }
-            if (version.main() <= endRevision) {
+            if (scanned.contains(version)) {
+                remainingBytes -= KEY_COST_BYTES;
+            } else if (version.main() <= endRevision) {
                 comparison.requireStored(version);
                 remainingBytes -= LOOKUP_COST_BYTES + version.rowBytes();
             }

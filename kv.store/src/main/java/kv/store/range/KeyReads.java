@@ -131,13 +131,11 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     }
 
     Slice row(long main, long sub) {
-        return row(main, sub, 0);
+        pins.requireRunning();
+        return requireFound(rows.find(main, sub), main, sub);
     }
 
-    /// @param allBytes size of the response to which the row belongs; 0 if it is not known
-    Slice row(long main, long sub, long allBytes) {
-        pins.requireRunning();
-        Slice row = rows.find(main, sub, allBytes);
+    Slice requireFound(Slice row, long main, long sub) {
         if (row != null) {
             return row;
         }
@@ -349,9 +347,9 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
             budget.take(hit.rowBytes() + ReadBudget.ROW_OVERHEAD_BYTES);
         }
         List<KeyValue> pairs = new ArrayList<>(hits.size());
-        for (Hit hit : hits) {
-            pairs.add(RangeResult.message(row(hit)));
-        }
+        RowFetch fetch = new RowFetch(this, 0, row -> pairs.add(RangeResult.message(row)));
+        hits.forEach(fetch::add);
+        fetch.flush();
         return pairs;
     }
 

@@ -137,17 +137,26 @@ public final class RangeChunks {
     /// The rows of the first `size` keys in the order of the request.
     private List<Slice> rows(KeyReads reads, List<Hit> hits, int size, ReadBudget budget) {
         if (RangeOrder.inKeyOrder(request)) {
-            // An estimate of the whole response, so that a large one passes by the cache.
-            long allKeys =
-                    Math.min(SelectedRows.limit(request), reads.count(range, reads.revision()));
-            return hits.subList(0, size).stream().map(hit -> request.getKeysOnly()
-                    ? Slice.of(hit.encodeWithoutValue())
-                    : reads.row(hit.main(), hit.sub(), allKeys * hit.rowBytes())).toList();
+            return inKeyOrder(reads, hits.subList(0, size));
         }
         SelectedRows rows = SelectedRows.of(request, reads, at, budget);
         hits.forEach(rows::add);
         rows.end(reads);
         return rows.first(size, reads);
+    }
+
+    private List<Slice> inKeyOrder(KeyReads reads, List<Hit> hits) {
+        if (request.getKeysOnly()) {
+            return hits.stream().map(hit -> Slice.of(hit.encodeWithoutValue())).toList();
+        }
+        // An estimate of the whole response, so that a large one passes by the cache.
+        long allKeys = Math.min(SelectedRows.limit(request), reads.count(range, reads.revision()));
+        long meanBytes = (long) hits.stream().mapToInt(Hit::rowBytes).average().orElse(0);
+        List<Slice> rows = new ArrayList<>(hits.size());
+        RowFetch fetch = new RowFetch(reads, allKeys * meanBytes, rows::add);
+        hits.forEach(fetch::add);
+        fetch.flush();
+        return rows;
     }
 
     private boolean mayEndEarly() {

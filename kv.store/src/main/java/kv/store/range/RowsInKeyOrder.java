@@ -67,18 +67,24 @@ final class RowsInKeyOrder implements SelectedRows {
     @Override
     public List<Slice> next(KeyReads reads, long maxBytes) {
         List<Slice> rows = new ArrayList<>();
+        RowFetch fetch = new RowFetch(reads, sizeBytes, rows::add);
         long bytes = 0;
         while (left > 0) {
             Hit hit = peek(reads);
+            boolean first = bytes == 0;
             bytes += Math.max(rowBytes(hit), MIN_ROW_BYTES);
-            if (!rows.isEmpty() && bytes > maxBytes) {
+            if (!first && bytes > maxBytes) {
                 break;
             }
-            rows.add(keysOnly ? Slice.of(hit.encodeWithoutValue())
-                    : reads.row(hit.main(), hit.sub(), sizeBytes));
+            if (keysOnly) {
+                rows.add(Slice.of(hit.encodeWithoutValue()));
+            } else {
+                fetch.add(hit);
+            }
             place++;
             left--;
         }
+        fetch.flush();
         return rows;
     }
 

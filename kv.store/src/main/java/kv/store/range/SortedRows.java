@@ -112,25 +112,30 @@ final class SortedRows implements SelectedRows {
             next = 0;
         }
         List<Slice> rows = new ArrayList<>();
+        RowFetch fetch = new RowFetch(reads, 0, rows::add);
         long bytes = 0;
         while (left > 0 && next < window.size()) {
             Place place = window.get(next);
+            boolean first = bytes == 0;
             bytes += Math.max(place.sizeBytes(), MIN_ROW_BYTES);
-            if (!rows.isEmpty() && bytes > maxBytes) {
+            if (!first && bytes > maxBytes) {
                 break;
             }
-            rows.add(read(reads, place));
+            if (request.getKeysOnly()) {
+                rows.add(readWithoutValue(reads, place));
+            } else {
+                fetch.add(place.main(), place.sub(), place.sizeBytes());
+            }
             next++;
             left--;
         }
+        fetch.flush();
         return rows;
     }
 
-    private Slice read(KeyReads reads, Place place) {
+    /// Not in a batch, because the size of the row with its value is not known.
+    private Slice readWithoutValue(KeyReads reads, Place place) {
         Slice row = reads.row(place.main(), place.sub());
-        if (!request.getKeysOnly()) {
-            return row;
-        }
         KeyValueCodec.Fields fields = KeyValueCodec.read(row.array(), row.offset(), row.length());
         return Slice.of(reads.find(fields.key(), at).encodeWithoutValue());
     }

@@ -1,5 +1,7 @@
 package kv.store.rows;
 
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
@@ -32,21 +34,39 @@ public final class RowSource {
 
     /// Finds the encoded KeyValue of a revision; null if there is none. May read from disk.
     public Slice find(long main, long sub) {
-        return find(main, sub, 0);
+        Slice near = findInMemory(main, sub);
+        return near != null
+                ? near : remember(main, sub, engine.get(Table.KEY, RevisionKey.of(main, sub)));
     }
 
-    /// Like [#find(long, long)], for one of many rows. If they do not all fit into the cache, they
-    /// are not added: they would replace all others, and then each other.
+    /// Like [#find], for many rows, which the engine may read at once.
     ///
-    /// @param allBytes size of all rows that the caller reads
-    public Slice find(long main, long sub, long allBytes) {
-        Slice near = findInMemory(main, sub);
-        if (near != null) {
-            return near;
+    /// @param rowKeys see [RevisionKey]
+    /// @param allBytes size of all rows that the caller reads, in this and other calls. If they do
+    ///     not fit into the cache, they are not added: they would replace all others, and then each
+    ///     other
+    public Slice[] findAll(List<byte[]> rowKeys, long allBytes) {
+        Slice[] found = new Slice[rowKeys.size()];
+        List<byte[]> missing = new ArrayList<>();
+        for (int i = 0; i < found.length; i++) {
+            byte[] key = rowKeys.get(i);
+            found[i] = findInMemory(RevisionKey.main(key), RevisionKey.sub(key));
+            if (found[i] == null) {
+                missing.add(key);
+            }
         }
-        byte[] row = engine.get(Table.KEY, RevisionKey.of(main, sub));
-        return row != null && allBytes > cache.sizeBytes()
-                ? Slice.of(row) : remember(main, sub, row);
+        if (missing.isEmpty()) {
+            return found;
+        }
+        Iterator<byte[]> stored = engine.getAll(Table.KEY, missing).iterator();
+        for (int i = 0; i < found.length; i++) {
+            if (found[i] == null && stored.next() instanceof byte[] row) {
+                byte[] key = rowKeys.get(i);
+                found[i] = allBytes > cache.sizeBytes() ? Slice.of(row)
+                        : remember(RevisionKey.main(key), RevisionKey.sub(key), row);
+            }
+        }
+        return found;
     }
 
     /// Finds the encoded KeyValue of a revision; null if it is not in memory. Safe on event loops.

@@ -81,7 +81,7 @@ class AlteredRowsTest {
     }
 
     private static void verify(LiveStore live) {
-        var check = new RowScrubber(live.view().revision());
+        var check = new RowScrubber(live.view().revision(), 0);
         for (int steps = 0; live.view().verify(check, 1); steps++) {
             assertTrue(steps < 100);
         }
@@ -132,13 +132,13 @@ class AlteredRowsTest {
         var random = new Random(1);
         var live = new LiveStore(MvccOptions.defaults().withValueCacheBytes(1 << 16)
                 .withBatches(1, 1000, 3).withBatchBytes(100));
-        var check = new RowScrubber(0);
+        var check = new RowScrubber(0, 0);
         int passes = 0;
         for (int step = 0; step < 20_000; step++) {
             live.store().hashCompactionsWhile(random::nextBoolean);
             applyRandomAction(live, random);
             if (!live.view().verify(check, 1 << random.nextInt(17))) {
-                check = new RowScrubber(live.view().revision());
+                check = new RowScrubber(live.view().revision(), 0);
                 passes++;
             }
         }

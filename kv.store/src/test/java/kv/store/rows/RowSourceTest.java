@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.nio.file.Path;
 import java.util.List;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.plugin.storage.heap.HeapProvider;
+import kv.store.schema.RevisionKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,12 +27,16 @@ class RowSourceTest {
             engine.commit(EngineBatch.of(batch, engine.lastCommit()));
             RowSource rows = new RowSource(List.of(), cache, engine);
 
-            assertEquals(100, rows.find(2, 0, CACHE_BYTES + 1).length());
+            assertEquals(100, findOneOfMany(rows, 2, CACHE_BYTES + 1).length());
             assertNull(cache.get(2, 0));
-            assertNull(rows.find(3, 0, CACHE_BYTES + 1));
+            assertNull(findOneOfMany(rows, 3, CACHE_BYTES + 1));
 
-            assertEquals(100, rows.find(2, 0, CACHE_BYTES).length());
+            assertEquals(100, findOneOfMany(rows, 2, CACHE_BYTES).length());
             assertNotNull(cache.get(2, 0));
         }
+    }
+
+    private static Slice findOneOfMany(RowSource rows, long revision, long allBytes) {
+        return rows.findAll(List.of(RevisionKey.of(revision, 0)), allBytes)[0];
     }
 }

@@ -161,7 +161,7 @@ public final class HistoryScan {
             }
             bytes += batch.eventBytes(event);
             if (filter.keysWithPrev().contains(batch.key(event))) {
-                bytes += prevs.load(event);
+                bytes += prevs.load(event, filter.keysWithPrev());
             }
             if (bytes - bytesBefore > maxRevisionBytes) {
                 return revision == from ? new TooLarge(revision) : before(revision, batch, prevs);

@@ -1,9 +1,14 @@
 package kv.store.watch.event;
 
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
 import kv.store.range.InconsistentStore;
 import kv.store.range.KeyReads;
+import kv.store.schema.RevisionKey;
 
 /// The previous key-value pairs of one batch's events, that is, each key's value before the event.
 /// A pair is read at most once and shared by all watchers. Confined to one thread at a time. The
@@ -18,6 +23,9 @@ public final class PrevValues {
     private static final Slice ABSENT = Slice.of(new byte[0]);
     /// Heap memory of an array and its slice in bytes, without the content.
     private static final int OBJECT_BYTES = 64;
+
+    /// The size at which [#load] ends a batch.
+    private static final int BATCH_BYTES = 256 << 10;
 
     private final EventBatch batch;
     private final KeyReads reads;
@@ -52,16 +60,45 @@ public final class PrevValues {
 
     private void hold(int event, Slice pair) {
         found[event] = pair;
-        heldBytes += pair == null || pair == ABSENT ? 0 : pair.length() + OBJECT_BYTES;
+        heldBytes += memoryBytes(pair);
     }
 
-    /// Loads the previous pair of an event.
+    private static long memoryBytes(Slice pair) {
+        return pair == null || pair == ABSENT ? 0 : pair.length() + OBJECT_BYTES;
+    }
+
+    /// Loads the previous pair of an event, and may wait for the disk. The pairs of some later
+    /// events come in the same batch, because they are scattered over the engine's files.
     ///
+    /// @param wanted the keys whose pairs are needed, which include that of this event
     /// @return the memory in bytes that the pair uses
-    long load(int event) {
-        long before = heldBytes;
-        look(event);
-        return heldBytes - before;
+    long load(int event, KeySet wanted) {
+        if (found == null) {
+            found = new Slice[batch.size()];
+        }
+        if (found[event] == null) {
+            loadFrom(event, wanted);
+        }
+        return memoryBytes(found[event]);
+    }
+
+    private void loadFrom(int firstEvent, KeySet wanted) {
+        Map<Integer, Hit> hitsByEvent = new LinkedHashMap<>();
+        long bytes = 0;
+        for (int event = firstEvent; event < batch.size() && bytes < BATCH_BYTES; event++) {
+            if (wanted.contains(batch.key(event))) {
+                Hit hit = previousVersion(event);
+                if (hit == null) {
+                    hold(event, ABSENT);
+                } else {
+                    hitsByEvent.put(event, hit);
+                    bytes += hit.rowBytes() + OBJECT_BYTES;
+                }
+            }
+        }
+        Iterator<Slice> rows = Arrays.asList(reads.rows().findAll(hitsByEvent.values().stream()
+                .map(hit -> RevisionKey.of(hit.main(), hit.sub())).toList(), 0)).iterator();
+        hitsByEvent.forEach((event, hit) -> hold(event, toPair(event, hit, rows.next())));
     }
 
     /// Returns the loaded pairs of some events, for a copy of the batch that contains only these
@@ -96,17 +133,26 @@ public final class PrevValues {
         if (!waiting && (heldBytes >= EventCollector.MAX_BYTES || reads.pins().retired())) {
             return null;
         }
-        long before = batch.revision(event) - 1;
-        // Index and storage keep compacted versions for a while, but these must not be sent any
-        // more.
-        Hit hit = reads.pins().removedBelow() > before
-                ? null : reads.find(batch.key(event).toBytes(), before);
+        Hit hit = previousVersion(event);
         if (hit == null) {
             return ABSENT;
         }
-        Slice row = waiting ? reads.rows().find(hit.main(), hit.sub())
-                : reads.rows().findWithoutWaiting(hit.main(), hit.sub());
-        if (row != null || reads.pins().removedBelow() > before) {
+        return toPair(event, hit, waiting ? reads.rows().find(hit.main(), hit.sub())
+                : reads.rows().findWithoutWaiting(hit.main(), hit.sub()));
+    }
+
+    private Hit previousVersion(int event) {
+        return batch.created(event) || isPreviousCompacted(event)
+                ? null : reads.find(batch.key(event).toBytes(), batch.revision(event) - 1);
+    }
+
+    /// Index and storage keep compacted versions for a while, but these must not be sent any more.
+    private boolean isPreviousCompacted(int event) {
+        return reads.pins().removedBelow() >= batch.revision(event);
+    }
+
+    private Slice toPair(int event, Hit hit, Slice row) {
+        if (row != null || isPreviousCompacted(event)) {
             return row == null ? ABSENT : alone(row);
         }
         if (waiting) {
