@@ -9,7 +9,7 @@ import kv.store.range.InconsistentStore;
 /// before the first byte, and no temporary file is needed. One thread at a time. The caller pulls
 /// the bytes, at the pace of the receiver.
 ///
-/// The state is read twice, first for lengths and then for content. Memory is limited to 512 KiB,
+/// The state is read twice, first for lengths and then for content. Memory is limited to 1 MiB,
 /// twice the largest row, and one page for each tree level.
 public final class BoltStream {
 

@@ -11,6 +11,7 @@ import java.util.List;
 final class TreeBuilder {
 
     private static final int INLINE_SHARE = 4;
+    private static final int PADDING_SHARE = 16;
     private static final int FEWEST_CHILDREN = 2;
 
     private final PageTarget target;
@@ -24,11 +25,18 @@ final class TreeBuilder {
 
     /// Adds a row, whose key must be above all previous ones.
     void add(Element element) {
-        if (!leaf.isEmpty() && leafBytes + element.sizeBytes() > target.pageSize()) {
+        if (isLeafFullBefore(element)) {
             endLeaf();
         }
         leaf.add(element);
         leafBytes += element.sizeBytes();
+    }
+
+    /// A leaf takes further pages while much of its last one would be padding. Rows of 6 KB would
+    /// otherwise take 8 KB each, which the server and the client both have to hash.
+    private boolean isLeafFullBefore(Element element) {
+        long paddingBytes = Math.floorMod(-leafBytes, target.pageSize());
+        return element.sizeBytes() > paddingBytes && paddingBytes <= leafBytes / PADDING_SHARE;
     }
 
     /// Finishes a bucket.

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.StorageReads.RowVisitor;
 import kv.api.spi.storage.Table;
 import kv.store.file.DiskFiles;
 import kv.store.schema.BigEndian;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BoltStreamTest {
 
@@ -197,7 +199,7 @@ class BoltStreamTest {
             Tables tables = new Tables();
             for (int i = 0; i < leaves; i++) {
                 byte[] key = {(byte) (i >> 8), (byte) i, 0, 0, 0, 0, 0, 0};
-                tables.rows.get(Table.KEY).put(key, new byte[900]);
+                tables.rows.get(Table.KEY).put(key, new byte[980]);
             }
             BoltStream stream = BoltStream.of(tables, () -> false, 1024).orElseThrow();
             byte[] bytes = new byte[(int) stream.sizeBytes()];
@@ -211,6 +213,17 @@ class BoltStreamTest {
             }
             assertTrue(branches > 0);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 2100, 4200, 6144, 17_000})
+    void paddingIsASmallPartOfTheFile(int valueBytes) {
+        Tables tables = new Tables();
+        for (int i = 0; i < 1000; i++) {
+            tables.rows.get(Table.KEY).put(BigEndian.of(i), new byte[valueBytes]);
+        }
+        long bytesPerRow = BoltStream.of(tables, () -> false).orElseThrow().sizeBytes() / 1000;
+        assertTrue(bytesPerRow < 1.1 * valueBytes, bytesPerRow + " bytes");
     }
 
     @Test
