@@ -71,6 +71,8 @@
     -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- The release of the modules that run in the JVMs of users, and of what their tests need. -->
+    <kvd.library.release>21</kvd.library.release>
     <!-- Used by tests to find the linked image and test data. -->
     <kvd.root>${maven.multiModuleProjectDirectory}</kvd.root>
     <kvd.image>${kvd.root}/jlink/target/kvd</kvd.image>

@@ -14,6 +14,10 @@
   <artifactId>kv.admin</artifactId>
   <name>kv.admin: browser console</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -15,6 +15,7 @@
   <name>kv.api: messages, service interfaces and plugin interfaces</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <!-- The code that protoc generates does not pass these checks. -->
     <kvd.lint>,-serial,-fallthrough</kvd.lint>

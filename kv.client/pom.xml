@@ -14,6 +14,10 @@
   <artifactId>kv.client</artifactId>
   <name>kv.client: what shell and console share</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

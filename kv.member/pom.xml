@@ -15,6 +15,7 @@
   <name>kv.member: the replicated member</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <!-- Other modules wait for this one, so its tests use both cores. -->
     <kvd.test.forks>2</kvd.test.forks>
   </properties>

@@ -14,6 +14,10 @@
   <artifactId>kv.net</artifactId>
   <name>kv.net: URLs and host names</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dnsjava</groupId>

@@ -15,6 +15,7 @@
   <name>kv.raft: deterministic Raft core</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 </project>

@@ -15,6 +15,7 @@
   <name>kv.server: ports, plugins and the start of a server</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <kvd.test.jvm>--add-reads kv.server=java.logging,java.net.http --add-modules java.net.http</kvd.test.jvm>
     <!-- Other modules wait for this one, so its tests use both cores. -->

@@ -15,6 +15,7 @@
   <name>kv.store: write-ahead log and MVCC store</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <kvd.test.forks>2</kvd.test.forks>
   </properties>
 

@@ -15,6 +15,7 @@
   <name>kv.transport: sockets, TLS, HTTP and links between members</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <!-- A test reads what the JVM logs, and Netty needs BoringSSL's classes. -->
     <kvd.test.jvm>--add-reads kv.transport=java.logging --add-reads io.netty.handler=ALL-UNNAMED</kvd.test.jvm>

@@ -15,6 +15,7 @@
   <name>kv.bundle: the server with its libraries in one jar</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <nested>${project.build.outputDirectory}/META-INF/kv.bundle</nested>
     <legal>${project.build.outputDirectory}/META-INF/legal</legal>

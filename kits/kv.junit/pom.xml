@@ -15,6 +15,7 @@
   <name>kv.junit: a cluster in a JUnit test</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 

@@ -15,6 +15,7 @@
   <name>kv.tck: conformance tests for plugins</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <!-- A test compiles a plugin and loads it next to the server's protobuf module. -->
     <kvd.test.jvm>--add-modules=jdk.compiler,com.google.protobuf</kvd.test.jvm>

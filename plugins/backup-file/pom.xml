@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.backup.file</artifactId>
   <name>kv.plugin.backup.file: backups in a directory</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

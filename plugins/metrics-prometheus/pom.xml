@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.metrics.prometheus</artifactId>
   <name>kv.plugin.metrics.prometheus: Prometheus metrics</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.protocol.gateway</artifactId>
   <name>kv.plugin.protocol.gateway: JSON gateway</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.protocol.grpc</artifactId>
   <name>kv.plugin.protocol.grpc: gRPC client</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -15,6 +15,7 @@
   <name>kv.plugin.protocol.http2: HTTP/2 with gRPC</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <!-- A test reads what the JVM logs. -->
     <kvd.test.jvm>--add-reads kv.plugin.protocol.http2=java.logging</kvd.test.jvm>
   </properties>

@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.storage.heap</artifactId>
   <name>kv.plugin.storage.heap: in-memory storage engine</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -15,6 +15,7 @@
   <name>kv.plugin.storage.rocksdb: RocksDB storage engine (default)</name>
 
   <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
     <!-- The tests make thousands of commits, for which the C2 compiler pays off. -->
     <kvd.test.compiler></kvd.test.compiler>
     <kvd.test.jvm>--enable-native-access=rocksdbjni</kvd.test.jvm>

@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.transport.memory</artifactId>
   <name>kv.plugin.transport.memory: connections within one JVM</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -14,6 +14,10 @@
   <artifactId>kv.plugin.sample.echo</artifactId>
   <name>kv.plugin.sample.echo: sample plugin</name>
 
+  <properties>
+    <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

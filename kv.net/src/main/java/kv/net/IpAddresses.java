@@ -34,11 +34,26 @@ public final class IpAddresses {
             return Optional.empty();
         }
         try {
-            InetAddress address = InetAddress.ofLiteral(bare);
+            InetAddress address = literal(bare);
             return Optional.of(zone.isEmpty() || !(address instanceof Inet6Address) ? address
                     : Inet6Address.getByAddress(null, address.getAddress(), interfaceIndex(zone)));
         } catch (IllegalArgumentException | UnknownHostException e) {
             return Optional.empty();
+        }
+    }
+
+    /// Converts text that should be an address, and never asks a name service. IPv6 has Java's
+    /// syntax: brackets are allowed, and a zone must be a number or an interface of this machine.
+    ///
+    /// @throws IllegalArgumentException if the text is not an address
+    public static InetAddress literal(String text) {
+        boolean asGiven = text.startsWith("[") && text.endsWith("]")
+                || IPV4.matcher(text).matches();
+        try {
+            // Java does not take text in brackets for a name.
+            return InetAddress.getByName(asGiven ? text : "[" + text + "]");
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("not an IP address: " + text, e);
         }
     }
 

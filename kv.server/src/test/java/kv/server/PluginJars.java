@@ -2,17 +2,12 @@ package kv.server;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.attribute.ModuleAttribute;
-import java.lang.constant.ClassDesc;
-import java.lang.constant.ModuleDesc;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
 
 /// Installs classes of the tests, and the real libraries of the build, as plugins.
 final class PluginJars {
@@ -29,13 +24,8 @@ final class PluginJars {
     /// Writes a jar whose `module-info` declares the provider.
     static void writeModularJar(Path jar, Class<?> kind, Class<?> provider, String... requires)
             throws IOException {
-        write(jar, provider, "module-info.class", ClassFile.of().buildModule(
-                ModuleAttribute.of(ModuleDesc.of("acme"), module -> {
-                    module.requires(ModuleDesc.of("java.base"), 0, null);
-                    Stream.of(requires).forEach(
-                            name -> module.requires(ModuleDesc.of(name), 0, null));
-                    module.provides(ClassDesc.of(kind.getName()), ClassDesc.of(provider.getName()));
-                })));
+        write(jar, provider, "module-info.class",
+                ModuleInfoFile.of("acme", kind, provider, requires));
     }
 
     private static void write(Path jar, Class<?> provider, String name, byte[] declaration)

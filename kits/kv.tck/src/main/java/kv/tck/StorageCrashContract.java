@@ -149,7 +149,8 @@ public abstract class StorageCrashContract {
         command.addAll(List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                declares(Capability.NATIVE_ACCESS)
+                // Before Java 24, the loading of a library cannot be denied.
+                declares(Capability.NATIVE_ACCESS) || Runtime.version().feature() < 24
                         ? "--enable-native-access=ALL-UNNAMED" : "--illegal-native-access=deny",
                 "-Djava.library.path=" + System.getProperty("java.library.path", ""),
                 "-cp", classPath(),

@@ -1,7 +1,6 @@
 package kv.tck;
 
 import java.io.ByteArrayOutputStream;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -35,12 +34,15 @@ final class SegmentEngine implements StorageEngine {
     private volatile boolean closed;
     private long peakBytes;
 
-    @SuppressWarnings("restricted")
     SegmentEngine(Path directory, EngineFault fault) {
         this.directory = directory;
         this.fault = fault;
         if (fault == EngineFault.HIDES_NATIVE_CODE) {
-            MemorySegment.NULL.reinterpret(0);
+            try {
+                System.loadLibrary("kvd-absent");
+            } catch (UnsatisfiedLinkError absent) {
+                // Java checks the right to load a library before it looks for it.
+            }
         }
         files = new SegmentFiles(directory, fault);
         files.read(segment -> {

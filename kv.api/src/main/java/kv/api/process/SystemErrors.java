@@ -1,17 +1,13 @@
 package kv.api.process;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Translates the operating system's error messages (`strerror`) into English. Any thread.
@@ -21,6 +17,7 @@ import java.util.stream.Stream;
 /// needs to recognise. Of kvd's platforms, only Linux translates them.
 public final class SystemErrors {
 
+    private static final long MAX_TEXT_BYTES = 4096;
     private static final Map<Integer, String> ENGLISH_BY_ERRNO = Map.ofEntries(
             Map.entry(1, "Operation not permitted"),
             Map.entry(2, "No such file or directory"),
@@ -66,34 +63,55 @@ public final class SystemErrors {
                 .allMatch(name -> name.matches("|(C|POSIX|en)([_.@].*)?"));
     }
 
-    @SuppressWarnings("restricted")
     private static Map<String, String> loadTranslations() {
         try {
-            Linker linker = Linker.nativeLinker();
-            MethodHandle strerror = linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow("strerror"),
-                    FunctionDescriptor.of(ADDRESS, JAVA_INT));
+            MethodHandle strerror = linkStrerror();
             Map<String, String> translations = new HashMap<>();
             for (Map.Entry<Integer, String> error : ENGLISH_BY_ERRNO.entrySet()) {
-                var text = (MemorySegment) strerror.invokeExact((int) error.getKey());
-                translations.put(decode(text.reinterpret(Long.MAX_VALUE)), error.getValue());
+                Object text = strerror.invoke((int) error.getKey());
+                translations.put(decode(text), error.getValue());
             }
             return Map.copyOf(translations);
         } catch (Throwable denied) {
             System.getLogger(SystemErrors.class.getName()).log(System.Logger.Level.WARNING,
-                    "a full disk and a lack of rights are recognised only in English: " + denied);
+                    "a full disk and a lack of rights are recognised only in English: "
+                            + Objects.requireNonNullElse(denied.getCause(), denied));
             return Map.of();
         }
     }
 
-    /// Decodes a C string in the native encoding. `MemorySegment.getString` accepts only the
-    /// standard character sets.
-    private static String decode(MemorySegment text) {
-        long length = 0;
-        while (text.get(JAVA_BYTE, length) != 0) {
+    /// Uses the foreign API by reflection. Java 21 has the same methods, but as a preview, which a
+    /// class may name only if the whole JVM runs with `--enable-preview`.
+    private static MethodHandle linkStrerror() throws ReflectiveOperationException {
+        Class<?> linkerType = foreign("Linker");
+        Object linker = linkerType.getMethod("nativeLinker").invoke(null);
+        var address = (Optional<?>) foreign("SymbolLookup").getMethod("find", String.class)
+                .invoke(linkerType.getMethod("defaultLookup").invoke(linker), "strerror");
+        Object parameters = Array.newInstance(foreign("MemoryLayout"), 1);
+        Array.set(parameters, 0, foreign("ValueLayout").getField("JAVA_INT").get(null));
+        Object signature = foreign("FunctionDescriptor")
+                .getMethod("of", foreign("MemoryLayout"), parameters.getClass())
+                .invoke(null, foreign("ValueLayout").getField("ADDRESS").get(null), parameters);
+        Object noOptions = Array.newInstance(foreign("Linker$Option"), 0);
+        return (MethodHandle) linkerType.getMethod("downcallHandle",
+                foreign("MemorySegment"), foreign("FunctionDescriptor"), noOptions.getClass())
+                .invoke(linker, address.orElseThrow(), signature, noOptions);
+    }
+
+    /// Decodes the C string at a `MemorySegment` in the native encoding.
+    private static String decode(Object address) throws ReflectiveOperationException {
+        Class<?> segment = foreign("MemorySegment");
+        var text = (ByteBuffer) segment.getMethod("asByteBuffer").invoke(
+                segment.getMethod("reinterpret", long.class).invoke(address, MAX_TEXT_BYTES));
+        int length = 0;
+        while (text.get(length) != 0) {
             length++;
         }
-        return new String(text.asSlice(0, length).toArray(JAVA_BYTE),
-                Charset.forName(System.getProperty("native.encoding")));
+        return Charset.forName(System.getProperty("native.encoding"))
+                .decode(text.limit(length)).toString();
+    }
+
+    private static Class<?> foreign(String name) throws ClassNotFoundException {
+        return Class.forName("java.lang.foreign." + name);
     }
 }

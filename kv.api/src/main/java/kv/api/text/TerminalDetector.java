@@ -28,7 +28,7 @@ public final class TerminalDetector {
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty")
                     || target.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException e) {
-            return System.console() != null && System.console().isTerminal();
+            return System.console() != null; // Java 21 and 25 have one only on a terminal
         }
     }
 }

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
@@ -63,9 +64,11 @@ public final class TextFileReader {
         InputStream in = new ByteArrayInputStream(bytes);
         try {
             boolean unmarked = bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0);
-            return reader(in, !unmarked ? detectCharset(in)
+            var text = new StringWriter(bytes.length);
+            reader(in, !unmarked ? detectCharset(in)
                     : bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE)
-                    .readAllAsString();
+                    .transferTo(text);
+            return text.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

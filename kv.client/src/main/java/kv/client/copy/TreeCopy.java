@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Gatherers;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -108,10 +107,14 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
             List<KeyValue> created = page.getKvsList().stream()
                     .filter(pair -> pair.getCreateRevision() > after).toList();
             any |= !created.isEmpty();
-            created.stream().filter(pair -> pair.getCreateRevision() <= until)
-                    .map(KeyValue::getKey).gather(Gatherers.windowFixed(together))
-                    .forEach(some -> writer.write(targets(keys, some, options),
-                            changed -> targets(keys, sourceKeys(changed), options)));
+            List<ByteString> due = created.stream()
+                    .filter(pair -> pair.getCreateRevision() <= until)
+                    .map(KeyValue::getKey).toList();
+            for (int from = 0; from < due.size(); from += together) {
+                List<ByteString> some = due.subList(from, Math.min(from + together, due.size()));
+                writer.write(targets(keys, some, options),
+                        changed -> targets(keys, sourceKeys(changed), options));
+            }
             if (!page.getMore()) {
                 return any;
             }

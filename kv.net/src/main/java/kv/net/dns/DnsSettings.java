@@ -51,7 +51,7 @@ record DnsSettings(List<InetAddress> configuredServers, List<String> searchDomai
     /// The name servers to query; the loopback addresses if the file lists none.
     List<InetAddress> servers() {
         return configuredServers.isEmpty()
-                ? List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"))
+                ? List.of(IpAddresses.literal("127.0.0.1"), IpAddresses.literal("::1"))
                 : configuredServers;
     }
 

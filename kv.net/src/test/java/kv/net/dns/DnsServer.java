@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import kv.net.IpAddresses;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -43,7 +44,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     static DnsServer start() throws IOException {
-        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+        InetAddress loopback = IpAddresses.literal("127.0.0.1");
         var tcp = new ServerSocket(0, 0, loopback);
         try {
             var server = new DnsServer(tcp, new DatagramSocket(tcp.getLocalPort(), loopback));

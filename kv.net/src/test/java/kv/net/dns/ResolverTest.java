@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import kv.net.HostPort;
+import kv.net.IpAddresses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class ResolverTest {
     }
 
     private static List<InetAddress> ips(String... literals) {
-        return Stream.of(literals).map(InetAddress::ofLiteral).toList();
+        return Stream.of(literals).map(IpAddresses::literal).toList();
     }
 
     private LookupFailure failure(String host) {
@@ -108,7 +109,7 @@ class ResolverTest {
         server.add("1.0.0.10.in-addr.arpa.", Type.PTR, "evil\\.peers.test.");
         server.add("1.0.0.10.in-addr.arpa.", Type.PTR, "m0.peers.test.");
         assertEquals(List.of("pod.clients.test", "m0.peers.test"),
-                resolver.names(InetAddress.ofLiteral("10.0.0.1")));
+                resolver.names(IpAddresses.literal("10.0.0.1")));
     }
 
     @Test
@@ -174,7 +175,7 @@ class ResolverTest {
     void connectsToTheSecondAddress() throws IOException {
         write("hosts", "127.0.0.2 m\n127.0.0.1 m");
         try (Socket socket = resolver.connect(new HostPort("m", server.port()), 1_000)) {
-            assertEquals(InetAddress.ofLiteral("127.0.0.1"), socket.getInetAddress());
+            assertEquals(IpAddresses.literal("127.0.0.1"), socket.getInetAddress());
         }
     }
 

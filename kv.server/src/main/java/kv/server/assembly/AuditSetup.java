@@ -67,7 +67,7 @@ record AuditSetup(ServerConfig config, PluginCatalog plugins, Assembly assembly,
         ProcessConfig.Audit audit = config.process().audit();
         // etcd warns of unknown files beside `member`, and ignores those inside.
         Path file = audit.file().orElseGet(
-                () -> config.member().dataDirectory().resolve("member", "audit.log"));
+                () -> config.member().dataDirectory().resolve("member/audit.log"));
         OutputQueue<?> queue = assembly.add(Part.AUDIT, member.audit().addSink("audit-file",
                 new AuditFile(files, file, audit.maxBytes(), InstantSource.system()),
                 FileThreads.parallel("kvd-audit")));

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
+import kv.net.IpAddresses;
 import kv.net.dns.LookupFailure;
 import kv.net.dns.SrvTarget;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class SrvMembersTest {
         return switch (host) {
             case "retired" -> throw LookupFailure.absent(host);
             case "silent" -> throw LookupFailure.unanswered(host, "i/o timeout");
-            default -> List.of(InetAddress.ofLiteral(host));
+            default -> List.of(IpAddresses.literal(host));
         };
     }
 

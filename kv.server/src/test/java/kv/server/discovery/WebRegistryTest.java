@@ -8,7 +8,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import kv.member.config.Discovery;
+import kv.net.IpAddresses;
 import org.junit.jupiter.api.Test;
 
 class WebRegistryTest {
@@ -41,7 +41,7 @@ class WebRegistryTest {
     }
 
     private int size(String url, String... responses) throws IOException {
-        try (var proxy = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        try (var proxy = new ServerSocket(0, 0, IpAddresses.literal("127.0.0.1"));
                 var registry = new WebRegistry(new Discovery.Web(URI.create(url),
                         Optional.of(URI.create("http://127.0.0.1:" + proxy.getLocalPort()))))) {
             Thread.startVirtualThread(() -> serve(proxy, responses));

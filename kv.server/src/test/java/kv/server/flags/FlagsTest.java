@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +16,7 @@ import kv.member.config.LogConfig;
 import kv.member.config.LogRotation;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
+import kv.net.IpAddresses;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
 import kv.server.flags.table.FlagType;
@@ -124,7 +124,7 @@ class FlagsTest {
     @Test
     void theLocalAddressIsTheFirstAdvertisedOneThatOthersReach() {
         String urls = "--initial-advertise-peer-urls=http://127.0.0.1:1,http://192.0.2.1:1";
-        assertEquals(Optional.of(InetAddress.ofLiteral("192.0.2.1")),
+        assertEquals(Optional.of(IpAddresses.literal("192.0.2.1")),
                 config(urls, "--feature-gates=SetMemberLocalAddr=true").process().localAddress());
         assertEquals(Optional.empty(), config(urls).process().localAddress());
     }

@@ -28,7 +28,11 @@ public final class StoreRefusal extends RuntimeException {
     ///     sentence
     /// @param nextStep a safe next step for the operator
     public StoreRefusal(Path file, long offset, String problem, String nextStep) {
-        String text = file + (offset == NO_OFFSET ? " " : " at offset " + offset + " ") + problem;
+        this(file + (offset == NO_OFFSET ? " " : " at offset " + offset + " ") + problem,
+                file, offset, nextStep);
+    }
+
+    private StoreRefusal(String text, Path file, long offset, String nextStep) {
         super(text + ". Next: " + nextStep);
         this.finding = text;
         this.file = file;

@@ -3,7 +3,6 @@ package kv.store.index;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Gatherers;
 import kv.store.schema.Varints;
 
 /// Builds a key index from sorted versions: first all leaves, then the branches above them, level
@@ -94,8 +93,11 @@ final class IndexBuilder implements SortedVersions {
         }
         List<Child> level = leaves;
         while (level.size() > 1) {
-            level = level.stream()
-                    .gather(Gatherers.windowFixed(CHILDREN)).map(IndexBuilder::branch).toList();
+            List<Child> parents = new ArrayList<>();
+            for (int from = 0; from < level.size(); from += CHILDREN) {
+                parents.add(branch(level.subList(from, Math.min(from + CHILDREN, level.size()))));
+            }
+            level = parents;
         }
         return new KeyIndex(level.getFirst().node(), level.getFirst().live(), pages);
     }

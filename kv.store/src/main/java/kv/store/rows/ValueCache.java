@@ -1,8 +1,7 @@
 package kv.store.rows;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import kv.api.spi.storage.Slice;
 import kv.store.schema.BigEndian;
@@ -88,7 +87,7 @@ public final class ValueCache {
         /// wrong record. Lower half: the record's offset in units of eight bytes, plus one. 0 marks
         /// a free slot.
         private final long[] slots;
-        private MemorySegment ring = MemorySegment.NULL;
+        private ByteBuffer ring = ByteBuffer.allocate(0);
         private int head;
         private int tail;
         private int used;
@@ -100,7 +99,7 @@ public final class ValueCache {
         }
 
         synchronized long heldBytes() {
-            return ring.byteSize();
+            return ring.capacity();
         }
 
         synchronized byte[] get(long main, long sub) {
@@ -110,8 +109,7 @@ public final class ValueCache {
             }
             int at = place(slot);
             byte[] value = new byte[(int) number(at, 2)];
-            MemorySegment.copy(ring, ValueLayout.JAVA_BYTE, at + HEAD_BYTES, value, 0,
-                    value.length);
+            ring.get(at + HEAD_BYTES, value);
             return value;
         }
 
@@ -120,7 +118,7 @@ public final class ValueCache {
             if (size > capacity / 4 || slots[find(main, sub)] != 0) {
                 return;
             }
-            if (head + size > ring.byteSize() && ring.byteSize() < capacity) {
+            if (head + size > ring.capacity() && ring.capacity() < capacity) {
                 grow(head + size);
             }
             if (head + size > capacity) {
@@ -130,8 +128,7 @@ public final class ValueCache {
             setNumber(head, 0, main);
             setNumber(head, 1, sub);
             setNumber(head, 2, length);
-            MemorySegment.copy(from, offset, ring, ValueLayout.JAVA_BYTE, head + HEAD_BYTES,
-                    length);
+            ring.put(head + HEAD_BYTES, from, offset, length);
             slots[find(main, sub)] = (long) hash(main, sub) << Integer.SIZE | head / 8 + 1;
             records++;
             head = (head + size) % capacity;
@@ -150,8 +147,8 @@ public final class ValueCache {
         /// until the collector finds it.
         private void grow(int neededBytes) {
             int first = capacity / FIRST_SHARE;
-            ring = Arena.ofAuto().allocate(neededBytes <= first ? first : capacity, Long.BYTES)
-                    .copyFrom(ring);
+            ring = ByteBuffer.allocateDirect(neededBytes <= first ? first : capacity)
+                    .order(ByteOrder.nativeOrder()).put(0, ring, 0, ring.capacity());
         }
 
         private void skipRest() {
@@ -220,11 +217,11 @@ public final class ValueCache {
         }
 
         private long number(int at, int word) {
-            return ring.get(ValueLayout.JAVA_LONG, at + word * 8L);
+            return ring.getLong(at + word * 8);
         }
 
         private void setNumber(int at, int word, long number) {
-            ring.set(ValueLayout.JAVA_LONG, at + word * 8L, number);
+            ring.putLong(at + word * 8, number);
         }
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -20,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
+import kv.net.IpAddresses;
 import kv.tck.http.TestExchange;
 import kv.transport.http.ForwardableExchange;
 import kv.transport.netty.EventLoops;
@@ -44,7 +44,7 @@ class HttpForwarderTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        server = new ServerSocket(0, 0, IpAddresses.literal("127.0.0.1"));
         server.setSoTimeout(10_000);
     }
 

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import kv.net.IpAddresses;
 import kv.net.dns.Resolver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,7 @@ class ClientAddressCheckTest {
                 10.0.0.3 m1.test
                 """);
         return ClientAddressCheck.fault(
-                addresses, List.of(hosts), InetAddress.ofLiteral(client), Resolver.of(etc, 1));
+                addresses, List.of(hosts), IpAddresses.literal(client), Resolver.of(etc, 1));
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.transport.Endpoint;
+import kv.net.IpAddresses;
 import kv.net.Url;
 import kv.transport.TestPort;
 import kv.transport.http.ChannelExchange;
@@ -123,7 +123,7 @@ public final class MemberCall extends SimpleChannelInboundHandler<FullHttpRespon
 
         @Override
         public Endpoint endpoint(URI url) {
-            return new Endpoint(url, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"),
+            return new Endpoint(url, new InetSocketAddress(IpAddresses.literal("127.0.0.1"),
                     Url.of(url).address().port()), true);
         }
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.report.LimitRecord;
+import kv.net.IpAddresses;
 
 /// The user or IP address to which a rate limit applies.
 ///
@@ -40,22 +41,17 @@ record LimitSubject(Kind kind, String name) {
 
     private static String parseIpLiteral(String text) {
         try {
-            String host = host(InetAddress.ofLiteral(text));
-            // Java reads "10.1" as 10.0.0.1.
-            if (host.equals(text) || text.contains(":")) {
-                return host;
-            }
+            return host(IpAddresses.literal(text));
         } catch (IllegalArgumentException e) {
-            // refused below
+            throw invalid("\"" + text + "\" is not an IP address; give one without a port, as"
+                    + " \"kvsh top --clients\" shows it");
         }
-        throw invalid("\"" + text + "\" is not an IP address; give one without a port, as"
-                + " \"kvsh top --clients\" shows it");
     }
 
     /// The canonical form of a caller's address, under which its limit is found. An IPv6 address
     /// has many spellings.
     static String host(String address) {
-        return address.startsWith("[") ? host(InetAddress.ofLiteral(
+        return address.startsWith("[") ? host(IpAddresses.literal(
                 withoutZone(address.substring(1, address.length() - 1)))) : address;
     }
 

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.member.loop.Clock;
+import kv.net.IpAddresses;
 import org.junit.jupiter.api.Test;
 
 class HostAddressesTest {
@@ -41,7 +41,7 @@ class HostAddressesTest {
         if (unknown-- > 0) {
             throw new UnknownHostException(host);
         }
-        return List.of(InetAddress.ofLiteral(host.equals("m1.test") ? "10.0.0.1" : host));
+        return List.of(IpAddresses.literal(host.equals("m1.test") ? "10.0.0.1" : host));
     }, clock);
 
     private boolean same(String one, String other) throws UnknownHostException {

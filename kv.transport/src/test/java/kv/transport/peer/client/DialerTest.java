@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.transport.Endpoint;
+import kv.net.IpAddresses;
 import kv.net.Url;
 import kv.net.dns.Resolver;
 import kv.transport.netty.EventLoops;
@@ -53,7 +54,7 @@ class DialerTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        server = new ServerSocket(0, 0, IpAddresses.literal("127.0.0.1"));
         Files.writeString(etc.resolve("nsswitch.conf"), "hosts: files");
         Files.writeString(etc.resolve("hosts"), "127.0.0.2 kv_1 down\n127.0.0.1 kv_1");
         dialer = new Dialer(loops, 5_000, () -> null)
@@ -152,7 +153,7 @@ class DialerTest {
 
     @Test
     void connectsFromTheGivenAddress() throws IOException {
-        InetAddress local = InetAddress.ofLiteral("127.0.0.3");
+        InetAddress local = IpAddresses.literal("127.0.0.3");
         dialer = dialer.from(local);
         dial("127.0.0.1").join();
         try (Socket accepted = server.accept()) {

@@ -1,6 +1,5 @@
 package kv.plugin.storage.rocksdb;
 
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import kv.api.spi.storage.CommitPoint;
@@ -25,19 +24,19 @@ final class LargeBatch implements WriteBatch.Visitor {
     private final RocksReads reads;
     private final org.rocksdb.WriteBatch copy;
 
-    /// Holds one row at a time. RocksDB would copy an array to newly allocated memory first.
-    private final ByteBuffer row;
+    private final RowBuffer buffer;
 
-    private LargeBatch(RocksReads reads, org.rocksdb.WriteBatch copy, ByteBuffer row) {
+    private LargeBatch(RocksReads reads, org.rocksdb.WriteBatch copy, RowBuffer buffer) {
         this.reads = reads;
         this.copy = copy;
-        this.row = row;
+        this.buffer = buffer;
     }
 
     /// Copies a commit if it is very large, or its changes are.
     ///
     /// @return the copy in native memory, which the caller must close; null for other commits
-    static org.rocksdb.WriteBatch of(WriteBatch batch, RocksReads reads) throws RocksDBException {
+    static org.rocksdb.WriteBatch of(WriteBatch batch, RocksReads reads, RowBuffer buffer)
+            throws RocksDBException {
         Shape shape = new Shape();
         batch.forEach(shape);
         long sizeBytes = batch.sizeBytes();
@@ -46,9 +45,8 @@ final class LargeBatch implements WriteBatch.Visitor {
         }
         org.rocksdb.WriteBatch copy = new org.rocksdb.WriteBatch((int) Math.min(
                 MAX_ARRAY_BYTES, sizeBytes + shape.changes * RECORD_BYTES + LARGE_CHANGE_BYTES));
-        try (Arena arena = Arena.ofConfined()) {
-            batch.forEach(
-                    new LargeBatch(reads, copy, arena.allocate(shape.longest).asByteBuffer()));
+        try {
+            batch.forEach(new LargeBatch(reads, copy, buffer));
             copy.put(reads.families().getFirst(), BatchBytes.POINT_KEY, BatchBytes.encode(
                     new CommitPoint(batch.sequence(), batch.consistentIndex())));
             return copy;
@@ -60,6 +58,12 @@ final class LargeBatch implements WriteBatch.Visitor {
 
     @Override
     public void put(Table table, Slice key, Slice value) {
+        int rowBytes = key.length() + value.length();
+        if (rowBytes > RowBuffer.MAX_BYTES) {
+            add(() -> copy.put(reads.family(table), bytes(key), bytes(value)));
+            return;
+        }
+        ByteBuffer row = buffer.withRoomFor(rowBytes);
         row.put(0, key.array(), key.offset(), key.length())
                 .put(key.length(), value.array(), value.offset(), value.length());
         add(() -> copy.put(reads.family(table), row.slice(0, key.length()),
@@ -89,15 +93,31 @@ final class LargeBatch implements WriteBatch.Visitor {
                 slice.array(), slice.offset(), slice.offset() + slice.length());
     }
 
-    /// Counts the changes of a commit, and finds the size of its longest row.
+    /// Holds one row at a time, for all commits of an engine. RocksDB would copy an array to newly
+    /// allocated memory first. Only the collector frees a direct buffer, so it grows in few steps.
+    static final class RowBuffer {
+
+        /// Enough for the largest request with the default of `--max-request-bytes`.
+        static final int MAX_BYTES = 2 << 20;
+        private static final int FIRST_BYTES = 128 << 10;
+
+        private ByteBuffer memory;
+
+        ByteBuffer withRoomFor(int bytes) {
+            if (memory == null || memory.capacity() < bytes) {
+                memory = ByteBuffer.allocateDirect(bytes <= FIRST_BYTES ? FIRST_BYTES : MAX_BYTES);
+            }
+            return memory;
+        }
+    }
+
+    /// Counts the changes of a commit.
     private static final class Shape implements WriteBatch.Visitor {
         private long changes;
-        private int longest = 1;
 
         @Override
         public void put(Table table, Slice key, Slice value) {
             changes++;
-            longest = Math.max(longest, key.length() + value.length());
         }
 
         @Override

@@ -38,6 +38,7 @@ final class RocksEngine implements StorageEngine {
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final SpaceReclaimer upkeep;
+    private final LargeBatch.RowBuffer rowBuffer = new LargeBatch.RowBuffer();
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
@@ -82,7 +83,7 @@ final class RocksEngine implements StorageEngine {
     }
 
     private org.rocksdb.WriteBatch copy(WriteBatch batch) throws RocksDBException {
-        org.rocksdb.WriteBatch large = LargeBatch.of(batch, reads);
+        org.rocksdb.WriteBatch large = LargeBatch.of(batch, reads, rowBuffer);
         return large != null ? large : new org.rocksdb.WriteBatch(BatchBytes.of(batch, familyIds));
     }
 

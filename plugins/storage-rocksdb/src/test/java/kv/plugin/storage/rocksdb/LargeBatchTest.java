@@ -14,6 +14,8 @@ import kv.api.spi.storage.WriteBatch;
 import kv.tck.RecordedBatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LargeBatchTest {
 
@@ -61,9 +63,11 @@ class LargeBatchTest {
         }
     }
 
-    @Test
-    void keepsLargeValuesBesideEmptyAndShortOnes(@TempDir Path directory) {
-        byte[] value = new byte[300_000];
+    @ParameterizedTest
+    @ValueSource(ints = {
+        30_000, 300_000, LargeBatch.RowBuffer.MAX_BYTES - 1, LargeBatch.RowBuffer.MAX_BYTES})
+    void keepsLargeValuesBesideEmptyAndShortOnes(int size, @TempDir Path directory) {
+        byte[] value = new byte[size];
         new Random(1).nextBytes(value);
         try (StorageEngine engine = open(directory)) {
             engine.commit(RecordedBatch.after(CommitPoint.NONE).put(Table.KEY, "a", "1")
