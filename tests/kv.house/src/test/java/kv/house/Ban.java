@@ -53,7 +53,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.Class", "forName", "a hidden dependency: declare uses and provides",
                     // CrashingWriter and FullDisk run as separate processes, so they need the
                     // class name of an engine.
-                    "kv.tck.CrashingWriter", "kv.tck.FullDisk"),
+                    "kv.tck.CrashingWriter", "kv.tck.FullDisk",
+                    // Code for Java 21 cannot name the types of the foreign API.
+                    "kv.api.process.SystemErrors"),
             ban("java.util.ServiceLoader", "load", "only the plugin catalog, and clients that run"
                     + " without a server, load providers",
                     "kv.plugin.protocol.grpc.GrpcClientProvider",
