@@ -7,6 +7,7 @@ import kv.bench.contest.ReportCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
+import kv.bench.locks.LocksCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.mixed.MixedSoakCommand;
 import kv.bench.pods.ColdCommand;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class, ColdCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
-            MixedSoakCommand.class, IndexCommand.class})
+            MixedSoakCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 
     private Main() {

@@ -184,6 +184,11 @@ public final class Contest {
         return !alone;
     }
 
+    /// The peer's program.
+    public String peer() {
+        return peer;
+    }
+
     /// Whether a turn runs the peer's program.
     public boolean isPeer(Turn turn) {
         return turn.binary().equals(peer);

@@ -5,11 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// The members of one program on this machine. Used by one thread.
+/// The members of a cluster on this machine. Used by one thread.
 public final class ServerCluster implements AutoCloseable {
 
     /// The usual number of members.
@@ -33,11 +34,17 @@ public final class ServerCluster implements AutoCloseable {
     /// @param setup gives each member its flags
     public static ServerCluster launch(String binary, Path directory, int count,
             Consumer<ServerProcess> setup) throws IOException {
+        return launch(Collections.nCopies(count, binary), directory, setup);
+    }
+
+    /// Starts one member with each of these programs, without waiting.
+    public static ServerCluster launch(List<String> binaries, Path directory,
+            Consumer<ServerProcess> setup) throws IOException {
         ServerCluster cluster = new ServerCluster();
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < binaries.size(); i++) {
             String name = "m" + i;
             cluster.members.add(new ServerProcess(
-                    binary, Files.createDirectories(directory.resolve(name)), name));
+                    binaries.get(i), Files.createDirectories(directory.resolve(name)), name));
         }
         cluster.members.forEach(setup);
         try {
