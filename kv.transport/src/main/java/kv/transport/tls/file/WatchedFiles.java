@@ -1,7 +1,6 @@
 package kv.transport.tls.file;
 
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,18 +27,19 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private static final long CHECK_INTERVAL_MS = 500;
     private static final long HANG_WARNING_MS = 5_000;
     private static final Executor THREADS = FileThreads.parallel("kvd-files");
-    private static final Executor TIMER = CompletableFuture.delayedExecutor(
-            CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final FileCheckTimer TIMER = new FileCheckTimer(
+            CompletableFuture.delayedExecutor(
+                    CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS, Runnable::run), THREADS);
 
     private final List<Path> files;
     private final Callable<T> reader;
     private final Executor threads;
-    /// Completes when the newest check has read the attributes of the files. Confined to the timer,
-    /// like [#missedTicks].
+    private final FileCheckTimer.Watch watch = new TimerWatch();
+    /// Completes when the newest check has read the attributes of the files. Guarded by this
+    /// object's lock, like [#missedTicks].
     private CompletableFuture<Void> stateCheck = CompletableFuture.completedFuture(null);
     private long missedTicks;
     private volatile Version<T> latest;
-    private volatile boolean closed;
     private volatile Runnable afterRead = () -> { };
     /// The attributes of the files before the newest read; empty if that read must be repeated.
     /// This object's lock guards this field and [#readCount], and is never held during file I/O.
@@ -76,7 +76,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     public WatchedFiles<T> start(T content) {
         latest = new Version<>(0, content, Optional.empty());
         if (!files.isEmpty()) {
-            schedule(new WeakReference<>(this));
+            TIMER.add(watch);
         }
         return this;
     }
@@ -91,17 +91,23 @@ public final class WatchedFiles<T> implements AutoCloseable {
         return latest;
     }
 
-    private static void schedule(WeakReference<WatchedFiles<?>> reference) {
-        TIMER.execute(() -> {
-            WatchedFiles<?> watched = reference.get();
-            if (watched != null && !watched.closed) {
-                schedule(reference); // first, because a tick fails if no thread can be created
-                watched.tick();
+    private final class TimerWatch implements FileCheckTimer.Watch {
+
+        @Override
+        public boolean hasChanged() {
+            List<Object> state = state(files);
+            synchronized (WatchedFiles.this) {
+                return !state.equals(lastSeenState);
             }
-        });
+        }
+
+        @Override
+        public void startCheck() {
+            tick();
+        }
     }
 
-    private void tick() {
+    private synchronized void tick() {
         if (stateCheck.isDone()) {
             var next = new CompletableFuture<Void>();
             threads.execute(() -> check(next));
@@ -181,6 +187,6 @@ public final class WatchedFiles<T> implements AutoCloseable {
     /// Stops checking the files for changes. The content stays available.
     @Override
     public void close() {
-        closed = true;
+        TIMER.remove(watch);
     }
 }
