@@ -27,7 +27,8 @@ record LockClient(Clients members, LockJudge judge, int holdMs, int patienceMs) 
     private static final String NAME = "/bench/lock";
     /// A lease that ended would release its lock behind the judge's back.
     private static final long LEASE_TTL_S = TimeUnit.DAYS.toSeconds(365);
-    private static final int GIVES_UP_ONE_IN = 20;
+    private static final int GIVES_UP_ONE_IN = 5;
+    private static final int CALLS_BEFORE_GIVING_UP = 2;
     private static final long CLEAN_UP_MS = 500;
 
     /// Each try has a new lease, whose revocation releases the lock or removes an abandoned key.
@@ -54,6 +55,7 @@ record LockClient(Clients members, LockJudge judge, int holdMs, int patienceMs) 
         LockRequest request = LockRequest.newBuilder()
                 .setName(ByteString.copyFromUtf8(NAME)).setLease(lease).build();
         ThreadLocalRandom random = ThreadLocalRandom.current();
+        boolean givesUp = random.nextInt(GIVES_UP_ONE_IN) == 0;
         for (int attempt = 1; ; attempt++) {
             ClientCall call = ClientCall.unlimited();
             try {
@@ -63,7 +65,7 @@ record LockClient(Clients members, LockJudge judge, int holdMs, int patienceMs) 
                 return true;
             } catch (TimeoutException impatient) {
                 call.cancel();
-                if (random.nextInt(GIVES_UP_ONE_IN) == 0) {
+                if (givesUp && attempt >= CALLS_BEFORE_GIVING_UP) {
                     return false;
                 }
             } catch (ExecutionException failed) {

@@ -46,7 +46,7 @@ public final class LocksCommand implements Callable<Integer> {
     private int holdMs;
 
     @Option(names = "--patience", description = "A client cancels its n-th call after up to n"
-            + " times so many milliseconds.", defaultValue = "30")
+            + " times so many milliseconds.", defaultValue = "100")
     private int patienceMs;
 
     @Mixin
