@@ -92,7 +92,8 @@ public final class ColdCommand implements Callable<Integer> {
             server.start();
             var client = new BulkClient(connections, keys, valueBytes, compressible);
             client.fill(mixes, turn.progress());
-            var meter = new ColdMeter(turn, server.dataDirectory(), disk, cacheMb * 1_000_000L);
+            var meter = new ColdMeter(turn, server.dataDirectory(), disk, cacheMb * 1_000_000L,
+                    !contest.isPeer(turn) && !engine.equals("rocksdb"));
             new ColdTrial(turn, server, client, meter, warmUps).run(selected);
         }
         Contest.wipe(turn.directory());

@@ -10,13 +10,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.bench.contest.Contest;
 import kv.bench.process.DiskReads;
+import kv.bench.process.MappedPages;
 import kv.bench.process.PageCache;
 import kv.bench.process.ProcessCosts;
 
 /// Times a piece of work with a member's files in the page cache or out of it. Used by one thread.
 ///
 /// @param cacheBytes cold work loses the cache again after so many bytes from the disk; 0 for never
-record ColdMeter(Contest.Turn turn, Path data, DiskReads disk, long cacheBytes) {
+/// @param evictsMapped whether the member also loses the pages that it has mapped
+record ColdMeter(Contest.Turn turn, Path data, DiskReads disk, long cacheBytes,
+        boolean evictsMapped) {
 
     private static final long POLL_MS = 5;
 
@@ -26,6 +29,7 @@ record ColdMeter(Contest.Turn turn, Path data, DiskReads disk, long cacheBytes) 
     }
 
     void cold(ColdTrial.Group group, Work work) throws IOException, InterruptedException {
+        evictMapped();
         PageCache.evict(data);
         long bytes = bytesFromDisk();
         long reads = disk.count();
@@ -46,6 +50,12 @@ record ColdMeter(Contest.Turn turn, Path data, DiskReads disk, long cacheBytes) 
         turn.read(group.row("WARM"), seconds(work));
     }
 
+    private void evictMapped() throws IOException {
+        if (evictsMapped) {
+            MappedPages.evict(data);
+        }
+    }
+
     private static double seconds(Work work) throws IOException, InterruptedException {
         long fromNs = System.nanoTime();
         work.run();
@@ -60,6 +70,7 @@ record ColdMeter(Contest.Turn turn, Path data, DiskReads disk, long cacheBytes) 
             while (!thread.awaitTermination(POLL_MS, TimeUnit.MILLISECONDS)) {
                 if (disk.bytes() - evictedAtBytes >= cacheBytes) {
                     evictedAtBytes = disk.bytes();
+                    evictMapped();
                     PageCache.evictUnchanged(data);
                 }
             }

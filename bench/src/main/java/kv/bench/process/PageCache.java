@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /// has mapped stay in it. Files may vanish meanwhile. Thread-safe.
 public final class PageCache {
 
+    static final MethodHandle CLOSE = function("close", ValueLayout.JAVA_INT);
+
     private static final int O_RDONLY = 0;
     private static final int POSIX_FADV_DONTNEED = 4;
     private static final int BUFFER_BYTES = 1 << 20;
@@ -27,13 +29,12 @@ public final class PageCache {
     private static final MethodHandle SYNC = function("fdatasync", ValueLayout.JAVA_INT);
     private static final MethodHandle ADVISE = function("posix_fadvise", ValueLayout.JAVA_INT,
             ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
-    private static final MethodHandle CLOSE = function("close", ValueLayout.JAVA_INT);
 
     private PageCache() {
     }
 
     @SuppressWarnings("restricted")
-    private static MethodHandle function(String name, MemoryLayout... parameters) {
+    static MethodHandle function(String name, MemoryLayout... parameters) {
         Linker linker = Linker.nativeLinker();
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name),
                 FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters));
