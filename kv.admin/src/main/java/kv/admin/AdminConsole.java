@@ -28,12 +28,13 @@ import kv.admin.web.Port;
 import kv.admin.web.Routes;
 import kv.api.spi.console.ConsoleOptions;
 import kv.api.spi.console.ConsoleProvider;
+import kv.net.WaitingThreads;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /// A running console: a web server on one address. Any thread may close it.
 ///
 /// It has two permanent threads, one that accepts connections and one that waits for requests. Each
-/// request runs on a virtual thread, which may block on the cluster.
+/// request runs on its own thread, which may block on the cluster.
 final class AdminConsole implements ConsoleProvider.Console {
 
     private static final int MAX_THREADS = 8;
@@ -105,7 +106,8 @@ final class AdminConsole implements ConsoleProvider.Console {
         var threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MS);
         threads.setName("kvd-console");
         threads.setDaemon(true);
-        threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        threads.setVirtualThreadsExecutor(
+                Executors.newThreadPerTaskExecutor(WaitingThreads.builder().factory()));
         return threads;
     }
 

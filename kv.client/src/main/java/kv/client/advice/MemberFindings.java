@@ -16,6 +16,7 @@ import kv.client.local.MemberAnswer;
 import kv.client.local.MemberCalls;
 import kv.client.safety.DataSafety;
 import kv.client.safety.WrongClusterCheck;
+import kv.net.WaitingThreads;
 
 /// What members of kvd report about themselves to any user. Immutable.
 ///
@@ -53,7 +54,7 @@ public record MemberFindings(
             } catch (KvException e) {
                 return ifRefused;
             }
-        }, Thread::startVirtualThread);
+        }, WaitingThreads::start);
     }
 
     private static Map<Long, PeerUrlReport> peerUrls(MemberCalls calls, ClusterView view) {

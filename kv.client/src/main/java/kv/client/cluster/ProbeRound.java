@@ -13,6 +13,7 @@ import kv.api.pb.etcdserverpb.Member;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
+import kv.net.WaitingThreads;
 
 /// One [MemberProbe] of each address of a cluster. Immutable.
 ///
@@ -32,7 +33,7 @@ record ProbeRound(Map<String, MemberProbe> probes) {
             Supplier<Caller> server = () -> new Caller(address.equals(ANY_ENDPOINT)
                     ? session.services() : session.servicesOf(address), call);
             asked.computeIfAbsent(address, absent -> CompletableFuture.supplyAsync(
-                    () -> MemberProbe.read(server), Thread::startVirtualThread));
+                    () -> MemberProbe.read(server), WaitingThreads::start));
         }
         Map<String, MemberProbe> probes = new LinkedHashMap<>();
         asked.forEach((address, probe) -> probes.put(address, probe.join()));

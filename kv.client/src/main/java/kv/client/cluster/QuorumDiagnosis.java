@@ -10,6 +10,7 @@ import kv.api.KvException;
 import kv.api.spi.client.ClientSession;
 import kv.client.cluster.Verdict.Level;
 import kv.client.metrics.Scrape;
+import kv.net.WaitingThreads;
 
 /// Whether each member has a leader, as far as it reports that without a login. A login needs a
 /// quorum, so this is all that can be known about a cluster that has users and has lost its quorum.
@@ -55,7 +56,7 @@ public record QuorumDiagnosis(List<Finding> findings) {
             Duration limit) {
         List<CompletableFuture<Finding>> asked = endpoints.stream().map(endpoint ->
                 CompletableFuture
-                        .supplyAsync(() -> ask(session, endpoint), Thread::startVirtualThread)
+                        .supplyAsync(() -> ask(session, endpoint), WaitingThreads::start)
                         .completeOnTimeout(new Finding(endpoint, State.UNKNOWN, "does not respond"),
                                 limit.toNanos(), TimeUnit.NANOSECONDS)).toList();
         return new QuorumDiagnosis(asked.stream().map(CompletableFuture::join).toList());

@@ -27,6 +27,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.ClusterService;
 import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
+import kv.net.WaitingThreads;
 
 /// Makes one of kvd's own calls at all members at once. It needs no quorum, and a hung member is
 /// awaited for only two seconds after the first answer. The caller blocks. Thread-safe.
@@ -180,7 +181,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
     }
 
     private static <T> CompletableFuture<T> start(Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(task, WaitingThreads::start);
     }
 
     private static KvException refusal(Throwable failure) {

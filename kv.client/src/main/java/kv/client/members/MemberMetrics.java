@@ -11,6 +11,7 @@ import kv.api.spi.client.ClientSession;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
+import kv.net.WaitingThreads;
 
 /// Reads the metrics of members at their client ports, in parallel. The caller blocks.
 /// Thread-safe.
@@ -49,7 +50,7 @@ public record MemberMetrics(ClientSession session, Duration limit) {
     /// Starts to read the metrics at an endpoint. The text is empty if it does not return them.
     public CompletableFuture<String> text(String endpoint) {
         return CompletableFuture
-                .supplyAsync(() -> session.page(endpoint, "/metrics"), Thread::startVirtualThread)
+                .supplyAsync(() -> session.page(endpoint, "/metrics"), WaitingThreads::start)
                 .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(failure -> "");
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import kv.net.HostPort;
+import kv.net.WaitingThreads;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -86,7 +87,7 @@ record DnsLookup(DnsSettings settings, int port, int lookupCount) {
 
     private List<CompletableFuture<List<Record>>> askAll(String name, int... types) {
         Executor executor = settings.queriesSequentially()
-                ? Runnable::run : Thread::startVirtualThread;
+                ? Runnable::run : WaitingThreads::start;
         List<CompletableFuture<List<Record>>> answers = new ArrayList<>();
         for (int type : types) {
             Record question = Record.newRecord(Name.fromConstantString(name), type, DClass.IN);

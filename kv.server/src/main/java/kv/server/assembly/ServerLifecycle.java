@@ -19,6 +19,7 @@ import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.net.WaitingThreads;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
@@ -233,7 +234,7 @@ public final class ServerLifecycle implements AutoCloseable {
         if (services.isEmpty()) {
             services = member().map(member -> Dispatcher.withLoop(
                     member.services(CallOrigin.PROCESS),
-                    Thread.ofVirtual().name("kvd-application").factory()));
+                    WaitingThreads.builder().name("kvd-application").factory()));
         }
         return member().flatMap(member -> services);
     }

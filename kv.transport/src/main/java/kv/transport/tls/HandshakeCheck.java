@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import kv.net.RefusalLog;
+import kv.net.WaitingThreads;
 
 /// Follows the TLS handler in the pipeline of an accepted connection until the handshake is done.
 /// Logs why a handshake failed, and optionally checks the client's address against its certificate.
@@ -59,12 +60,12 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Checks the client's address. DNS lookups may take seconds, so the check runs on a virtual
+    /// Checks the client's address. DNS lookups may take seconds, so the check runs on its own
     /// thread. Reading from the connection pauses until it is done.
     private void check(
             ChannelHandlerContext ctx, X509Certificate certificate, InetSocketAddress client) {
         ctx.channel().config().setAutoRead(false);
-        Thread.startVirtualThread(() -> {
+        WaitingThreads.start(() -> {
             Optional<String> fault = ClientAddressCheck.fault(certificate, client.getAddress());
             ctx.executor().execute(() -> {
                 if (fault.isPresent()) {

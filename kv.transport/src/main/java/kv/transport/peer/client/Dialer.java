@@ -26,12 +26,13 @@ import kv.net.FileThreads;
 import kv.net.HttpProxies;
 import kv.net.IpAddresses;
 import kv.net.Url;
+import kv.net.WaitingThreads;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyTransport;
 import kv.transport.netty.Transports;
 import kv.transport.tls.TlsContext;
 
-/// Opens connections to peers. Any thread; never blocks. Addresses are found on a virtual
+/// Opens connections to peers. Any thread; never blocks. Addresses are found on its own
 /// thread, because a lookup may take seconds and would block the other connections of an event
 /// loop.
 public final class Dialer {
@@ -244,7 +245,7 @@ public final class Dialer {
         if (url.isUnix() || url.isTcp() && IpAddresses.parse(url.host()).isPresent()) {
             race(transport, uri, connected);
         } else if (url.isTcp()) {
-            Thread.startVirtualThread(() -> race(transport, uri, connected));
+            WaitingThreads.start(() -> race(transport, uri, connected));
         } else {
             LOOKUPS.execute(() -> race(transport, uri, connected));
         }

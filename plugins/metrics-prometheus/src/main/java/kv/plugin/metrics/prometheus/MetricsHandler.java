@@ -12,9 +12,10 @@ import java.util.zip.GZIPOutputStream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.net.WaitingThreads;
 
 /// Serves `/metrics` for any method, as text, compressed if the client accepts gzip. Each request
-/// runs on a virtual thread, because it takes some time and reads files in `/proc`, which would
+/// runs on its own thread, because it takes some time and reads files in `/proc`, which would
 /// block the event loop.
 final class MetricsHandler implements HttpHandler {
 
@@ -52,7 +53,7 @@ final class MetricsHandler implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) {
         if (exchange.path().equals(PATH) || exchange.path().equals(PROXY_PATH)) {
-            Thread.ofVirtual().name("kvd-metrics").start(() -> scrape(exchange));
+            WaitingThreads.builder().name("kvd-metrics").start(() -> scrape(exchange));
         } else {
             refuse(exchange, 404, "404 page not found\n");
         }

@@ -14,10 +14,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import kv.api.spi.http.HttpHandler;
 import kv.net.Url;
+import kv.net.WaitingThreads;
 import kv.net.dns.Resolver;
 
 /// A separate port for `/metrics` and health checks, with the JDK's HTTP server. It also works
-/// while the client port is not ready yet, or overloaded. Each request runs on its own virtual
+/// while the client port is not ready yet, or overloaded. Each request runs on its own
 /// thread.
 ///
 /// As on etcd's metrics port, there is no CORS and no host whitelist. Other paths return 404.
@@ -52,7 +53,7 @@ final class MetricsListener implements AutoCloseable {
                     Resolver.SYSTEM.addresses(parts.host()).getFirst(), parts.port());
             HttpServer server = HttpServer.create(address, 0);
             ExecutorService threads = Executors.newThreadPerTaskExecutor(
-                    Thread.ofVirtual().name("kvd-metrics-", 0).factory());
+                    WaitingThreads.builder().name("kvd-metrics-", 0).factory());
             server.setExecutor(threads);
             server.createContext("/", exchange -> serve(exchange, byPrefix));
             server.start();
