@@ -20,7 +20,7 @@ module kv.server {
     exports kv.server;
 
     // The program hosts a server, documents the flags, and runs its tools with the same plugins.
-    exports kv.server.assembly to kv.daemon;
+    exports kv.server.assembly to kv.daemon, kv.junit;
     exports kv.server.flags to kv.daemon;
     exports kv.server.flags.table to kv.daemon;
     exports kv.server.plugin to kv.daemon;

@@ -12,6 +12,7 @@ import kv.member.RunningMember;
 import kv.member.config.RefusedStart;
 import kv.server.assembly.Host;
 import kv.server.assembly.LibraryCheck;
+import kv.server.assembly.Platform;
 import kv.server.assembly.ServerLifecycle;
 
 /// A server in this JVM: a member with its ports, or an HTTP proxy if the flags ask for one.
@@ -149,6 +150,7 @@ public final class Kvd implements AutoCloseable {
         /// @throws StartException if the start is refused; nothing is left running
         public Kvd start() {
             try {
+                Platform.checkSystem();
                 LibraryCheck.run();
             } catch (RefusedStart refusal) {
                 throw new StartException(refusal);

@@ -12,8 +12,9 @@ public final class StartException extends RuntimeException {
     private final RefusedStart refusal;
 
     StartException(RefusedStart refusal) {
-        super(refusal.getMessage() + ": " + refusal.reason()
-                + refusal.nextStep().map(step -> ". Next: " + step).orElse(""), refusal);
+        super(refusal.getMessage() + ": " + refusal.reason() + refusal.nextStep()
+                .map(step -> (refusal.reason().endsWith(".") ? "" : ".") + " Next: " + step)
+                .orElse(""), refusal);
         this.refusal = refusal;
     }
 

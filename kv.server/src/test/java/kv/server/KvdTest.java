@@ -29,8 +29,10 @@ import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.member.cluster.RemovedMember;
+import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.server.assembly.Host;
+import kv.store.file.BrokenStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,5 +195,23 @@ class KvdTest {
         });
         assertEquals(Future.State.SUCCESS, server.stopped().state());
         assertFalse(Files.exists(temp.resolve("a")));
+    }
+
+    @Test
+    void anInterruptHarmsNoStartOrStopAndIsKept() {
+        Thread.currentThread().interrupt();
+        try (Kvd server = member("a").flag("listen-metrics-urls", ANY_PORT).start()) {
+            server.ready().join();
+            assertTrue(Thread.currentThread().isInterrupted());
+        }
+        assertTrue(Thread.interrupted());
+    }
+
+    @Test
+    void givesItsAdviceOnceAndAfterOneFullStop() {
+        BrokenStore broken = BrokenStore.syncing(Path.of("log"), new IOException("no disk"));
+        RefusedStart refusal = RefusedStart.because("failed", broken).advise(broken.nextStep());
+        assertEquals("failed: fsync of log failed: no disk. Next: " + broken.nextStep(),
+                new StartException(refusal).getMessage());
     }
 }

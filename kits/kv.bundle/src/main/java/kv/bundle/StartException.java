@@ -14,7 +14,8 @@ public final class StartException extends RuntimeException {
     private final String nextStep;
 
     StartException(String summary, String reason, String nextStep, Throwable cause) {
-        super(summary + ": " + reason + (nextStep.isEmpty() ? "" : ". Next: " + nextStep), cause);
+        super(summary + ": " + reason + (nextStep.isEmpty() ? ""
+                : (reason.endsWith(".") ? "" : ".") + " Next: " + nextStep), cause);
         this.summary = summary;
         this.reason = reason;
         this.nextStep = nextStep;

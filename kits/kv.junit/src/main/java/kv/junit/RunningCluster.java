@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,7 +50,7 @@ final class RunningCluster {
             var cluster = new RunningCluster(settings);
             try {
                 cluster.startMembers();
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (RuntimeException | Error e) {
                 LogReport.attach(e, cluster.members);
                 cluster.close();
                 throw e;
@@ -62,7 +61,7 @@ final class RunningCluster {
         }
     }
 
-    private void startMembers() throws IOException {
+    private void startMembers() {
         if (settings.tls()) {
             servers.createCertificate(certificate().getParent());
         }
@@ -130,16 +129,14 @@ final class RunningCluster {
         }
     }
 
+    /// An interrupt does not end the wait, and is kept.
     private static void await(CompletableFuture<Void> ready) {
         try {
-            ready.get(TIMEOUT_MS, MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a member has failed to start", e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException("a member is not ready after " + TIMEOUT_MS + " ms", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the cluster", e);
+            ready.copy().orTimeout(TIMEOUT_MS, MILLISECONDS).join();
+        } catch (CompletionException e) {
+            throw new IllegalStateException(ready.isCompletedExceptionally()
+                    ? "a member has failed to start"
+                    : "a member is not ready after " + TIMEOUT_MS + " ms", e.getCause());
         }
     }
 

@@ -34,9 +34,12 @@ public final class RefusedStart extends RuntimeException {
         return new RefusedStart(message, reason, "", cause);
     }
 
-    /// Returns the same error with advice for the operator.
+    /// Returns the same error with advice for the operator, which its reason then does not repeat.
     public RefusedStart advise(String nextStep) {
-        return new RefusedStart(getMessage(), reason, nextStep, getCause());
+        String repeated = " Next: " + nextStep;
+        String finding = reason.endsWith(repeated)
+                ? reason.substring(0, reason.length() - repeated.length()) : reason;
+        return new RefusedStart(getMessage(), finding, nextStep, getCause());
     }
 
     /// The reason of the error.

@@ -5,8 +5,8 @@ import java.util.Set;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 
-/// Refuses to run on a processor architecture that etcd does not support, unless
-/// `ETCD_UNSUPPORTED_ARCH` names it. The names are Go's.
+/// Refuses to run on Windows, and on a processor architecture that etcd does not support,
+/// unless `ETCD_UNSUPPORTED_ARCH` names it. The names are Go's.
 public final class Platform {
 
     /// The environment variable with the name of an unsupported architecture on which the operator
@@ -19,6 +19,17 @@ public final class Platform {
             "x86", "386", "i386", "386", "loongarch64", "loong64");
 
     private Platform() {
+    }
+
+    /// Checks the operating system. kvd syncs directories, and reads Unix attributes of files.
+    ///
+    /// @throws RefusedStart on Windows
+    public static void checkSystem() {
+        String system = System.getProperty("os.name");
+        if (system.startsWith("Windows")) {
+            throw RefusedStart.because("kvd cannot run on " + system,
+                    "it needs Linux or macOS, so use WSL or a container");
+        }
     }
 
     /// Checks the architecture.

@@ -28,8 +28,8 @@ import kv.server.port.AdvertisedHost;
 import kv.server.port.DefaultHost;
 
 /// The lifecycle of one server, from the first step of its start to its stop. The caller's thread
-/// runs the steps that need no other member; a separate thread opens the client port later. Any
-/// thread may close the server at any time.
+/// waits for the steps that need no other member; a separate thread opens the client port later.
+/// Any thread may close the server at any time.
 public final class ServerLifecycle implements AutoCloseable {
 
     private static final Log LOG = Log.of(ServerLifecycle.class);
@@ -64,7 +64,7 @@ public final class ServerLifecycle implements AutoCloseable {
             List<TransportProvider> transports, Host host) {
         var startup = new ServerLifecycle(host, transports);
         try {
-            startup.start(arguments, environment);
+            startup.runUninterrupted(() -> startup.start(arguments, environment));
         } catch (NothingToRun e) {
             throw e;
         } catch (Throwable e) {
@@ -74,6 +74,15 @@ public final class ServerLifecycle implements AutoCloseable {
             }
         }
         return startup;
+    }
+
+    /// Only an embedding program interrupts its threads.
+    private void runUninterrupted(Runnable step) {
+        if (host == Host.NONE) {
+            OwnThread.run(step);
+        } else {
+            step.run();
+        }
     }
 
     /// The steps of a start, in etcd's order.
@@ -203,10 +212,12 @@ public final class ServerLifecycle implements AutoCloseable {
     /// @return whether this call was the first stop; later failures are consequences of the stop
     private boolean stop(Optional<Throwable> failure) {
         boolean first = stopReason.compareAndSet(null, failure);
-        assembly.close();
-        if (catalog != null) {
-            catalog.close(); // a concurrent start may have initialized more plugins
-        }
+        runUninterrupted(() -> {
+            assembly.close();
+            if (catalog != null) {
+                catalog.close(); // a concurrent start may have initialized more plugins
+            }
+        });
         ready.completeExceptionally(stopReason.get().orElseGet(
                 () -> new CancellationException("the server was closed before it was ready")));
         stopReason.get()

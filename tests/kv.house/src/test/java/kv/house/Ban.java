@@ -24,7 +24,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.Thread", "interrupt", "an interrupt closes the file channel in use for"
                     + " all threads: stop a loop through its own flag",
                     // These classes restore their own interrupt flag after a wait.
-                    "kv.member.loop.LoopThread", "kv.junit.RunningCluster"),
+                    "kv.member.loop.LoopThread", "kv.server.assembly.OwnThread"),
             ban("java.lang.Thread", "stop", "not supported by the JVM: stop a loop through its own"
                     + " flag"),
             ban("java.lang.System", "exit", "only the main programs may exit: throw an exception",

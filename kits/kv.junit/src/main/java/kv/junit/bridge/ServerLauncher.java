@@ -1,6 +1,5 @@
 package kv.junit.bridge;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,5 +16,5 @@ public interface ServerLauncher {
     void heal(String name);
 
     /// Writes `cert.pem` and `key.pem`, a self-signed certificate for loopback addresses.
-    void createCertificate(Path directory) throws IOException;
+    void createCertificate(Path directory);
 }

@@ -1,12 +1,15 @@
 package kv.junit.inside;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import kv.junit.bridge.ServerHandle;
 import kv.junit.bridge.ServerLauncher;
 import kv.plugin.transport.memory.MemoryNetwork;
 import kv.server.Kvd;
+import kv.server.assembly.OwnThread;
+import kv.server.assembly.Platform;
 import kv.transport.tls.file.OwnCertificate;
 
 /// Servers whose peers talk over one network in memory. Any thread.
@@ -31,7 +34,14 @@ public final class MemoryServers implements ServerLauncher {
     }
 
     @Override
-    public void createCertificate(Path directory) throws IOException {
-        OwnCertificate.files("tls()", directory, List.of("localhost", "127.0.0.1"), 1);
+    public void createCertificate(Path directory) {
+        Platform.checkSystem();
+        OwnThread.run(() -> {
+            try {
+                OwnCertificate.files("tls()", directory, List.of("localhost", "127.0.0.1"), 1);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot write a certificate to " + directory, e);
+            }
+        });
     }
 }
