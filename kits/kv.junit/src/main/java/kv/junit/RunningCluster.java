@@ -23,6 +23,8 @@ final class RunningCluster {
 
     private static final long TIMEOUT_MS = 30_000;
     private static final long POLL_MS = 10;
+    /// The smallest `--memory-limit` that kvd accepts.
+    private static final long MIN_MEMORY_MB = 128;
 
     /// Flags that make members faster than kvd's defaults do. A member in a test cannot lose power,
     /// so it need not sync.
@@ -88,6 +90,11 @@ final class RunningCluster {
         if (settings.tls()) {
             arguments.add("--cert-file=" + certificate());
             arguments.add("--key-file=" + certificate().resolveSibling("key.pem"));
+        }
+        if (members.size() > 1) {
+            // A quarter of the heap is left to the test. Half of a member's limit is heap.
+            long heapMb = (Runtime.getRuntime().maxMemory() >> 20) * 3 / 4 / members.size();
+            arguments.add("--memory-limit=" + Math.max(MIN_MEMORY_MB, 2 * heapMb) + "m");
         }
         arguments.addAll(settings.arguments());
         return arguments;

@@ -58,6 +58,7 @@ import kv.store.file.HeldFiles;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
+import kv.store.memory.SharedHeap;
 import kv.store.wal.WalDirectory;
 import kv.transport.Listener;
 import kv.transport.http.HttpProtocol;
@@ -115,7 +116,8 @@ final class ServerAssembler {
     /// @return the bound addresses for clients
     List<URI> openListeners() {
         metrics = OpenMetrics.open(config, plugins, assembly);
-        memory = new MemberMemory(memoryPlan(config));
+        memory = new MemberMemory(memoryPlan(config), SharedHeap.PROCESS);
+        assembly.add(Part.ENGINE, memory.tenant());
         EventLoops loops =
                 assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threadCount()));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));

@@ -18,11 +18,19 @@ public final class MemberMemory {
     }
 
     private final MemoryPlan plan;
+    private final SharedHeap.Tenant tenant;
     private final Map<MemoryShare, MemoryBudget> budgets = new EnumMap<>(MemoryShare.class);
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
 
-    /// Creates an empty budget for each share of the plan.
+    /// Creates the memory of a member that ignores other members in its JVM.
     public MemberMemory(MemoryPlan plan) {
+        this(plan, new SharedHeap(plan));
+    }
+
+    /// Creates an empty budget for each share of the plan, and joins the heap. The caller must
+    /// close [#tenant()].
+    public MemberMemory(MemoryPlan plan, SharedHeap heap) {
+        this.tenant = heap.join(plan);
         this.plan = plan;
         for (MemoryShare share : MemoryShare.values()) {
             budgets.put(share, new MemoryBudget(plan.bytes(share)));
@@ -32,6 +40,11 @@ public final class MemberMemory {
     /// Creates the memory of a member or tool that has this JVM to itself.
     public static MemberMemory ofProcess() {
         return new MemberMemory(MemoryPlan.ofProcess());
+    }
+
+    /// This member's use of the heap that it shares with others.
+    public SharedHeap.Tenant tenant() {
+        return tenant;
     }
 
     /// The sizes of the shares.

@@ -9,8 +9,10 @@ import kv.api.ErrorCode;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.member.log.Log;
+import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
+import kv.store.memory.SharedHeap;
 import kv.store.schema.MemberRow;
 
 /// How far the stored data may grow before the heap of a member is full. Any thread; the instance's
@@ -40,6 +42,7 @@ public final class DataCapacity {
     private final long selfId;
     private final long localLimitBytes;
     private final LongSupplier neededBytesSource;
+    private final SharedHeap.Tenant tenant;
     private final Map<Long, Limit> limits = new HashMap<>();
     private volatile Limit smallestLimit;
     private FillLevel fillLevel = FillLevel.ROOMY;
@@ -58,10 +61,13 @@ public final class DataCapacity {
     }
 
     /// @param neededBytesSource returns the heap that this member's data needs now; must be fast
-    public DataCapacity(long selfId, String name, MemoryPlan plan, LongSupplier neededBytesSource) {
+    public DataCapacity(
+            long selfId, String name, MemberMemory memory, LongSupplier neededBytesSource) {
         this.selfId = selfId;
         this.neededBytesSource = neededBytesSource;
-        localLimitBytes = plan.bytes(MemoryShare.DATA);
+        tenant = memory.tenant();
+        tenant.measureDataBy(neededBytesSource);
+        localLimitBytes = memory.plan().bytes(MemoryShare.DATA);
         smallestLimit = new Limit(name, localLimitBytes, 0);
         limits.put(selfId, smallestLimit);
         logFillLevelChange();
@@ -72,9 +78,10 @@ public final class DataCapacity {
         return neededBytesSource.getAsLong();
     }
 
-    /// The most that [#neededBytes] may be, which is set by the member with the least capacity.
+    /// The most that [#neededBytes] may be, which is set by the member with the least capacity, or
+    /// by what the other members in this JVM leave.
     public long limitBytes() {
-        return smallestLimit.bytes();
+        return Math.min(smallestLimit.bytes(), tenant.roomBytes());
     }
 
     /// This member's heap limit for data, and how much of it the data needs now.
@@ -130,6 +137,12 @@ public final class DataCapacity {
 
     private String advice(long neededBytes) {
         Limit limit = smallestLimit;
+        long roomBytes = tenant.roomBytes();
+        if (roomBytes < limit.bytes()) {
+            return "the stored data needs " + Math.ceilDiv(neededBytes, MB) + " MiB of heap, and"
+                    + " the other members in this JVM leave " + roomBytes / MB + " MiB for it."
+                    + " Next: delete keys and compact, or give the JVM a larger heap";
+        }
         long thereBytes = neededBytes + limit.extraBytes;
         long heapMb = MemoryPlan.heapBytesForData(thereBytes / WARNING_PERCENT * 100) / MB;
         return "the stored data needs " + Math.ceilDiv(thereBytes, MB) + " MiB of heap, and member "

@@ -39,7 +39,7 @@ public final class DataGrowth {
         this.store = store;
         this.rowsInHeap = rowsInHeap;
         this.memory = memory;
-        capacity = new DataCapacity(selfId, name, memory.plan(),
+        capacity = new DataCapacity(selfId, name, memory,
                 () -> store.footprint().worstCaseBytes() + engineBytes());
         long shareBytes = memory.plannedBytes(MemoryShare.DATA);
         store.hurryCompactionsWhile(

@@ -26,8 +26,10 @@ import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.member.consensus.command.ProposalCheck;
 import kv.store.lease.Lessor;
+import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
+import kv.store.memory.SharedHeap;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +47,9 @@ class DataCapacityTest {
     private int inFlight;
     private long inFlightBytes;
     private int leases;
-    private final DataCapacity capacity = new DataCapacity(1, "m1", PLAN, () -> neededBytes);
+    private final SharedHeap heap = new SharedHeap(PLAN);
+    private final DataCapacity capacity =
+            new DataCapacity(1, "m1", new MemberMemory(PLAN, heap), () -> neededBytes);
     private final GrowthCheck check = new GrowthCheck(ProposalCheck.NONE, capacity,
             new HeapCost(false), () -> inFlight, () -> inFlightBytes, () -> leases, () -> false);
 
@@ -166,5 +170,21 @@ class DataCapacityTest {
         leases = (int) (neededBytes / Lessor.LEASE_BYTES);
         refusal(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
         check.admit(command().setPut(PUT));
+    }
+
+    @Test
+    void countsTheDataOfAnotherMemberInTheJvmUntilItStops() {
+        long aloneBytes = capacity.limitBytes();
+        neededBytes = aloneBytes / 2;
+        try (SharedHeap.Tenant other = heap.join(PLAN)) {
+            assertEquals(aloneBytes, capacity.limitBytes());
+            other.measureDataBy(() -> aloneBytes / 2);
+            assertTrue(capacity.putRefusal().orElseThrow().contains("other members in this JVM"));
+            other.measureDataBy(() -> {
+                throw new IllegalStateException("the engine is closed");
+            });
+            assertTrue(capacity.putRefusal().isPresent());
+        }
+        assertEquals(aloneBytes, capacity.limitBytes());
     }
 }
