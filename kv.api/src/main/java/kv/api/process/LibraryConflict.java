@@ -37,7 +37,8 @@ public final class LibraryConflict {
     public static String nextStep(Throwable cause) {
         if (cause instanceof UnsatisfiedLinkError) {
             return "correct what the error names: a native library is missing, is for another"
-                    + " platform, or may not run from the folder java.io.tmpdir.";
+                    + " platform, or may not run from the folder java.io.tmpdir. For RocksDB, the"
+                    + " variable ROCKSDB_SHAREDLIB_DIR can name another folder.";
         }
         return usesHostLibraries() ? NEXT_STEP
                 : "check that each plugin has its libraries, and was built for this release.";

@@ -36,7 +36,7 @@ class StartFailureTest {
                     StartFailure.of(failure).nextStep().orElseThrow());
         }
         assertTrue(StartFailure.of(new UnsatisfiedLinkError("failed to map segment")).nextStep()
-                .orElseThrow().contains("java.io.tmpdir"));
+                .orElseThrow().matches(".*java.io.tmpdir.*ROCKSDB_SHAREDLIB_DIR.*"));
     }
 
     @Test
