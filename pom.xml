@@ -22,6 +22,7 @@
   </licenses>
 
   <modules>
+    <module>tests/kv.testing</module>
     <module>kv.api</module>
     <module>kv.net</module>
     <module>kv.raft</module>
@@ -275,6 +276,7 @@
       <dependency><groupId>kvd</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kvd-image</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.harness</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.testing</artifactId><version>${project.version}</version></dependency>
 
       <dependency>
         <groupId>com.google.protobuf</groupId>

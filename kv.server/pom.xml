@@ -103,6 +103,11 @@
       <artifactId>kv.plugin.metrics.prometheus</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -83,6 +83,11 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

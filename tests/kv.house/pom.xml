@@ -132,5 +132,10 @@
       <artifactId>kv.plugin.proxy.grpc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

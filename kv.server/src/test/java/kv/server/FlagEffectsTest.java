@@ -23,6 +23,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
+import kv.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class FlagEffectsTest {
     static void start() throws IOException {
         LOG.addHandler(RECORDER);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        metricsUrl = TestServer.freeUrl();
+        metricsUrl = FreePorts.freeUrl();
         server = TestServer.start(directory, "--name=one", "--max-txn-ops=1",
                 "--advertise-client-urls=http://one.test:1", "--max-request-bytes=1000",
                 "--cors=http://page.test:1", "--host-whitelist=one.test",
@@ -198,7 +199,7 @@ class FlagEffectsTest {
 
     @Test
     void servesHttpApartAndWithoutTheGateway(@TempDir Path other) throws IOException {
-        URI http = URI.create(TestServer.freeUrl());
+        URI http = URI.create(FreePorts.freeUrl());
         try (var apart = TestServer.start(
                 other, "--listen-client-http-urls=" + http, "--enable-grpc-gateway=false")) {
             assertNotEquals(http, apart.url());

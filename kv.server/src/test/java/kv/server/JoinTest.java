@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 import kv.member.config.ServerConfig;
 import kv.plugin.transport.memory.MemoryNetwork;
 import kv.server.assembly.Host;
 import kv.store.file.DiskFiles;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +33,6 @@ class JoinTest {
     private static final String JOIN =
             "--join=memory://a:2379,memory://b:2379,memory://c:2379";
     private static final String ANY_PORT = "http://127.0.0.1:0";
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final MemoryNetwork network = new MemoryNetwork();
     private final List<Runnable> stops = new CopyOnWriteArrayList<>();
@@ -95,11 +94,12 @@ class JoinTest {
     /// Repeats a request until its response contains a text.
     private static String await(TestServer member, String path, String json, String text)
             throws IOException {
-        String answer = member.ask(path, json);
-        for (; !answer.contains(text); answer = member.ask(path, json)) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
-        return answer;
+        var answer = new AtomicReference<String>();
+        Polling.await(() -> {
+            answer.set(member.ask(path, json));
+            return answer.get().contains(text);
+        }, answer::get);
+        return answer.get();
     }
 
     /// Whether a replica with too little memory is refused. On a busy machine, the voter may answer
@@ -120,9 +120,7 @@ class JoinTest {
 
     private void awaitVote(String name, TestServer member) throws IOException {
         await(member, "/readyz", "", "200 OK");
-        while (Files.exists(intent(name))) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(() -> !Files.exists(intent(name)));
     }
 
     @Test
@@ -183,10 +181,8 @@ class JoinTest {
             assertTrue(TestServer.lines(watch).lines().anyMatch(line -> line.contains("events")));
         }
         network.cut("b");
-        while (!replica.ask("/v3/kv/range", "{'key':'YQ==','serializable':true}",
-                "Grpc-Metadata-hasleader: true").contains("no leader")) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(() -> replica.ask("/v3/kv/range", "{'key':'YQ==','serializable':true}",
+                "Grpc-Metadata-hasleader: true").contains("no leader"));
         assertEquals(0,
                 TestServer.metricSum(replica.ask("/metrics", ""), "etcd_server_has_leader"));
         assertTrue(replica.ask("/v3/maintenance/status", "{}").contains("no leader"));
@@ -194,9 +190,7 @@ class JoinTest {
         network.heal("b");
         replica.close();
 
-        while (!refusesSmallReplica()) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(this::refusesSmallReplica);
         assertTrue(start("b", JOIN).ask("/v3/kv/put", "{'key':'YQ=='}").contains("for learner"));
         assertFalse(Files.exists(intent("b")));
     }

@@ -33,6 +33,7 @@ import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.server.assembly.Host;
 import kv.store.file.BrokenStore;
+import kv.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,8 +121,8 @@ class KvdTest {
 
     @Test
     void stopsByItselfWhileACallbackOfReadyWaits() throws IOException {
-        String first = TestServer.freeUrl();
-        String second = TestServer.freeUrl();
+        String first = FreePorts.freeUrl();
+        String second = FreePorts.freeUrl();
         String both = "a=" + first + ",b=" + second;
         try (Kvd removed = peer("a", first, both).start()) {
             CompletableFuture<Void> waiting = removed.ready().thenRun(removed.stopped()::join);

@@ -29,6 +29,7 @@ import kv.api.spi.client.ClientSession;
 import kv.member.config.PluginConfig;
 import kv.plugin.transport.memory.MemoryNetwork;
 import kv.server.plugin.PluginCatalog;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -75,9 +76,7 @@ class MemoryClusterTest {
     /// Repeats a request until its response contains a text.
     private static void await(TestServer member, String path, String json, String text)
             throws IOException {
-        while (!member.ask(path, json).contains(text)) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(() -> member.ask(path, json).contains(text));
     }
 
     private int awaitLeader() {
@@ -145,10 +144,8 @@ class MemoryClusterTest {
         await(members.get(awaitLeader()), "/kvd/integrity", "", "'revision':2,'different':[]");
         String hash = first.ask("/v3/maintenance/hashkv", "{'revision':2}");
         assertTrue(hash.contains("'compact_revision':'" + hashedAfter + "'"), hash);
-        while (TestServer.metricSum(members.getFirst().ask("/metrics", ""),
-                "kvd_files_verified_timestamp_seconds") == 0) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(() -> TestServer.metricSum(members.getFirst().ask("/metrics", ""),
+                "kvd_files_verified_timestamp_seconds") != 0);
     }
 
     /// Member b never finishes the compaction, so its hash keeps the deleted rows.
@@ -168,9 +165,7 @@ class MemoryClusterTest {
         TestServer leader = members.get(awaitLeader());
         String hashes = "etcd_mvcc_hash_rev_duration_seconds_count";
         double before = TestServer.metricSum(leader.ask("/metrics", ""), hashes);
-        while (TestServer.metricSum(leader.ask("/metrics", ""), hashes) < before + 8) {
-            LockSupport.parkNanos(PAUSE_NS);
-        }
+        Polling.await(() -> TestServer.metricSum(leader.ask("/metrics", ""), hashes) >= before + 8);
         assertFalse(leader.ask("/v3/maintenance/alarm", "{}").contains("CORRUPT"));
     }
 

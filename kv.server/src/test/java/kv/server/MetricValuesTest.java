@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import kv.testing.FreePorts;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class MetricValuesTest {
     @BeforeAll
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     static void run(@TempDir Path directory) throws IOException {
-        Map<String, String> urls = Map.of("a", TestServer.freeUrl(), "b", TestServer.freeUrl());
+        Map<String, String> urls = Map.of("a", FreePorts.freeUrl(), "b", FreePorts.freeUrl());
         try (TestServer a = member(directory, "a", urls);
                 TestServer b = member(directory, "b", urls)) {
             boolean first = a.ask("/v3/maintenance/status", "{}")

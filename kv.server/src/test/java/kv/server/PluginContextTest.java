@@ -26,6 +26,7 @@ import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.http.HttpHandlerProvider;
 import kv.api.spi.plugin.PluginContext;
+import kv.testing.FreePorts;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
@@ -54,10 +55,10 @@ class PluginContextTest {
         PluginJars.addLibrary(plugin.resolve("kv.api.jar"), PluginContext.class);
         PluginJars.addLibrary(plugin.resolve("protobuf.jar"), ByteString.class);
         certificate = OwnCertificate.files("test", folder.resolve("tls"), List.of("127.0.0.1"), 1);
-        otherPorts = List.of(URI.create(TestServer.freeUrl()), URI.create(TestServer.freeUrl()));
+        otherPorts = List.of(URI.create(FreePorts.freeUrl()), URI.create(FreePorts.freeUrl()));
         server = TestServer.start(folder.resolve("data"), "--plugin-dir=" + plugin.getParent(),
                 "--listen-client-urls=http://127.0.0.1:0,"
-                        + TestServer.freeUrl().replace("http", "https"),
+                        + FreePorts.freeUrl().replace("http", "https"),
                 "--listen-peer-urls=" + otherPorts.getFirst(),
                 "--listen-metrics-urls=" + otherPorts.getLast(), "--bcrypt-cost=4",
                 "--cert-file=" + certificate.getFirst().path(),

@@ -3,14 +3,11 @@ package kv.server;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +15,6 @@ import java.util.stream.Stream;
 record TestServer(Kvd kvd) implements AutoCloseable {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";
-    private static final List<Socket> PORT_HOLDERS = new CopyOnWriteArrayList<>();
 
     /// @param flags override the defaults, which make a single-member cluster on free ports
     static TestServer start(Path directory, String... flags) {
@@ -26,16 +22,6 @@ record TestServer(Kvd kvd) implements AutoCloseable {
                 .flag("storage-engine", "heap").flag("listen-client-urls", ANY_PORT)
                 .flag("advertise-client-urls", ANY_PORT).flag("listen-peer-urls", ANY_PORT)
                 .arguments(List.of(flags)).start());
-    }
-
-    /// Returns the URL of a port on which a member can listen. A bound socket that does not listen
-    /// keeps the system from giving the port to another process.
-    static String freeUrl() throws IOException {
-        var holder = new Socket();
-        PORT_HOLDERS.add(holder);
-        holder.setReuseAddress(true);
-        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return "http://127.0.0.1:" + holder.getLocalPort();
     }
 
     /// Waits until the member serves clients.

@@ -18,8 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
@@ -36,6 +34,7 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.member.config.PluginConfig;
 import kv.server.plugin.PluginCatalog;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -157,9 +156,8 @@ class TrackedCallsTest {
             assertEquals("1 root",
                     fields(counted("watchers", "prefixes", "/watched/"), "count", "user"));
         }
-        while (ask(as(root), "clients", "{}").get("watchers").toString().contains("/watched/")) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        Polling.await(() ->
+                !ask(as(root), "clients", "{}").get("watchers").toString().contains("/watched/"));
     }
 
     @Test
@@ -215,9 +213,7 @@ class TrackedCallsTest {
         call(root, "lease/revoke", "{'ID':2}");
         assertEquals("root Lease/LeaseRevoke 1",
                 fields(record("/revoked").orElseThrow(), "user", "call", "changed"));
-        while (record("/expired").isEmpty()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
+        Polling.await(() -> !record("/expired").isEmpty());
         assertEquals("member Lease/Expire lease=1",
                 fields(record("/expired").orElseThrow(), "address", "call", "detail"));
     }
@@ -272,9 +268,7 @@ class TrackedCallsTest {
             Files.delete(folder);
             assertTrue(member.ask("/v3/kv/put", "{'key':'YQ=='}").contains("'revision':'2'"));
             String lost = "kvd_audit_lost_records_total";
-            while (TestServer.metricSum(member.ask("/metrics", ""), lost) < 1) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-            }
+            Polling.await(() -> TestServer.metricSum(member.ask("/metrics", ""), lost) >= 1);
             Files.createDirectory(folder);
             member.ask("/v3/lock/lock", "{'name':'YQ=='}");
             String records = member.ask("/kvd/audit?limit=9", "");

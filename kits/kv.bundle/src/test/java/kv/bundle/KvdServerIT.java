@@ -1,5 +1,6 @@
 package kv.bundle;
 
+import static kv.testing.FreePorts.freeUrl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,9 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import kv.bundle.loader.BundleLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KvdServerIT {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";
-    private static final List<Socket> PORT_HOLDERS = new CopyOnWriteArrayList<>();
 
     @TempDir
     Path data;
@@ -57,16 +54,6 @@ class KvdServerIT {
 
     private static ServerSocket occupyPort() throws IOException {
         return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    }
-
-    /// Returns the URL of a port on which a member can listen. A bound socket that does not listen
-    /// keeps the system from giving the port to another process.
-    private static String freeUrl() throws IOException {
-        var holder = new Socket();
-        PORT_HOLDERS.add(holder);
-        holder.setReuseAddress(true);
-        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return "http://127.0.0.1:" + holder.getLocalPort();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package kv.daemon.damage;
 
+import static kv.testing.FreePorts.freeUrl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,14 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.CompactionRequest;
@@ -52,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DamageWhileRunningTest {
 
     private static final String ENGINE = "rocksdb";
-    private static final List<Socket> PORT_HOLDERS = new CopyOnWriteArrayList<>();
 
     /// A restored data directory. Its log has no entries for the keys, so a new member needs a
     /// snapshot.
@@ -76,16 +72,6 @@ class DamageWhileRunningTest {
                 .flag("listen-peer-urls", peer).arguments(List.of(flags)));
         table = RefusedStartTest.largest(directory, ".sst");
         DataDirectories.flipBit(table, Files.size(table) / 2, 0);
-    }
-
-    /// Returns the URL of a port on which a member can listen. A bound socket that does not listen
-    /// keeps the system from giving the port to another process.
-    private static String freeUrl() throws IOException {
-        var holder = new Socket();
-        PORT_HOLDERS.add(holder);
-        holder.setReuseAddress(true);
-        holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return "http://127.0.0.1:" + holder.getLocalPort();
     }
 
     @AfterEach

@@ -18,10 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLHandshakeException;
+import kv.testing.Polling;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsProtocols;
 import kv.transport.tls.TlsSettings;
@@ -75,9 +74,7 @@ class RenewedCertificatesTest {
                     () -> client.send(request, BodyHandlers.ofString()));
             BooleanSupplier replaced = context.outdated();
             Files.copy(own.getFirst().path(), trusted, StandardCopyOption.REPLACE_EXISTING);
-            while (!replaced.getAsBoolean()) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Polling.await(replaced::getAsBoolean);
             assertEquals("hello", client.send(request, BodyHandlers.ofString()).body());
         }
     }

@@ -19,6 +19,7 @@ import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
 import kv.client.keys.Found;
 import kv.shell.session.Connection;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,9 +42,7 @@ class LookupTest {
             names.connect();
             assertNothingComesSoon(names);
             connected.countDown();
-            while (names.keys("fr").names().isEmpty()) {
-                Thread.onSpinWait();
-            }
+            Polling.await(() -> !names.keys("fr").names().isEmpty());
             assertEquals(new Found(List.of(new Found.Name("fruit", "", true)), true, ""),
                     names.keys("fr"));
         }

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import kv.testing.Polling;
 import kv.transport.TestPort;
-import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -233,7 +233,7 @@ class BoringTlsTest {
         var sessions = (OpenSslSessionContext) engine.getSession().getSessionContext();
         BooleanSupplier replaced = client.outdated();
         authority.issue("member", "renewed");
-        ReloadWaiter.await(replaced);
+        Polling.await(replaced::getAsBoolean);
         assertTrue(sessions.isSessionCacheEnabled());
         channel.finishAndReleaseAll();
         assertEquals(0, engine.refCnt());

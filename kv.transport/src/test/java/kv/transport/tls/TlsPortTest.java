@@ -45,11 +45,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import kv.testing.Polling;
 import kv.transport.ConnectionLimits;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
 import kv.transport.tls.file.OwnCertificate;
-import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import kv.transport.tls.file.TlsFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,7 +181,7 @@ class TlsPortTest {
         try (TestPort port = port(authority.settings("server"), true)) {
             assertServes(port, authority.settings("alice"));
             authority.revoke(alice);
-            ReloadWaiter.eventually(() -> assertRefuses(port, authority.settings("alice")));
+            Polling.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -193,7 +193,7 @@ class TlsPortTest {
         try (TestPort port = port(authority.settings("server"), true)) {
             Files.delete(authority.file("server.key"));
             authority.revoke(alice);
-            ReloadWaiter.eventually(() -> assertRefuses(port, authority.settings("alice")));
+            Polling.eventually(() -> assertRefuses(port, authority.settings("alice")));
             assertServes(port, authority.settings("bob"));
         }
     }
@@ -316,7 +316,7 @@ class TlsPortTest {
             assertServes(port, authority.strangerSettings());
             Files.copy(next.file("server.key"), authority.file("server.key"),
                     StandardCopyOption.REPLACE_EXISTING);
-            ReloadWaiter.eventually(() -> assertServes(port, next.strangerSettings()));
+            Polling.eventually(() -> assertServes(port, next.strangerSettings()));
             assertRefuses(port, authority.strangerSettings());
         }
     }
@@ -328,7 +328,7 @@ class TlsPortTest {
         log.setFilter(record -> !record.getMessage().contains("stay in use")
                 || !record.getMessage().contains(file.toString()) || warned.complete(null));
         try {
-            ReloadWaiter.await(() -> context.current() != null && warned.isDone());
+            Polling.await(() -> context.current() != null && warned.isDone());
         } finally {
             log.setFilter(null);
         }
@@ -388,7 +388,7 @@ class TlsPortTest {
         var written = Files.getLastModifiedTime(file);
         Files.write(file, Files.readAllBytes(file));
         Files.setLastModifiedTime(file, written);
-        ReloadWaiter.eventually(() -> assertNotSame(before, context.current()));
+        Polling.eventually(() -> assertNotSame(before, context.current()));
     }
 
     @Test
@@ -582,7 +582,7 @@ class TlsPortTest {
                 if (file.equals("server.pem")) {
                     awaitWarning(context, authority.file("server.key"));
                 } else {
-                    ReloadWaiter.await(() -> context.current() != before);
+                    Polling.await(() -> context.current() != before);
                 }
                 calls.call();
                 load.get();

@@ -47,6 +47,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.System", "nanoTime", "use an injected Clock, so that tests control time",
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*",
                     "kv.tck.DefragmentPauseCheck", "kv.shell.*", "kv.harness.Await",
+                    "kv.testing.Polling",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
                     + " failed", "kv.member.log.RecordHandler", "kv.junit.MemberLog"),

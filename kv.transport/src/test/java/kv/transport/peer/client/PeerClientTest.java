@@ -35,11 +35,11 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
+import kv.testing.Polling;
 import kv.transport.TestPort;
 import kv.transport.netty.EventLoops;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsSettings;
-import kv.transport.tls.file.ReloadWaiter;
 import kv.transport.tls.file.TestAuthority;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -370,7 +370,7 @@ class PeerClientTest {
             BooleanSupplier changed = tls.outdated();
             Instant now = Instant.now();
             authority.issue("client", now.minusSeconds(20), now.minusSeconds(10), "expired");
-            ReloadWaiter.await(() -> changed.getAsBoolean() && tls.expiry().get().isBefore(now));
+            Polling.await(() -> changed.getAsBoolean() && tls.expiry().get().isBefore(now));
             failRenewal();
             review();
             var late = client.ask(PeerRequest.get(url, "/late", 500));
@@ -382,7 +382,7 @@ class PeerClientTest {
             assertEquals("/next", next.join().text());
 
             authority.issue("client", "new");
-            ReloadWaiter.await(() -> tls.expiry().get().isAfter(now));
+            Polling.await(() -> tls.expiry().get().isAfter(now));
             var renewal = client.renew(PeerRequest.get(url, "/trial", TIMEOUT_MS));
             try (Socket after = echoOnValidConnection()) {
                 renewal.join();
@@ -438,7 +438,7 @@ class PeerClientTest {
             BooleanSupplier changed = tls.outdated();
             Files.move(new TestAuthority(other).file("ca.pem"), authority.file("ca.pem"),
                     StandardCopyOption.ATOMIC_MOVE);
-            ReloadWaiter.await(changed);
+            Polling.await(changed::getAsBoolean);
             failRenewal();
             review();
             var next = get("/next");
@@ -471,7 +471,7 @@ class PeerClientTest {
             assertEquals("CN=old", before.getSession().getPeerPrincipal().getName());
             BooleanSupplier renewed = tls.outdated();
             authority.issue("client", "new");
-            ReloadWaiter.await(renewed);
+            Polling.await(renewed::getAsBoolean);
             review();
             try (SSLSocket after = (SSLSocket) acceptUsedConnection()) {
                 assertEquals("CN=new", after.getSession().getPeerPrincipal().getName());

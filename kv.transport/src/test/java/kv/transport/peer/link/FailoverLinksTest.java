@@ -1,6 +1,6 @@
 package kv.transport.peer.link;
 
-import static kv.transport.peer.link.TestMember.await;
+import static kv.testing.Polling.await;
 import static kv.transport.peer.link.TestMember.pair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import kv.testing.Polling;
 import kv.transport.peer.ConnectionFault;
 import kv.transport.peer.client.PeerRequest;
 import org.junit.jupiter.api.Test;
@@ -22,11 +23,11 @@ class NewConnectionCheckTest {
     void bothMembersReportThatOnlyOlderConnectionsWork() throws IOException {
         try (TestMember one = TestMember.open(1); TestMember two = TestMember.open(2)) {
             TestMember.pair(one, two);
-            TestMember.await("a probe", () -> one.links().roundTripSeconds(2).isPresent());
+            Polling.await("a probe", () -> one.links().roundTripSeconds(2).isPresent());
             assertEquals(List.of(), one.links().connectionFaults());
 
             two.stopAccepting();
-            TestMember.await("the report has arrived", () -> {
+            Polling.await("the report has arrived", () -> {
                 probe(one, two);
                 return !two.links().connectionFaults().isEmpty();
             });
@@ -38,7 +39,7 @@ class NewConnectionCheckTest {
             probe(one, two);
             assertEquals(List.of(own), one.links().connectionFaults());
 
-            TestMember.await("a report that is not repeated ends", () -> {
+            Polling.await("a report that is not repeated ends", () -> {
                 probe(two, one);
                 return two.links().connectionFaults().isEmpty();
             });

@@ -11,6 +11,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class StreamLogTest {
     }
 
     private void await(String pattern) {
-        TestMember.await(pattern, () -> records.stream().anyMatch(text -> text.matches(pattern)));
+        Polling.await(pattern, () -> records.stream().anyMatch(text -> text.matches(pattern)));
     }
 
     @Test
@@ -57,7 +58,7 @@ class StreamLogTest {
         try (var one = TestMember.open(1); var two = new TestMember(2, 42, "http://127.0.0.1:0")) {
             one.connect(two);
             await(".*error=cluster ID mismatch.");
-            TestMember.await("further refusals", () ->
+            Polling.await("further refusals", () ->
                     two.metrics.count("kvd_network_peer_requests_refused_total", Map.of()) >= 6);
             assertEquals(1, records.stream().filter(text -> text.contains("mismatch")).count());
         }

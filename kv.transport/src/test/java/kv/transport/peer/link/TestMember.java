@@ -1,5 +1,6 @@
 package kv.transport.peer.link;
 
+import static kv.testing.Polling.await;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.ByteArrayOutputStream;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.api.spi.http.HttpHandler;
@@ -117,16 +117,6 @@ final class TestMember implements PeerEvents, AutoCloseable {
             return message == null ? fail("heard nothing") : message;
         } catch (InterruptedException e) {
             return fail(e);
-        }
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > endNs) {
-                fail("timed out waiting for: " + what);
-            }
-            Thread.onSpinWait();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,7 @@ class WatchedFilesTest {
             hangs.join();
             assertEquals("old", watched.latest().content());
             Files.writeString(file, "newest");
-            ReloadWaiter.await(() -> watched.latest().content().equals("newest"));
+            Polling.await(() -> watched.latest().content().equals("newest"));
         } finally {
             released.complete("hangs");
         }
@@ -49,7 +50,7 @@ class WatchedFilesTest {
         })) {
             watched.start("old");
             Files.writeString(file, "newer");
-            ReloadWaiter.await(() -> watched.latest().content().equals("newer"));
+            Polling.await(() -> watched.latest().content().equals("newer"));
         }
     }
 
@@ -65,10 +66,10 @@ class WatchedFilesTest {
         })) {
             watched.start("old");
             Files.writeString(file, "newer");
-            ReloadWaiter.await(() -> watched.latest().failure().isPresent());
+            Polling.await(() -> watched.latest().failure().isPresent());
             assertEquals("old", watched.latest().content());
             failing.set(false);
-            ReloadWaiter.await(() -> watched.latest().content().equals("newer"));
+            Polling.await(() -> watched.latest().content().equals("newer"));
             assertEquals(Optional.empty(), watched.latest().failure());
         }
     }

@@ -2,6 +2,7 @@ package kv.member.service.auth.token;
 
 import static kv.member.service.auth.token.OneUser.HASH;
 import static kv.member.service.auth.token.OneUser.at;
+import static kv.testing.Polling.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,9 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -282,12 +280,6 @@ class SignedTokensTest {
                 .generateKeyPair().getPrivate().getEncoded()));
         await(() -> tokens.find(ED_TOKEN, at(1)).isEmpty());
         assertEquals(Optional.of(ANN), tokens.find(tokens.text("", 1, ANN, HASH), at(1)));
-    }
-
-    private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
     }
 
     @ParameterizedTest

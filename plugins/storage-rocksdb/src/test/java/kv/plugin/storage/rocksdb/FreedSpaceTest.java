@@ -1,16 +1,14 @@
 package kv.plugin.storage.rocksdb;
 
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
 import kv.tck.RecordedBatch;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,11 +35,7 @@ class FreedSpaceTest {
                         .delete(Table.KEY, new byte[] {(byte) row}));
             }
             engine.sync();
-            assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
-                while (engine.sizes().totalBytes() > VALUE_BYTES) {
-                    LockSupport.parkNanos(1_000_000);
-                }
-            });
+            Polling.await(() -> engine.sizes().totalBytes() <= VALUE_BYTES);
         }
     }
 }

@@ -1,22 +1,19 @@
 package kv.plugin.storage.rocksdb;
 
+import static kv.testing.Polling.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kv.api.spi.storage.StorageEngine;
@@ -166,13 +163,5 @@ class LargeValuesTest {
         byte[] value = new byte[VALUE_BYTES];
         new Random(row).nextBytes(value);
         return value;
-    }
-
-    private static void await(Callable<Boolean> condition) {
-        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
-            while (!condition.call()) {
-                LockSupport.parkNanos(1_000_000);
-            }
-        });
     }
 }

@@ -7,6 +7,7 @@ import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.Table;
 import kv.tck.RecordedBatch;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +26,7 @@ class SmallFileMergerTest {
             for (byte row = 0; row < SYNCS; row++) {
                 assertArrayEquals(new byte[] {row}, engine.get(Table.KEY, new byte[] {row}));
             }
-            WatchedDisk.await(() -> tables(place) < 2 * SmallFileMerger.FILES_PER_MERGE,
+            Polling.await(() -> tables(place) < 2 * SmallFileMerger.FILES_PER_MERGE,
                     () -> tables(place) + " table files");
         }
     }

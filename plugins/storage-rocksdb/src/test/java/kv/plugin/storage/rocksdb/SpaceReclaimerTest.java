@@ -1,6 +1,6 @@
 package kv.plugin.storage.rocksdb;
 
-import static kv.plugin.storage.rocksdb.WatchedDisk.await;
+import static kv.testing.Polling.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

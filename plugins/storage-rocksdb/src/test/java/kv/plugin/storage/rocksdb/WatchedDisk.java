@@ -1,19 +1,14 @@
 package kv.plugin.storage.rocksdb;
 
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 
@@ -82,15 +77,6 @@ final class WatchedDisk implements AutoCloseable {
         return Files.readAllLines(Path.of("/proc/self/io")).stream()
                 .filter(line -> line.startsWith("wchar: "))
                 .mapToLong(line -> Long.parseLong(line.split(" ")[1])).sum();
-    }
-
-    /// Waits for a condition, at most for the minute that the manual promises for freeing space.
-    static void await(BooleanSupplier condition, Supplier<String> state) {
-        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
-            while (!condition.getAsBoolean() && !Thread.interrupted()) {
-                LockSupport.parkNanos(4 * POLL_NS);
-            }
-        }, state);
     }
 
     @Override
