@@ -16,5 +16,6 @@
 
   <properties>
     <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 </project>

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs clusters in a JVM with a small heap and one processor.
+@Tag("guest")
 class GuestIT {
 
     @TempDir

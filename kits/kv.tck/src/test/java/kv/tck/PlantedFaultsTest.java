@@ -73,6 +73,7 @@ class PlantedFaultsTest {
 
     @Test
     @Tag("slow")
+    @Tag("java-25") // Java 21 cannot deny the loading of a library
     void findsUndeclaredNativeCode() throws IOException {
         assertFinds(EngineFault.HIDES_NATIVE_CODE, kit::holdsACommittedPrefixAfterAKill,
                 "NATIVE_ACCESS");
