@@ -124,7 +124,7 @@ class PluginLoadingTest {
         private Application() {
         }
 
-        static void main(String[] arguments) {
+        public static void main(String[] arguments) {
             PluginCatalog.open(PluginConfig.of(arguments[0], List.of(), List.of())).engine("heap")
                     .provider().open(Path.of(""), StorageOptions.small());
         }
