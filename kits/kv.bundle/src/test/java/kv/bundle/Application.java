@@ -92,7 +92,8 @@ final class Application {
     /// whole JVM.
     private static boolean isSharedJdkThread(Thread thread) {
         return thread.isDaemon() && thread.getName().matches(
-                "ForkJoinPool.*|VirtualThread-.*|.*-Poller|Cleaner-.*|process reaper.*");
+                "ForkJoinPool.*|VirtualThread-.*|.*-Poller|Cleaner-.*|process reaper.*"
+                        + "|CompletableFutureDelayScheduler"); // the timer of Java 21
     }
 
     private static List<Object> globalState() {
