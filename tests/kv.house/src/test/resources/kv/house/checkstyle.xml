@@ -35,7 +35,10 @@
     <module name="SimplifyBooleanReturn"/>
     <module name="UnnecessaryNullCheckWithInstanceOf"/>
     <module name="UnusedImports"/>
-    <module name="UnusedLocalVariable"/>
+    <!-- In Java 21 each pattern must have a name. -->
+    <module name="UnusedLocalVariable">
+      <property name="jdkVersion" value="21"/>
+    </module>
 
     <!-- Imports: static ones first, each group in ASCII order -->
     <module name="AvoidStarImport"/>
