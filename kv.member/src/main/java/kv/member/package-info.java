@@ -54,6 +54,7 @@
 /// - `kvd-range`, `kvd-scan`, `kvd-watch`, `kvd-hash` and `kvd-upkeep`: ranges of thousands of
 ///   keys, longer ranges, catch-ups of watchers, hashes and defragmentations. They are separate, so
 ///   that long reads do not delay short ones.
+/// - `kvd-fetch`: RocksDB's reads for a batch of rows, once one of them has waited for the disk.
 /// - `kvd-log`, `kvd-audit` and `kvd-tracing`: one output each.
 /// - `kvd-events` and `kvd-events-file`: the search for events, and their file.
 /// - `kvd-files`: the checks and reads of certificates, revocation lists and token keys.

@@ -3,6 +3,7 @@
 /// [kv.plugin.storage.rocksdb.RocksProvider] opens a directory;
 /// [kv.plugin.storage.rocksdb.RocksEngine] implements the contract;
 /// [kv.plugin.storage.rocksdb.RocksReads] contains the reads of the engine and its snapshots;
+/// [kv.plugin.storage.rocksdb.ConcurrentGets] overlaps those that wait for the disk;
 /// [kv.plugin.storage.rocksdb.BatchBytes] encodes a commit into a buffer that is passed with one
 /// JNI call, and [kv.plugin.storage.rocksdb.LargeBatch] passes one with large values;
 /// [kv.plugin.storage.rocksdb.SpaceReclaimer] gives the space of deleted rows back;
