@@ -20,7 +20,7 @@ final class DirectoryMonitor implements AutoCloseable {
 
     private static final Log LOG = Log.of(DirectoryMonitor.class);
     private static final String SUMMARY = "the member has lost its directory";
-    private static final long INTERVAL_MS = 250;
+    private static final long INTERVAL_MS = 1_000;
 
     private final HeldFiles files;
     private final DataDirectory directory;
