@@ -48,6 +48,8 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*",
                     "kv.tck.DefragmentPauseCheck", "kv.shell.*", "kv.harness.Await",
                     "kv.testing.Polling",
+                    // It passes the clock to ConcurrentGets, whose results do not depend on time.
+                    "kv.plugin.storage.rocksdb.RocksEngine",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),
             ban("java.lang.Throwable", "printStackTrace", "log through System.Logger, and say what"
                     + " failed", "kv.member.log.RecordHandler", "kv.junit.MemberLog"),
