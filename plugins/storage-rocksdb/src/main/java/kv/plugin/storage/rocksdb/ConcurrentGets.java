@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,13 +27,16 @@ final class ConcurrentGets implements AutoCloseable {
     private static final long WAITED_NS_PER_BYTE = 2;
 
     private final LongSupplier clockNs;
-    private final ExecutorService threads = new ThreadPoolExecutor(0, MAX_THREADS, IDLE_SECONDS,
-            TimeUnit.SECONDS, new SynchronousQueue<>(),
-            Thread.ofPlatform().name("kvd-fetch-", 1).daemon().factory(),
-            new ThreadPoolExecutor.DiscardPolicy());
+    private final ExecutorService threads;
 
     ConcurrentGets(LongSupplier clockNs) {
+        this(clockNs, Thread.ofPlatform().name("kvd-fetch-", 1).daemon().factory());
+    }
+
+    ConcurrentGets(LongSupplier clockNs, ThreadFactory factory) {
         this.clockNs = clockNs;
+        threads = new ThreadPoolExecutor(0, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS,
+                new SynchronousQueue<>(), factory, new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /// Returns the values in the order of the keys. No call of `get` outlives this one, even if
@@ -57,6 +61,7 @@ final class ConcurrentGets implements AutoCloseable {
         private final AtomicInteger nextIndex = new AtomicInteger();
         private final Semaphore finishedReads = new Semaphore(0);
         private volatile Throwable failure;
+        private volatile boolean lacksThreads;
 
         Batch(List<byte[]> keys, UnaryOperator<byte[]> get) {
             this.keys = keys;
@@ -84,11 +89,20 @@ final class ConcurrentGets implements AutoCloseable {
                 values[index] = value;
                 long waitedNs = WAITED_NS + (value == null ? 0 : WAITED_NS_PER_BYTE * value.length);
                 boolean severalLeft = values.length - nextIndex.get() > 1;
-                if (severalLeft && clockNs.getAsLong() - startNs > waitedNs) {
-                    threads.execute(this);
+                if (severalLeft && !lacksThreads && clockNs.getAsLong() - startNs > waitedNs) {
+                    addThread();
                 }
             } catch (RuntimeException | Error failed) {
                 failure = failed;
+            }
+        }
+
+        /// A lack of threads must not fail the batch, which may be part of a committed write.
+        private void addThread() {
+            try {
+                threads.execute(this);
+            } catch (OutOfMemoryError noThread) {
+                lacksThreads = true;
             }
         }
 

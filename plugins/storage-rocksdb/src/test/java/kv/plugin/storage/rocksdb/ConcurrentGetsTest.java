@@ -79,6 +79,21 @@ class ConcurrentGetsTest {
     }
 
     @Test
+    void theCallerReadsAloneIfNoThreadCanBeStarted() {
+        var attempts = new AtomicLong();
+        try (var alone = new ConcurrentGets(nowNs::get, task -> {
+            attempts.incrementAndGet();
+            throw new OutOfMemoryError("unable to create native thread");
+        })) {
+            // In a task, because JUnit ends the whole run at this error.
+            var batch = new FutureTask<>(() -> alone.getAll(KEYS, key -> read(key, 1_000_000)));
+            batch.run();
+            assertEquals(KEYS, assertDoesNotThrow(() -> batch.get()));
+        }
+        assertEquals(1, attempts.get());
+    }
+
+    @Test
     void aFailureReachesAnInterruptedCallerOnlyAfterTheOtherReads() {
         Thread caller = Thread.currentThread();
         var damage = new StorageException("damaged", null);
