@@ -76,7 +76,7 @@
     <kvd.library.release>21</kvd.library.release>
     <!-- Used by tests to find the linked image and test data. -->
     <kvd.root>${maven.multiModuleProjectDirectory}</kvd.root>
-    <kvd.image>${kvd.root}/jlink/target/kvd</kvd.image>
+    <kvd.image>${kvd.root}/jlink/target/linked/kvd</kvd.image>
     <!-- The folder of jar and jlink, with a final slash. If empty, the toolchain has them. -->
     <kvd.jdk.bin></kvd.jdk.bin>
     <!-- With true, a test that needs a missing external program fails instead of being skipped. -->

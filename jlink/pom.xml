@@ -15,7 +15,8 @@
   <name>jlink: run-time image</name>
 
   <properties>
-    <image>${project.build.directory}/kvd</image>
+    <!-- The tests run this image, and users its copy in target/kvd. -->
+    <image>${project.build.directory}/linked/kvd</image>
     <mods>${project.build.directory}/mods</mods>
     <!-- What the AOT caches are trained with: classes is enough for tests. See train.sh. -->
     <image.training>classes</image.training>
@@ -375,6 +376,20 @@
               <arguments>
                 <argument>${project.basedir}/src/build/check.sh</argument>
                 <argument>${image}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>copy</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/build/copy-image.sh</argument>
+                <argument>${image}</argument>
+                <argument>${project.build.directory}/kvd</argument>
+                <argument>${image.training}</argument>
               </arguments>
             </configuration>
           </execution>

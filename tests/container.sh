@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds all targets of jlink/Dockerfile with Buildah from the image in jlink/target/kvd, and runs
+# Builds all targets of jlink/Dockerfile with Buildah from the image of the last build, and runs
 # them. The base is a Debian from debootstrap, so no daemon and no registry is needed. Ends with "ok".
 #
 # Needs root, buildah, and debootstrap with a mirror. The argument is etcd 3.5, statically linked,
@@ -25,7 +25,7 @@ $builder commit --quiet --rm "$base" docker.io/library/debian:stable-slim
 # The Dockerfile refuses the image that the tests use, which differs only in its training.
 mkdir -p "$work/context/target"
 cp -R "$jlink/Dockerfile" "$jlink/src" "$work/context"
-cp -RL "$jlink/target/kvd" "$work/context/target"
+cp -RL "$jlink/target/linked/kvd" "$work/context/target"
 rm -f "$work/context/target/kvd/lib/for-tests.txt"
 
 # check IMAGE USER CLIENT: starts the image's own command in a network of its own, and stores a key.

@@ -1,0 +1,12 @@
+#!/bin/sh
+# Copies the linked image to where users run it. An image for tests does not replace a trained one.
+# Arguments: the image, its copy, and the training as for train.sh.
+set -eu
+image=$1 copy=$2 training=$3
+if [ "$training" != full ] && [ -f "$copy/lib/kvd.aot" ] \
+        && [ ! -e "$copy/lib/for-tests.txt" ]; then
+    echo "this build's image is $image; only ./mvnw -DskipTests package replaces the trained $copy"
+    exit
+fi
+rm -rf "$copy"
+cp -RPp "$image" "$copy"
