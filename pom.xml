@@ -161,6 +161,7 @@
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <source-plugin.version>3.4.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
+    <deploy-plugin.version>3.1.4</deploy-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <moditect.version>1.3.0.Final</moditect.version>
     <!-- Later versions need Maven 3.9. -->
@@ -559,9 +560,60 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-plugin.version}</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>${source-plugin.version}</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>${javadoc-plugin.version}</version>
+          <configuration>
+            <!-- The compiler has checked the comments. -->
+            <doclint>none</doclint>
+            <!-- The fonts would add 4 MB to each jar. -->
+            <additionalOptions>--no-fonts</additionalOptions>
+            <bottom>Apache-2.0</bottom>
+            <quiet>true</quiet>
+            <use>false</use>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>${cyclonedx-plugin.version}</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+            <skipNotDeployed>false</skipNotDeployed>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>${deploy-plugin.version}</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Modules inherit this order, and must clean before the other steps of a phase. -->
+      <plugin><artifactId>maven-clean-plugin</artifactId></plugin>
       <!--
         Selects an installed JDK 25, unless Maven itself runs on one; see the profile jdk25.
 
@@ -601,46 +653,17 @@
         <kvd.jdk.bin>${java.home}/bin/</kvd.jdk.bin>
       </properties>
     </profile>
-    <!-- Adds jars with sources and Javadoc: mvn -Partifacts install. -->
+    <!-- Adds sources, Javadoc and the bundle's bill of materials: mvn -Partifacts install. -->
     <profile>
       <id>artifacts</id>
+      <activation>
+        <property><name>altDeploymentRepository</name></property>
+      </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>${source-plugin.version}</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>${javadoc-plugin.version}</version>
-            <configuration>
-              <!-- The compiler has checked the comments. -->
-              <doclint>none</doclint>
-              <!-- The fonts would add 4 MB to each jar. -->
-              <additionalOptions>--no-fonts</additionalOptions>
-              <bottom>Apache-2.0</bottom>
-              <quiet>true</quiet>
-              <use>false</use>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
+          <plugin><artifactId>maven-source-plugin</artifactId></plugin>
+          <plugin><artifactId>maven-javadoc-plugin</artifactId></plugin>
+          <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
         </plugins>
       </build>
     </profile>
@@ -759,6 +782,56 @@
                     <argument>${project.build.outputDirectory}</argument>
                     <argument>module-info.class</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      Deploys the library to a folder, which the module jlink zips. Other modules set
+      maven.deploy.skip. This profile is the last one, so that the jars are complete by then.
+    -->
+    <profile>
+      <id>packages</id>
+      <properties>
+        <kvd.staged>${kvd.root}/target/kvd-maven</kvd.staged>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>old-repository</id>
+                <inherited>false</inherited>
+                <phase>prepare-package</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset><directory>${kvd.staged}</directory></fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin><artifactId>maven-source-plugin</artifactId></plugin>
+          <plugin><artifactId>maven-javadoc-plugin</artifactId></plugin>
+          <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId></plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stage</id>
+                <phase>package</phase>
+                <goals><goal>deploy</goal></goals>
+                <!-- These take precedence over any repository in the user's settings. -->
+                <configuration>
+                  <altReleaseDeploymentRepository>staged::file:${kvd.staged}</altReleaseDeploymentRepository>
+                  <altSnapshotDeploymentRepository>staged::file:${kvd.staged}</altSnapshotDeploymentRepository>
+                  <deployAtEnd>false</deployAtEnd>
                 </configuration>
               </execution>
             </executions>

@@ -14,6 +14,10 @@
   <artifactId>bench</artifactId>
   <name>bench: load generator and comparisons</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -15,6 +15,7 @@
   <name>jlink: run-time image</name>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The tests run this image, and users its copy in target/kvd. -->
     <image>${project.build.directory}/linked/kvd</image>
     <mods>${project.build.directory}/mods</mods>
@@ -528,26 +529,48 @@
         <image.compression>zip-6</image.compression>
       </properties>
     </profile>
-    <!-- The image as a tarball and as a Debian package: mvn -DskipTests -Ppackages package. -->
+    <!-- A tarball, a Debian package and the library's zip: mvn -DskipTests -Ppackages package. -->
     <profile>
       <id>packages</id>
       <properties>
         <image.training>full</image.training>
         <image.compression>zip-6</image.compression>
+        <image.packages>${project.build.directory}/packages</image.packages>
       </properties>
+      <!-- Only for the order of the build: the zip needs these too. -->
+      <dependencies>
+        <dependency>
+          <groupId>${project.groupId}</groupId>
+          <artifactId>kv.junit</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>${project.groupId}</groupId>
+          <artifactId>kvd-embedded</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>${cyclonedx-plugin.version}</version>
             <executions>
               <execution>
                 <phase>prepare-package</phase>
                 <goals><goal>makeBom</goal></goals>
                 <configuration>
                   <projectType>application</projectType>
-                  <outputFormat>json</outputFormat>
                   <includeProvidedScope>false</includeProvidedScope>
                   <skipAttach>true</skipAttach>
                 </configuration>
@@ -559,6 +582,23 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>repository</id>
+                <phase>package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${kvd.jdk.bin}jar</executable>
+                  <arguments>
+                    <argument>--create</argument>
+                    <argument>--no-manifest</argument>
+                    <argument>--date=${project.build.outputTimestamp}</argument>
+                    <argument>--file=${project.build.directory}/maven.zip</argument>
+                    <argument>-C</argument>
+                    <argument>${kvd.root}/target</argument>
+                    <argument>kvd-maven</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>packages</id>
                 <phase>package</phase>
                 <goals><goal>exec</goal></goals>
@@ -568,9 +608,10 @@
                     <argument>${project.basedir}/src/build/packages.sh</argument>
                     <argument>${project.basedir}</argument>
                     <argument>${image}</argument>
-                    <argument>${project.build.directory}/packages</argument>
+                    <argument>${image.packages}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.directory}/bom.json</argument>
+                    <argument>${project.build.directory}/maven.zip</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -15,6 +15,7 @@
   <name>kv.daemon: the program kvd</name>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- kv.daemon.process calls functions of the C library. -->
     <kvd.test.jvm>--add-reads kv.daemon=java.logging --enable-native-access=kv.daemon</kvd.test.jvm>
     <!-- Other modules wait for this one, so its tests use both cores. -->

@@ -14,6 +14,10 @@
   <artifactId>kv.shell</artifactId>
   <name>kv.shell: the command-line client kvsh</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

@@ -63,7 +63,7 @@ jobs:
       - name: The packages have the tag's version and their checksums
         working-directory: jlink/target/packages
         run: |
-          ls "kvd-${GITHUB_REF_NAME#v}"-linux-*.tar.gz
+          ls "kvd-${GITHUB_REF_NAME#v}"-linux-*.tar.gz "kvd-${GITHUB_REF_NAME#v}-maven.zip"
           sha256sum --check SHA256SUMS
       - uses: actions/upload-artifact@330a01c490aca151604b8cf639adc76d48f6c5d4 # v5.0.0
         with:

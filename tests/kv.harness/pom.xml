@@ -14,6 +14,10 @@
   <artifactId>kv.harness</artifactId>
   <name>kv.harness: members, clusters and commands for the tests of the image</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <!-- Hosted members run in a JVM of the image, which has this module. -->
     <dependency>

@@ -14,6 +14,10 @@
   <artifactId>kv.house</artifactId>
   <name>kv.house: checks of architecture and code conventions</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.puppycrawl.tools</groupId>

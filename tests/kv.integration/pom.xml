@@ -15,6 +15,7 @@
   <name>kv.integration: tests of the run-time image</name>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Recorded requests contain a Host header, which the JDK client otherwise rejects. -->
     <kvd.test.jvm>-Djdk.httpclient.allowRestrictedHeaders=host</kvd.test.jvm>
   </properties>

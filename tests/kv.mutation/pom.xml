@@ -14,6 +14,10 @@
   <artifactId>kv.mutation</artifactId>
   <name>kv.mutation: mutation tests of the code that guards safety</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <!-- PIT runs the tests of other modules on this module's class path. -->
   <dependencies>
     <dependency>

@@ -14,6 +14,10 @@
   <artifactId>kv.promises</artifactId>
   <name>kv.promises: compatibility with released versions</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvd</groupId>

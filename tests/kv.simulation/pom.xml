@@ -15,6 +15,7 @@
   <name>kv.simulation: deterministic simulation of members and clusters</name>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Each run uses one thread and no shared resources, so two test JVMs run in parallel. -->
     <kvd.test.forks>2</kvd.test.forks>
   </properties>

@@ -3,9 +3,10 @@
 # same image always gives the same bytes. Needs GNU tar and gzip. The Debian package is left out
 # without dpkg-deb, and for an image that is not for glibc.
 # Arguments: the jlink folder, the image, the output folder, the version, the CycloneDX file of the
-# libraries. For the package's maintainer, set Debian's variables DEBFULLNAME and DEBEMAIL.
+# libraries, the zipped Maven repository.
+# For the package's maintainer, set Debian's variables DEBFULLNAME and DEBEMAIL.
 set -eu
-base=$1 image=$2 out=$3 version=$4 libraries=$5
+base=$1 image=$2 out=$3 version=$4 libraries=$5 repository=$6
 epoch=1767225600 # of all files: 2026-01-01, as in the jars
 
 platform=$(sed -n 's/^KVD_PLATFORM="\(.*\)"/\1/p' "$image/release")
@@ -37,11 +38,14 @@ runtime=$runtime awk '{ print }
     END { if (!added) { print "no components in " FILENAME >"/dev/stderr"; exit 1 } }' \
     "$libraries" >"$out/$name.cdx.json"
 
-# checksums [FILE]: writes SHA256SUMS, for the two files above and this one.
+cp "$repository" "$out/kvd-$version-maven.zip"
+
+# checksums [FILE]: writes SHA256SUMS, for the three files above and this one.
 checksums() (
     cd "$out"
     # shellcheck disable=SC2046
-    $(command -v sha256sum || echo shasum -a 256) "$name.cdx.json" "$name.tar.gz" "$@" >SHA256SUMS
+    $(command -v sha256sum || echo shasum -a 256) "$name.cdx.json" "$name.tar.gz" \
+        "kvd-$version-maven.zip" "$@" >SHA256SUMS
 )
 
 if [ "$platform" != "linux-$architecture" ] || ! command -v dpkg-deb >/dev/null; then

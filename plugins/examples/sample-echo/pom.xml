@@ -16,6 +16,7 @@
 
   <properties>
     <maven.compiler.release>${kvd.library.release}</maven.compiler.release>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -27,6 +27,7 @@ class PackagesIT {
     private static Path directory;
     private static Path bill;
     private static Path tarball;
+    private static Path library;
     private static Path debian;
 
     @BeforeAll
@@ -46,9 +47,10 @@ class PackagesIT {
                 """);
         pack(image, "packages");
         List<Path> packages = files(directory.resolve("packages"));
-        assertEquals(4, packages.size(), packages.toString());
+        assertEquals(5, packages.size(), packages.toString());
         bill = packages.get(1);
         tarball = packages.get(2);
+        library = packages.get(3);
         debian = packages.getLast();
     }
 
@@ -106,8 +108,8 @@ class PackagesIT {
     void theChecksumsCoverAllOtherFiles() throws Exception {
         String checked = run("sh", "-c", "cd \"$1\" && LC_ALL=C sha256sum -c SHA256SUMS", "sh",
                 tarball.getParent());
-        assertEquals(Stream.of(bill, tarball, debian).map(file -> file.getFileName() + ": OK")
-                .toList(), checked.lines().toList());
+        assertEquals(Stream.of(bill, tarball, library, debian)
+                .map(file -> file.getFileName() + ": OK").toList(), checked.lines().toList());
     }
 
     @Test
@@ -154,7 +156,7 @@ class PackagesIT {
     private static void pack(Path image, String output) throws Exception {
         run("sh", JLINK.resolve("src/build/packages.sh"), JLINK,
                 image, directory.resolve(output), "1.2.3-SNAPSHOT",
-                directory.resolve("bom.json"));
+                directory.resolve("bom.json"), Files.writeString(directory.resolve("zip"), "PK"));
     }
 
     private static List<Path> files(Path folder) throws IOException {
