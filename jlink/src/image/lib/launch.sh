@@ -101,7 +101,7 @@ limit_in() {
 }
 
 # size_server OPTION...: sets $collector to the file with the options of the server's garbage
-# collector, and $sizes and $max_ram to further options. The size of the heap decides, unless an
+# collector, and $sizes to further options. The size of the heap decides, unless an
 # option selects a collector.
 size_server() {
     heap= memory= percent= kind= minimum=-Xms64m
@@ -119,8 +119,12 @@ size_server() {
         esac
     done
     memory=${memory:-$(machine_megabytes 2>/dev/null)}
+    # Java knows nothing of --memory-limit. It also asks the kernel, and so misses the limit of a
+    # system container.
+    whole=${memory:-0}
+    limited=$((whole > 0 && whole < $(kernel_megabytes 2>/dev/null)))
     if [ -n "$asked" ] && { [ "${memory:-0}" -eq 0 ] || [ "$asked" -lt "$memory" ]; }; then
-        memory=$asked max_ram=-XX:MaxRAM=${asked}m
+        memory=$asked limited=1
     fi
     # Java itself needs so much of a small memory that the heap must do with less than half. It
     # would not accept that as a percentage.
@@ -130,6 +134,7 @@ size_server() {
         heap=$((memory * 44 / 100))
         most=-Xmx${heap}m
     fi
+    [ "$limited" = 0 ] || limit_heap
     percent=${percent:-50}
     [ -n "$heap" ] || heap=$((${memory:-0} * ${percent%%[!0-9]*} / 100))
     # The size is 0 if the memory of the machine is unknown.
@@ -145,10 +150,42 @@ size_server() {
     [ "${memory:-0}" -eq 0 ] || size_outside_heap
 }
 
+# limit_heap: sets the heap that Java would choose if the machine had $memory, and not $whole.
+limit_heap() {
+    initial=0 whole=$((whole > memory ? whole : memory))
+    # shellcheck disable=SC2086
+    read_shares ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} $most "@$home/conf/kvd.jvm" \
+        ${options-} ${_JAVA_OPTIONS-}
+    # The first size stays a percentage, which cannot contradict other options.
+    options="${options-} -XX:InitialRAMPercentage=$((initial * memory / whole))e-4"
+    [ -z "$heap" ] || return 0
+    # Java takes half of a small memory, and else at least 125 MB.
+    largest=$(((memory * (memory < 250 ? 500000 : share) + 999999) / 1000000))
+    [ "$memory" -lt 250 ] || [ "$largest" -ge 125 ] || largest=125
+    if [ -n "$minimum" ] && [ "$largest" -lt 30000 ]; then
+        most="$most -Xmx${largest}m"
+    else
+        # Unlike -Xmx, this yields to a larger -Xms, and to the limit of compressed pointers.
+        most="$most -XX:ErgoHeapSizeLimit=${largest}m"
+    fi
+}
+
+# read_shares OPTION...: sets $share and $initial to the largest and the first size of the heap, in
+# millionths of the memory.
+read_shares() {
+    for option in "$@"; do
+        # shellcheck disable=SC2046
+        case $option in
+            -XX:MaxRAMPercentage=*) share=$(printf %.0f "${option#*=}e4") ;;
+            -XX:InitialRAMPercentage=*) initial=$(printf %.0f "${option#*=}e4") ;;
+            @* | -XX:VMOptionsFile=*)
+                [ ! -f "${option#*[@=]}" ] || read_shares $(options_in "${option#*[@=]}") ;;
+        esac
+    done
+}
+
 # size_outside_heap: adds the options for the rest of the process to $sizes.
 size_outside_heap() {
-    # Java asks the kernel, and so misses the limit of a system container.
-    [ "$memory" -ge "$(kernel_megabytes 2>/dev/null)" ] || sizes="$sizes -XX:MaxRAM=${memory}m"
     # Without --memory-limit, a heap that leaves most of the memory free stands for a small server.
     enough=$((heap < 128 ? 256 : 2 * heap))
     [ -n "$asked" ] || [ "$memory" -le "$enough" ] || memory=$enough
@@ -210,7 +247,7 @@ size_shell() {
 run_java() {
     # shellcheck disable=SC2086
     exec "$java" ${collector:+"$collector"} $sizes "@$home/conf/$name.jvm" \
-        ${cache:+"$cache"} $options $max_ram "$@"
+        ${cache:+"$cache"} $options "$@"
 }
 
 # try_java_opts: names JAVA_OPTS if Java is going to refuse its options. The variable may have been
@@ -256,7 +293,7 @@ launch() {
     java=$home/libexec/${KVD_PROCESS_NAME-}
     [ -f "$java" ] || java=$home/bin/java
     unset KVD_PROCESS_NAME
-    collector= sizes= max_ram=
+    collector= sizes=
     # In the order in which Java reads the options: the last one counts.
     # shellcheck disable=SC2086
     if [ "$name" = kvd ]; then

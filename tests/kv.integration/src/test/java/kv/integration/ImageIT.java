@@ -107,6 +107,22 @@ class ImageIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"-Da=b, Max, 512M", "-Xmx300m, Max, 300M", "-Xms100m, Max, 512M",
+        "-Xms600m, Max, 600M", "-XX:MaxRAMPercentage=62.5, Max, 640M", "@FILE, Max, 768M",
+        "-XX:MaxRAMPercentage=5, Max, 126M", "-XX:InitialRAMPercentage=24.9, Initial, 256M"})
+    void heapOptionsApplyToTheMemoryLimit(String option, String size, String heap)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("options"), "-XX:MaxRAMPercentage=75");
+        List<String> output = lines(Map.of("KVD_JVM_OPTS", option.replace("FILE", file.toString())
+                        + " -Xlog:gc+init,arguments:stdout:none --dry-run"),
+                LinkedImage.BUILT.resolve("bin/kvd"), "--memory-limit=1g");
+        assertTrue(output.contains("Heap " + size + " Capacity: " + heap), output::toString);
+        // Later versions of Java deprecate this option.
+        assertTrue(output.stream().anyMatch(line -> line.startsWith("jvm_args:")
+                && !line.contains("MaxRAM=")), output::toString);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"memory-limit:\n  512m",
         "{\"name\": \"9\", \"MEMORY-limit\": \"512m\"}",
         "\"\\x6demory-limit\": 512m", "name: &size 512m\nmemory-limit: *size",

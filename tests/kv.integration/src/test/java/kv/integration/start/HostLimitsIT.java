@@ -95,7 +95,7 @@ class HostLimitsIT {
                 ExternalCommand.of("sh", "-c", "name=kvd home=$1; . \"$home/lib/launch.sh\";"
                         + " asked=; size_server; echo $sizes", "-", LinkedImage.BUILT.home()))
                 .succeed();
-        assertTrue(output.contains("-XX:MaxRAM=512m -Dkvd.memory.megabytes=512"), output);
+        assertTrue(output.contains("-Xmx256m -Dkvd.memory.megabytes=512"), output);
     }
 
     @Test
