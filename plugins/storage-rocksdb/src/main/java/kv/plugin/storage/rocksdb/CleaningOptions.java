@@ -1,7 +1,9 @@
 package kv.plugin.storage.rocksdb;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
 import java.math.BigDecimal;
+import kv.api.spi.storage.StorageException;
 import org.rocksdb.MutableColumnFamilyOptions;
 
 /// The options that a step of [BlobCleaning] changes in the open database. Stateless.
@@ -17,6 +19,11 @@ final class CleaningOptions {
     private CleaningOptions() {
     }
 
+    /// Fails if the constructor cannot be called. The first cleaning may come days after the start.
+    static void probe() {
+        of(false, 0);
+    }
+
     /// @param paused whether RocksDB starts no compactions itself
     /// @param oldestShare the fraction of all blob files, oldest first, from which compactions move
     ///     the values
@@ -29,8 +36,9 @@ final class CleaningOptions {
                     .getDeclaredConstructor(String[].class, String[].class);
             constructor.setAccessible(true);
             return constructor.newInstance(NAMES, values);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("rocksdbjni has changed its class of options", e);
+        } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+            String reason = "the jar rocksdbjni lacks a constructor that kvd needs: " + e;
+            throw new StorageException(reason, new LinkageError(reason));
         }
     }
 }

@@ -158,6 +158,7 @@ public final class RocksProvider implements StorageProvider {
     }
 
     static void loadLibrary() {
+        CleaningOptions.probe();
         NativeLibrary.FAILURE.ifPresent(cause -> {
             throw new StorageException(
                     "RocksDB's native library for this platform cannot be loaded ("
