@@ -33,18 +33,32 @@ final class PrivateSymbols {
 
     /// @param arguments the folder with the libraries, which are changed in place
     public static void main(String[] arguments) throws IOException {
+        int total = 0;
         try (var files = Files.newDirectoryStream(Path.of(arguments[0]), "*.so")) {
             for (Path library : files) {
                 try (var file = FileChannel.open(
                         library, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                    weaken(file.map(FileChannel.MapMode.READ_WRITE, 0, file.size())
+                    int changed = weaken(file.map(FileChannel.MapMode.READ_WRITE, 0, file.size())
                             .order(ByteOrder.LITTLE_ENDIAN));
+                    // Only glibc has unique symbols.
+                    require(changed > 0 || library.toString().endsWith("-musl.so"), library);
+                    total += changed;
                 }
             }
         }
+        require(total > 0, Path.of(arguments[0]));
     }
 
-    private static void weaken(ByteBuffer elf) {
+    private static void require(boolean found, Path place) throws IOException {
+        if (!found) {
+            throw new IOException("found no unique symbol in " + place
+                    + "; check with readelf --dyn-syms whether RocksDB still needs this step");
+        }
+    }
+
+    /// Returns the number of changed symbols.
+    private static int weaken(ByteBuffer elf) {
+        int changed = 0;
         for (int i = 0; i < elf.getShort(E_SHNUM); i++) {
             int section = (int) elf.getLong(E_SHOFF) + i * SECTION_BYTES;
             if (elf.getInt(section + SH_TYPE) != SHT_DYNSYM) {
@@ -55,8 +69,10 @@ final class PrivateSymbols {
                 int info = elf.get(at + ST_INFO);
                 if ((info & BINDING) == UNIQUE) {
                     elf.put(at + ST_INFO, (byte) (info & ~BINDING | WEAK));
+                    changed++;
                 }
             }
         }
+        return changed;
     }
 }
