@@ -4,7 +4,7 @@
   <artifactId>embedded</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.release>21</maven.compiler.release>
     <!-- The oldest versions that docs/java.md allows. -->
     <netty.version>4.2.1.Final</netty.version>
     <protobuf.version>4.26.0</protobuf.version>

@@ -4,7 +4,7 @@
   <artifactId>modular</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency><groupId>kvd</groupId><artifactId>kv.bundle</artifactId><version>${kvd.version}</version></dependency>

@@ -10,7 +10,7 @@
   <artifactId>spring-boot</artifactId>
   <version>1</version>
   <properties>
-    <java.version>25</java.version>
+    <java.version>21</java.version>
   </properties>
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webflux</artifactId></dependency>

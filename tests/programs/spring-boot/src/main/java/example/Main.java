@@ -10,7 +10,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 public class Main {
 
     public static void main(String[] arguments) throws Exception {
-        try (var _ = SpringApplication.run(
+        try (var context = SpringApplication.run(
                 Main.class, "--server.address=127.0.0.1", "--server.port=0")) {
             System.out.println("own Netty: " + Version.identify().get("netty-common"));
             new ThreeMembers().run(url -> ThreeMembers.valueIn(WebClient.create().post()

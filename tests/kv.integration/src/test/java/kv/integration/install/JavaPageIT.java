@@ -32,7 +32,7 @@ class JavaPageIT {
             Files.writeString(file, block.group(2));
         }
         try (var page = new PageCommands(PAGE, empty)) {
-            OutsideMaven.install(maven).forEach(page::set);
+            OutsideMaven.installOnJava21(maven).forEach(page::set);
             String test = page.run("In a JUnit test");
             assertTrue(test.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), test);
             page.run("In a program");

@@ -32,6 +32,8 @@ class ProgramsIT {
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(4);
     private static final String JAVA =
             "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ";
+    private static final String JAVA_25 =
+            JAVA.replace("$JAVA_HOME", System.getProperty("java.home"));
     private static final String LIBRARIES =
             " dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=lib";
     /// Limit for the size of a program's files at its end: a quarter of the bytes written. The
@@ -44,7 +46,7 @@ class ProgramsIT {
 
     @BeforeEach
     void installMaven(@TempDir Path maven) throws IOException {
-        environment = OutsideMaven.install(maven);
+        environment = OutsideMaven.installOnJava21(maven);
     }
 
     @ParameterizedTest
@@ -81,10 +83,34 @@ class ProgramsIT {
     }
 
     @Test
+    void buildsFromTheZipWithAnEmptyLocalRepository() throws IOException {
+        OutsideMaven.unpackZip(project);
+        copy("modular", "");
+        String repositories = Files.readString(PROGRAMS.resolve("../../docs/java.md"))
+                .replaceFirst("(?s).*(<repositories>.*</repositories>).*", "$1");
+        Path pom = project.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("<build>", repositories + "<build>"));
+        String output = sh("'" + System.getProperty("kvd.maven")
+                + "/bin/mvn' -B -ntp --strict-checksums -Dmaven.repo.local=empty test");
+        assertTrue(output.contains("Tests run: 1, Failures: 0, Errors: 0"), output);
+    }
+
+    @Test
+    void programsThatWereCompiledForAReleaseRunUnchanged() throws IOException {
+        sh("cp '" + PROGRAMS.resolveSibling("golden/released/program/a5dbaf4e") + "'/*.jar .");
+        copy("modular", "");
+        sh("mvn -q" + LIBRARIES);
+        run(JAVA_25 + "-p modular.jar:lib -m example/example.Main");
+        sh("rm -r lib data");
+        String output = runEmbedded("", JAVA_25 + "-cp 'embedded.jar:lib/*' Main");
+        assertEquals(2, output.lines().filter("put: 200"::equals).count(), output);
+    }
+
+    @Test
     void kvdEmbeddedRunsWithTheOldestLibrariesOfTheManual() throws IOException {
         String output = runEmbedded("");
         assertEquals(2, output.lines().filter("put: 200"::equals).count(), output);
-        String links = sh(JAVA + "-cp 'lib/*' Links.java lib/kv.*.jar");
+        String links = sh(JAVA_25 + "-cp 'lib/*' Links.java lib/kv.*.jar");
         assertTrue(links.contains("missing: []"), links);
     }
 
@@ -118,10 +144,14 @@ class ProgramsIT {
     }
 
     private String runEmbedded(String mavenOption) throws IOException {
+        return runEmbedded(mavenOption, JAVA + "-cp 'lib/*' Main.java");
+    }
+
+    private String runEmbedded(String mavenOption, String command) throws IOException {
         copy("embedded", "");
         sh("mvn -q " + mavenOption + LIBRARIES);
         try (var ports = new ReservedPorts()) {
-            return sh(JAVA + "-cp 'lib/*' Main.java https://127.0.0.1:" + ports.reserve()
+            return sh(command + " https://127.0.0.1:" + ports.reserve()
                     + " https://127.0.0.1:" + ports.reserve());
         }
     }

@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
+import org.junit.jupiter.api.Assumptions;
 
 /// A command `mvn` for projects outside this repository, which finds the artifacts of the running
 /// build as if `mvn install` had installed them.
@@ -76,6 +79,25 @@ public final class OutsideMaven {
                 // The user's options may name a proxy.
                 "MAVEN_OPTS", System.getenv().getOrDefault("MAVEN_OPTS", "")
                         + " -XX:TieredStopAtLevel=1");
+    }
+
+    /// As [#install(Path)], but with the JDK in `-Dkvd.jdk21=PATH`, if that is set.
+    public static Map<String, String> installOnJava21(Path folder) throws IOException {
+        Map<String, String> variables = new HashMap<>(install(folder));
+        variables.compute("JAVA_HOME", (_, home) -> System.getProperty("kvd.jdk21", home));
+        // A JDK that was only unpacked lacks the machine's authorities, which a mirror may need.
+        variables.compute("MAVEN_OPTS", (_, options) -> "-Djavax.net.ssl.trustStore="
+                + System.getProperty("java.home") + "/lib/security/cacerts " + options);
+        return variables;
+    }
+
+    /// Unpacks the Maven repository of the packages in `-Dkvd.packages=PATH`. The calling test is
+    /// skipped without that property.
+    public static void unpackZip(Path folder) throws IOException {
+        String packages = System.getProperty("kvd.packages", "");
+        Assumptions.assumeFalse(packages.isEmpty(), "needs -Dkvd.packages=PATH");
+        ExternalCommand.of(System.getProperty("java.home") + "/bin/jar").inDirectory(folder)
+                .succeed("-xf", Path.of(packages, "kvd-" + version() + "-maven.zip"));
     }
 
     /// The version of the running build.
