@@ -11,7 +11,14 @@ public final class OwnThread {
 
     /// Runs a step on a new thread, waits for its end, and throws what it has thrown. The caller
     /// keeps its interrupt.
+    ///
+    /// A callback on one of kvd's threads runs the step itself: a stop on another thread would wait
+    /// for the caller's end, or for its locks.
     public static void run(Runnable step) {
+        if (Thread.currentThread().getName().startsWith("kvd-")) {
+            runOnCaller(step);
+            return;
+        }
         var ended = new CompletableFuture<Throwable>();
         try {
             Thread.ofPlatform().name("kvd-server").daemon(false).start(() -> {
