@@ -19,6 +19,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+    </dependency>
     <!-- Hosted members run in a JVM of the image, which has this module. -->
     <dependency>
       <groupId>kvd</groupId>

@@ -2,12 +2,11 @@ package kv.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import kv.testing.FreePorts;
 
 /// Reserves free ports of the loopback interface. Each port is held by a socket that is bound but
 /// does not listen, so the system does not give the port to another process while its server is
@@ -20,9 +19,7 @@ public final class ReservedPorts implements AutoCloseable {
     public int reserve() throws IOException {
         Socket socket = new Socket();
         reserved.add(socket);
-        socket.setReuseAddress(true);
-        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return socket.getLocalPort();
+        return FreePorts.reserve(socket);
     }
 
     /// Reserves one more port, and returns its URL.

@@ -22,8 +22,13 @@ public final class FreePorts {
     public static String freeUrl() throws IOException {
         var holder = new Socket();
         HOLDERS.add(holder);
+        return "http://127.0.0.1:" + reserve(holder);
+    }
+
+    /// Reserves a port until `holder`, a new socket, is closed.
+    public static int reserve(Socket holder) throws IOException {
         holder.setReuseAddress(true);
         holder.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return "http://127.0.0.1:" + holder.getLocalPort();
+        return holder.getLocalPort();
     }
 }
