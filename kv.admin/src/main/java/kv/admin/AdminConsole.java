@@ -5,7 +5,6 @@ import io.javalin.config.JavalinConfig;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.Executors;
 import kv.admin.access.AccessArea;
 import kv.admin.advice.AdviceArea;
 import kv.admin.audit.AuditArea;
@@ -106,8 +105,7 @@ final class AdminConsole implements ConsoleProvider.Console {
         var threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MS);
         threads.setName("kvd-console");
         threads.setDaemon(true);
-        threads.setVirtualThreadsExecutor(
-                Executors.newThreadPerTaskExecutor(WaitingThreads.builder().factory()));
+        threads.setVirtualThreadsExecutor(WaitingThreads.executor("kvd-waiting"));
         return threads;
     }
 

@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import kv.net.RefusalLog;
 import kv.net.WaitingThreads;
 
@@ -23,6 +24,7 @@ import kv.net.WaitingThreads;
 final class HandshakeCheck extends ChannelInboundHandlerAdapter {
 
     static final System.Logger LOG = System.getLogger(HandshakeCheck.class.getName());
+    private static final Executor LOOKUPS = WaitingThreads.executor("kvd-waiting");
 
     private final String endpoint;
     private final boolean checksAddress;
@@ -65,7 +67,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
     private void check(
             ChannelHandlerContext ctx, X509Certificate certificate, InetSocketAddress client) {
         ctx.channel().config().setAutoRead(false);
-        WaitingThreads.start(() -> {
+        LOOKUPS.execute(() -> {
             Optional<String> fault = ClientAddressCheck.fault(certificate, client.getAddress());
             ctx.executor().execute(() -> {
                 if (fault.isPresent()) {

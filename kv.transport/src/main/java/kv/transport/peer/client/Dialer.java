@@ -32,7 +32,7 @@ import kv.transport.netty.NettyTransport;
 import kv.transport.netty.Transports;
 import kv.transport.tls.TlsContext;
 
-/// Opens connections to peers. Any thread; never blocks. Addresses are found on its own
+/// Opens connections to peers. Any thread; never blocks. Addresses are looked up on another
 /// thread, because a lookup may take seconds and would block the other connections of an event
 /// loop.
 public final class Dialer {

@@ -17,9 +17,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.spi.http.HttpExchange;
 
-/// Adapts a request of the JDK's HTTP server to [HttpExchange]. Each request has a virtual thread,
-/// which acts as the exchange's event loop. Handlers may respond from any thread, but only the
-/// virtual thread writes to the client, so a slow client never blocks another thread of the server.
+/// Adapts a request of the JDK's HTTP server to [HttpExchange]. Each request has its own thread,
+/// which acts as the exchange's event loop. Handlers may respond from any thread, but only that
+/// one writes to the client, so a slow client never blocks another thread of the server.
 final class ListenerExchange implements HttpExchange, Executor {
 
     /// Maximum size of a request body. No handler on this port needs a larger one.

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import kv.api.spi.http.HttpExchange;
@@ -27,6 +28,7 @@ final class MetricsHandler implements HttpHandler {
             "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 
     private final Exposition exposition;
+    private final Executor scrapes = WaitingThreads.executor("kvd-metrics");
     private final AtomicInteger running = new AtomicInteger();
     private final MetricRegistry.Counter answered;
     private final MetricRegistry.Counter failed;
@@ -53,7 +55,7 @@ final class MetricsHandler implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) {
         if (exchange.path().equals(PATH) || exchange.path().equals(PROXY_PATH)) {
-            WaitingThreads.builder().name("kvd-metrics").start(() -> scrape(exchange));
+            scrapes.execute(() -> scrape(exchange));
         } else {
             refuse(exchange, 404, "404 page not found\n");
         }

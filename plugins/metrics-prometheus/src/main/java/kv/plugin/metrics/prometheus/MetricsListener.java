@@ -11,15 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import kv.api.spi.http.HttpHandler;
 import kv.net.Url;
 import kv.net.WaitingThreads;
 import kv.net.dns.Resolver;
 
 /// A separate port for `/metrics` and health checks, with the JDK's HTTP server. It also works
-/// while the client port is not ready yet, or overloaded. Each request runs on its own
-/// thread.
+/// while the client port is not ready yet, or overloaded. Each request runs on its own thread.
 ///
 /// As on etcd's metrics port, there is no CORS and no host whitelist. Other paths return 404.
 final class MetricsListener implements AutoCloseable {
@@ -52,8 +50,7 @@ final class MetricsListener implements AutoCloseable {
             var address = new InetSocketAddress(
                     Resolver.SYSTEM.addresses(parts.host()).getFirst(), parts.port());
             HttpServer server = HttpServer.create(address, 0);
-            ExecutorService threads = Executors.newThreadPerTaskExecutor(
-                    WaitingThreads.builder().name("kvd-metrics-", 0).factory());
+            ExecutorService threads = WaitingThreads.executor("kvd-metrics");
             server.setExecutor(threads);
             server.createContext("/", exchange -> serve(exchange, byPrefix));
             server.start();
