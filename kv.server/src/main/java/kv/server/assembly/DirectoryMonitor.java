@@ -21,6 +21,8 @@ final class DirectoryMonitor implements AutoCloseable {
     private static final Log LOG = Log.of(DirectoryMonitor.class);
     private static final String SUMMARY = "the member has lost its directory";
     private static final long INTERVAL_MS = 1_000;
+    /// A program that reads its member's files drops their locks, until the next check.
+    private static final long EMBEDDED_INTERVAL_MS = 250;
 
     private final HeldFiles files;
     private final DataDirectory directory;
@@ -29,11 +31,12 @@ final class DirectoryMonitor implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("kvd-directory").factory());
 
-    DirectoryMonitor(HeldFiles files, DataDirectory directory, WalDirectory log) {
+    DirectoryMonitor(HeldFiles files, DataDirectory directory, WalDirectory log, boolean embedded) {
         this.files = files;
         this.directory = directory;
         segments = new SegmentWatch(log);
-        thread.scheduleWithFixedDelay(this::check, INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        long intervalMs = embedded ? EMBEDDED_INTERVAL_MS : INTERVAL_MS;
+        thread.scheduleWithFixedDelay(this::check, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
     }
 
     /// @param listener is told of the first change, and must not block

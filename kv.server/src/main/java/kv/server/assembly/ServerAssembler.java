@@ -81,6 +81,7 @@ final class ServerAssembler {
     private final PluginHandlers handlers;
     private final HeldFiles heldFiles;
     private final FileAccess files;
+    private final boolean embedded;
     private ServerConfig config;
     private OpenMetrics metrics;
     private MemberMemory memory;
@@ -101,7 +102,9 @@ final class ServerAssembler {
 
     /// @param assembly receives every started part; the caller must close it, even after an
     ///        exception
-    ServerAssembler(ServerConfig config, PluginCatalog plugins, Assembly assembly) {
+    ServerAssembler(
+            ServerConfig config, PluginCatalog plugins, Assembly assembly, boolean embedded) {
+        this.embedded = embedded;
         this.config = config;
         this.plugins = plugins;
         this.assembly = assembly;
@@ -221,7 +224,7 @@ final class ServerAssembler {
         DataDirectory directory = assembly.add(Part.DATA_DIRECTORY,
                 DataDirectory.open(files, config.member().dataDirectory()));
         monitor = assembly.add(Part.DATA_DIRECTORY,
-                new DirectoryMonitor(heldFiles, directory, wal));
+                new DirectoryMonitor(heldFiles, directory, wal, embedded));
         directory.openToOthers().ifPresent(permissions -> LOG.warn("check file permission",
                 "error", "other users have access to the data directory (" + permissions + ")",
                 "next-step", "chmod 700 " + directory.root()));

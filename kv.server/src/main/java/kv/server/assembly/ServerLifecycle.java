@@ -93,7 +93,7 @@ public final class ServerLifecycle implements AutoCloseable {
             startProxy(config);
             return;
         }
-        var server = new ServerAssembler(config, plugins(config), assembly);
+        var server = new ServerAssembler(config, plugins(config), assembly, host == Host.NONE);
         clientUrls = server.openListeners();
         if (!server.findCluster()) {
             fallBackToProxy(config);
