@@ -17,6 +17,7 @@ final class TcpRelay implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 0, LOOPBACK);
     private final Queue<Socket> clientSockets = new ConcurrentLinkedQueue<>();
     private final URI target;
+    private volatile boolean blocked;
 
     TcpRelay(URI target) throws IOException {
         this.target = target;
@@ -33,7 +34,11 @@ final class TcpRelay implements AutoCloseable {
             while (!listener.isClosed()) {
                 Socket caller = listener.accept();
                 clientSockets.add(caller);
-                Thread.startVirtualThread(() -> forward(caller));
+                if (blocked) {
+                    caller.close();
+                } else {
+                    Thread.startVirtualThread(() -> forward(caller));
+                }
             }
         } catch (IOException _) {
             // The relay is closed.
@@ -63,6 +68,16 @@ final class TcpRelay implements AutoCloseable {
         for (int open = clientSockets.size(); open > 0; open--) {
             clientSockets.remove().close();
         }
+    }
+
+    /// Closes the open connections, and all new ones until [#unblock()].
+    void block() throws IOException {
+        blocked = true;
+        disconnect();
+    }
+
+    void unblock() {
+        blocked = false;
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.harness.Await;
@@ -30,9 +31,12 @@ import kv.harness.RunningProcess;
 public final class PageCommands implements AutoCloseable {
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+    private static final Pattern FILE =
+            Pattern.compile("Save this as\\s`(.+?)`:\\s+```\\w+\\n(.*?)```", Pattern.DOTALL);
     private static final Pattern VARIABLE_TEXT =
             Pattern.compile("\\b[0-9a-f]*[0-9][0-9a-f]*\\b| *… *| +");
 
+    private final Path source;
     private final Path folder;
     private final Map<String, Deque<Step>> sections = new LinkedHashMap<>();
     private final Map<String, String> environment = new HashMap<>();
@@ -45,6 +49,7 @@ public final class PageCommands implements AutoCloseable {
     /// @param page path in the repository, such as `docs/recovery.md`
     /// @param folder the working directory of the commands
     public PageCommands(String page, Path folder) throws IOException {
+        this.source = Path.of(System.getProperty("kvd.root"), page);
         this.folder = folder;
         environment.put("PATH",
                 LinkedImage.BUILT.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
@@ -103,6 +108,15 @@ public final class PageCommands implements AutoCloseable {
     public PageCommands replace(String text, Object actual) {
         replacements.put(text, actual.toString());
         return this;
+    }
+
+    /// Writes each code block that follows "Save this as" and a file's name into the folder.
+    public void saveFiles() throws IOException {
+        for (MatchResult block : FILE.matcher(Files.readString(source)).results().toList()) {
+            Path file = folder.resolve(block.group(1));
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, applyReplacements(block.group(2)));
+        }
     }
 
     /// Runs the next command under a heading, which must succeed.
