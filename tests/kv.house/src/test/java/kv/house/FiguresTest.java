@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// Checks that measured figures are in `docs/internals/performance.md`. Another page may repeat a
-/// figure only as the text of a link to the figure's section.
+/// figure only as the text of a link to the figure's section, or in the README's table.
 class FiguresTest {
 
     private static final Pattern LINK =
@@ -30,11 +30,16 @@ class FiguresTest {
     }
 
     @Test
-    void theReadmeHasHeadlineFiguresOnlyInLinks() {
-        Findings findings = new Findings("make the figure a link to its section of performance.md");
-        String headlines = section("README.md", "performance");
-        findings.addIf(!LINK.matcher(headlines).find(), "README.md has no headline figure");
-        figures(LINK.matcher(headlines).replaceAll("")).forEach(findings::add);
+    void eachRowOfTheReadmesTableIsAMeasuredRow() {
+        Findings findings = new Findings("copy the measure and its figures from performance.md");
+        String measured = text(Repository.root().resolve("docs/internals/performance.md"));
+        List<String> rows = section("README.md", "beside-etcd").lines()
+                .filter(line -> line.startsWith("|")).skip(2).toList();
+        findings.addIf(rows.isEmpty(), "README.md has no table beside etcd");
+        for (String row : rows) {
+            String withoutLoad = row.substring(row.indexOf('|', 1) + 1).replace("**", "");
+            findings.addIf(!measured.contains(withoutLoad), row);
+        }
         findings.assertNone();
     }
 
