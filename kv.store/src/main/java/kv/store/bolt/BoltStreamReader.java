@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 
 /// Reads the rows of a bbolt file that a [BoltStream] has produced, strictly sequentially. So the
@@ -110,7 +111,7 @@ public final class BoltStreamReader {
                 throw leaf.damage(i, key, "a key that is not greater than the previous one");
             }
             try {
-                sink.row(table, key, leaf.value(i));
+                sink.row(table, key, Slice.of(leaf.value(i)));
             } catch (UncheckedIOException | IllegalArgumentException unreadable) {
                 throw leaf.damage(i, key, unreadable.getMessage());
             }

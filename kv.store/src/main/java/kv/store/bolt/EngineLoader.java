@@ -56,11 +56,12 @@ public final class EngineLoader {
     public record Row(Table table, byte[] key, byte[] value) {
     }
 
-    /// Receives rows. The arrays never change afterwards.
+    /// Receives rows. A value that is only a part of its array is valid only during the call; other
+    /// arrays never change.
     public interface RowSink {
 
         /// Called for each row; within a table in ascending order, and for table `key` last.
-        void row(Table table, byte[] key, byte[] value);
+        void row(Table table, byte[] key, Slice value);
     }
 
     /// @param engine an empty engine, to which nothing else may write
@@ -111,16 +112,21 @@ public final class EngineLoader {
         finish(contents);
     }
 
-    /// Checks and loads the next row of the state. The arrays must not change afterwards.
+    /// Loads a row whose arrays do not change afterwards.
+    public void row(Table table, byte[] key, byte[] value) {
+        row(table, key, Slice.of(value));
+    }
+
+    /// Checks and loads the next row of the state, as a [RowSink].
     ///
     /// @throws IllegalArgumentException if a row of table `key` has an invalid key
     /// @throws java.io.UncheckedIOException if it has an invalid value
-    public void row(Table table, byte[] key, byte[] value) {
+    public void row(Table table, byte[] key, Slice value) {
         if (table == Table.KEY) {
             if (!RevisionKey.valid(key) || RevisionKey.main(key) < 0) {
                 throw new IllegalArgumentException("a key that is not a revision");
             }
-            KeyValueCodec.read(value, 0, value.length);
+            KeyValueCodec.read(value.array(), value.offset(), value.length());
         }
         observer.row(table, key, value);
         add(table, key, value);
@@ -128,7 +134,7 @@ public final class EngineLoader {
 
     /// Loads the additional rows, sets the consistent index and syncs the engine.
     public void finish(Contents contents) {
-        contents.added().forEach(row -> add(row.table(), row.key(), row.value()));
+        contents.added().forEach(row -> add(row.table(), row.key(), Slice.of(row.value())));
         next(contents.consistentIndex());
         engine.sync();
     }
@@ -159,7 +165,7 @@ public final class EngineLoader {
         return present;
     }
 
-    private void add(Table table, byte[] key, byte[] value) {
+    private void add(Table table, byte[] key, Slice value) {
         if (batch.sizeBytes() >= batchBytes) {
             next(0);
         }

@@ -13,7 +13,7 @@ final class ReusedValueBuffer {
 
     /// Less than half of G1's smallest region. A larger array would take whole regions.
     static final int CHUNK_BYTES = 500 << 10;
-    /// A larger value keeps its own array, so that at most an eighth of a chunk stays unused.
+    /// A larger value has its own array, so that at most an eighth of a chunk stays unused.
     static final int MAX_COPIED_BYTES = CHUNK_BYTES / 8;
 
     private final List<byte[]> chunks = new ArrayList<>();
@@ -21,20 +21,20 @@ final class ReusedValueBuffer {
     private int usedBytes;
 
     /// Returns the bytes of a value, which stay valid until [#clear()].
-    Slice copy(byte[] value) {
-        if (value.length > MAX_COPIED_BYTES) {
-            return Slice.of(value);
+    Slice copy(Slice value) {
+        if (value.length() > MAX_COPIED_BYTES) {
+            return value.length() == value.array().length ? value : Slice.of(value.toBytes());
         }
-        if (usedBytes + value.length > CHUNK_BYTES) {
+        if (usedBytes + value.length() > CHUNK_BYTES) {
             chunkIndex++;
             usedBytes = 0;
         }
         if (chunkIndex == chunks.size()) {
             chunks.add(new byte[CHUNK_BYTES]);
         }
-        var copy = new Slice(chunks.get(chunkIndex), usedBytes, value.length);
-        System.arraycopy(value, 0, copy.array(), usedBytes, value.length);
-        usedBytes += value.length;
+        var copy = new Slice(chunks.get(chunkIndex), usedBytes, value.length());
+        System.arraycopy(value.array(), value.offset(), copy.array(), usedBytes, value.length());
+        usedBytes += value.length();
         return copy;
     }
 

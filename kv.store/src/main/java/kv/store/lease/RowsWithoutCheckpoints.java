@@ -25,6 +25,15 @@ public record RowsWithoutCheckpoints(StorageReads rows) implements StorageReads 
     }
 
     @Override
+    public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
+        if (table == Table.LEASE) {
+            StorageReads.super.scanBriefly(table, from, to, visitor);
+        } else {
+            rows.scanBriefly(table, from, to, visitor);
+        }
+    }
+
+    @Override
     public void scanSizes(Table table, byte[] from, SizeVisitor visitor) {
         if (table == Table.LEASE) {
             scan(table, from, null, (key, value) -> visitor.row(key, value.length));

@@ -38,6 +38,11 @@ final class CountedSnapshot implements StorageSnapshot {
     }
 
     @Override
+    public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
+        rows.scanBriefly(table, from, to, visitor);
+    }
+
+    @Override
     public void scanSizes(Table table, byte[] from, SizeVisitor visitor) {
         rows.scanSizes(table, from, visitor);
     }

@@ -2,6 +2,7 @@ package kv.store.restore;
 
 import java.util.Arrays;
 import kv.api.spi.storage.EmptyEngine;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 import kv.store.index.KeyIndex;
 import kv.store.memory.MemoryPlan;
@@ -29,11 +30,11 @@ public final class LoadingIndexBuilder {
     }
 
     /// Adds the next loaded row. Table `meta` must come before table `key`.
-    public void addRow(Table table, byte[] key, byte[] value) {
+    public void addRow(Table table, byte[] key, Slice value) {
         if (table == Table.KEY) {
-            scan.row(key, key.length, value, value.length);
+            scan.row(key, key.length, value);
         } else if (table == Table.META && Arrays.equals(key, FINISHED_COMPACT_KEY)) {
-            begin(MetaRows.revision(value, -1));
+            begin(MetaRows.revision(value.toBytes(), -1));
         }
     }
 

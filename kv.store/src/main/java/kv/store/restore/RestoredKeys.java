@@ -2,6 +2,7 @@ package kv.store.restore;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
@@ -187,7 +188,8 @@ final class RestoredKeys {
             following = NO_ROW;
             try {
                 byte[] from = first == 0 ? new byte[0] : BigEndian.of(first);
-                engine.scanBriefly(Table.KEY, from, null, this::row);
+                engine.scanBriefly(Table.KEY, from, null, (key, keySize, value, valueSize) ->
+                        row(key, keySize, new Slice(value, 0, valueSize)));
             } finally {
                 finished(last, following);
             }
@@ -196,16 +198,17 @@ final class RestoredKeys {
             return following != NO_ROW;
         }
 
-        boolean row(byte[] key, int keySize, byte[] value, int valueSize) {
+        boolean row(byte[] key, int keySize, Slice value) {
             long main = main(key, keySize);
             if (main - first >= width) {
                 following = main;
                 return false;
             }
-            KeyValueCodec.Fields kv = KeyValueCodec.read(value, 0, valueSize);
+            int valueSize = value.length();
+            KeyValueCodec.Fields kv = KeyValueCodec.read(value.array(), value.offset(), valueSize);
             if (keySize != RevisionKey.TOMBSTONE_SIZE) {
                 sorter.add(put(kv, main, RevisionKey.sub(key), valueSize,
-                        Hit.checksum(value, 0, valueSize)));
+                        Hit.checksum(value.array(), value.offset(), valueSize)));
             } else if (main != compacted) {
                 sorter.add(new Hit(kv.key(), main, RevisionKey.sub(key), 0, 0, 0));
             }

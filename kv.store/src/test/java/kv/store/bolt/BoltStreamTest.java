@@ -69,7 +69,8 @@ class BoltStreamTest {
             readBack(tables, file, "round " + round);
             Tables streamed = new Tables();
             reader(Files.readAllBytes(file), random.nextInt(1, 70_000))
-                    .readRows((table, key, value) -> streamed.rows.get(table).put(key, value));
+                    .readRows((table, key, value) ->
+                            streamed.rows.get(table).put(key, value.toBytes()));
             readBack(streamed, file, "stream of round " + round);
         }
     }

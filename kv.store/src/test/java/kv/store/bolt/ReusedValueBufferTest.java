@@ -3,6 +3,7 @@ package kv.store.bolt;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -25,7 +26,9 @@ class ReusedValueBufferTest {
     void allValuesOfABatchStayIntact() {
         for (int batch = 0; batch < 3; batch++) {
             List<byte[]> values = Stream.generate(this::randomValue).limit(300).toList();
-            List<Slice> copies = values.stream().map(buffer::copy).toList();
+            ByteBuffer block = ByteBuffer.allocate(2 * ReusedValueBuffer.MAX_COPIED_BYTES);
+            List<Slice> copies = values.stream().map(value ->
+                    buffer.copy(new Slice(block.put(1, value).array(), 1, value.length))).toList();
             for (int i = 0; i < values.size(); i++) {
                 assertArrayEquals(values.get(i), copies.get(i).toBytes());
             }
@@ -35,7 +38,7 @@ class ReusedValueBufferTest {
 
     @Test
     void theNextBatchUsesTheSameMemory() {
-        byte[] value = new byte[ReusedValueBuffer.MAX_COPIED_BYTES];
+        Slice value = Slice.of(new byte[ReusedValueBuffer.MAX_COPIED_BYTES]);
         List<Slice> first = Stream.generate(() -> buffer.copy(value)).limit(20).toList();
         buffer.clear();
         first.forEach(earlier -> assertSame(earlier.array(), buffer.copy(value).array()));

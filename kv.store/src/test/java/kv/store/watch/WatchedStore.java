@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
@@ -135,7 +136,7 @@ final class WatchedStore {
         Optional<LoadingIndexBuilder> keys = store.secondIndex();
         keys.ifPresent(loaded -> EngineLoader.ORDER.forEach(table ->
                 other.engine.scan(table, new byte[0], null, (key, value) -> {
-                    loaded.addRow(table, key, value);
+                    loaded.addRow(table, key, Slice.of(value));
                     return true;
                 })));
         store.replaceBy(store.prepare((StorageEngine) Proxy.newProxyInstance(

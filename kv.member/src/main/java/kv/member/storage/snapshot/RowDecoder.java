@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import kv.api.spi.storage.Slice;
 import kv.store.bolt.EngineLoader;
 import kv.store.bolt.EngineLoader.RowSink;
 import net.jpountz.lz4.LZ4Exception;
@@ -105,7 +106,7 @@ final class RowDecoder {
         require(rows.remaining() >= 2 * Integer.BYTES, "a row that exceeds its block");
         int keySize = rows.getInt();
         int valueSize = rows.getInt();
-        byte[] key = take(keySize);
+        byte[] key = take(keySize).toBytes();
         require(table > lastTable || Arrays.compareUnsigned(lastKey, key) < 0,
                 "a key that is not greater than the previous one");
         lastTable = table;
@@ -113,11 +114,11 @@ final class RowDecoder {
         sink.row(EngineLoader.ORDER.get(table), key, take(valueSize));
     }
 
-    private byte[] take(int size) throws IOException {
+    private Slice take(int size) throws IOException {
         require(size >= 0 && size <= rows.remaining(), "a row that exceeds its block");
         int from = rows.position();
         rows.position(from + size);
-        return Arrays.copyOfRange(rows.array(), from, from + size);
+        return new Slice(rows.array(), from, size);
     }
 
     private void require(boolean sound, String problem) throws IOException {

@@ -7,6 +7,7 @@ import java.util.NoSuchElementException;
 import java.util.zip.CRC32C;
 import kv.api.spi.storage.StorageReads;
 import kv.store.bolt.EngineLoader;
+import kv.store.range.Interval;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
 
@@ -61,7 +62,7 @@ public final class RowEncoder implements Iterator<byte[]> {
         }
         rows.clear();
         for (; hasNext(); tableIndex++) {
-            state.scan(EngineLoader.ORDER.get(tableIndex), nextKey, null, this::add);
+            state.scanBriefly(EngineLoader.ORDER.get(tableIndex), nextKey, null, this::add);
             if (rows.position() >= BLOCK_BYTES) {
                 return compressBlock();
             }
@@ -71,16 +72,17 @@ public final class RowEncoder implements Iterator<byte[]> {
         return compressBlock();
     }
 
-    private boolean add(byte[] key, byte[] value) {
-        int size = ROW_HEADER_BYTES + key.length + value.length;
+    private boolean add(byte[] key, int keySize, byte[] value, int valueSize) {
+        int size = ROW_HEADER_BYTES + keySize + valueSize;
         if (size >= rows.remaining()) { // one byte stays free for the end
             rows = ByteBuffer.allocate(2 * rows.position() + size + 1).put(rows.flip());
         }
-        rows.put((byte) tableIndex).putInt(key.length).putInt(value.length).put(key).put(value);
+        rows.put((byte) tableIndex).putInt(keySize).putInt(valueSize)
+                .put(key, 0, keySize).put(value, 0, valueSize);
         if (rows.position() < BLOCK_BYTES) {
             return true;
         }
-        nextKey = Arrays.copyOf(key, key.length + 1);
+        nextKey = Interval.after(Arrays.copyOf(key, keySize));
         return false;
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 import kv.member.log.Log;
 import kv.member.storage.LoadedSnapshot;
@@ -42,11 +43,11 @@ final class RowSnapshotSink implements SnapshotSink {
         decoder = new RowDecoder(maxBlockBytes, this::onRow);
     }
 
-    private void onRow(Table table, byte[] key, byte[] value) {
+    private void onRow(Table table, byte[] key, Slice value) {
         if (!LoadedSnapshot.REWRITTEN.contains(table)) {
             loader.row(table, key, value);
         } else if (table == Table.CLUSTER) {
-            clusterRows.add(new Row(table, key, value));
+            clusterRows.add(new Row(table, key, value.toBytes()));
         }
     }
 

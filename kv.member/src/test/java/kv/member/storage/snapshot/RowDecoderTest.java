@@ -122,8 +122,8 @@ class RowDecoderTest {
     }
 
     private void decode(byte[] bytes, int pieceBytes) throws IOException {
-        RowDecoder decoder = new RowDecoder(
-                MAX_BLOCK_BYTES, (table, key, value) -> received.add(new Row(table, key, value)));
+        RowDecoder decoder = new RowDecoder(MAX_BLOCK_BYTES,
+                (table, key, value) -> received.add(new Row(table, key, value.toBytes())));
         for (int at = 0; at < bytes.length; at += pieceBytes) {
             decoder.write(ByteBuffer.wrap(bytes, at, Math.min(pieceBytes, bytes.length - at)));
         }

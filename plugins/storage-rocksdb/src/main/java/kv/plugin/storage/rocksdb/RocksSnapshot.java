@@ -57,6 +57,16 @@ final class RocksSnapshot implements StorageSnapshot {
     }
 
     @Override
+    public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
+        Lock passage = gate.enter();
+        try (ReadOptions options = options().setFillCache(false)) {
+            reads.scanBriefly(table, from, to, options, visitor);
+        } finally {
+            passage.unlock();
+        }
+    }
+
+    @Override
     public void scanSizes(Table table, byte[] from, SizeVisitor visitor) {
         Lock passage = gate.enter();
         try (ReadOptions options = options().setFillCache(false)) {
