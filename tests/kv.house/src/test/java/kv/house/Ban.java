@@ -75,7 +75,9 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*Authority", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*UserInfo", URLS),
-            ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemResolver"),
+            ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemResolver",
+                    // Only for literals, which Java 21 cannot parse otherwise.
+                    "kv.net.IpAddresses"),
             ban("java.net.InetAddress", "get*HostName", NAMES, "kv.net.dns.SystemResolver"),
             ban("java.net.InetAddress", "getLocalHost", NAMES, "kv.net.dns.SystemResolver"),
             ban("java.net.InetSocketAddress", "getHostName", NAMES),
