@@ -141,13 +141,21 @@ size_server() {
     size=large
     [ "$heap" -eq 0 ] || [ "$heap" -ge 512 ] || size=small
     case $size,$kind in
-        large, | large,g1) collector=@$home/conf/g1.jvm sizes=$minimum ;;
+        large, | large,g1) collector=@$home/conf/g1.jvm sizes=$minimum && use_huge_pages ;;
         small, | *,serial) collector=@$home/conf/serial.jvm ;;
     esac
     # Java has no option for a young generation that is relative to the heap.
     [ "$size" = large ] || [ "$heap" -ge 256 ] || sizes=-Xmn$((heap * 23 / 100))m
     sizes="$sizes $most"
     [ "${memory:-0}" -eq 0 ] || size_outside_heap
+}
+
+# use_huge_pages: adds the option to $sizes if Linux gives such pages on request. They save about a
+# tenth of the CPU time of a light load, for 12 MB. Elsewhere Java would warn, or refuse the option.
+use_huge_pages() {
+    modes=/sys/kernel/mm/transparent_hugepage/enabled
+    [ ! -r "$modes" ] || read -r modes <"$modes"
+    case $modes in *'[madvise]'*) sizes="$sizes -XX:+UseTransparentHugePages" ;; esac
 }
 
 # limit_heap: sets the heap that Java would choose if the machine had $memory, and not $whole.

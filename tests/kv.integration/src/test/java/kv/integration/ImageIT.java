@@ -89,6 +89,16 @@ class ImageIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"-Xmx1g, true", "-Xmx300m, false"})
+    void asksForHugePagesForALargeHeap(String heap, boolean large) throws Exception {
+        Path modes = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        boolean onRequest = Files.exists(modes) && Files.readString(modes).contains("[madvise]");
+        String flags = ExternalCommand.of("env", "KVD_JVM_OPTS=-XX:+PrintCommandLineFlags " + heap,
+                LinkedImage.BUILT.resolve("bin/kvd"), "--version").run().output();
+        assertEquals(large && onRequest, flags.contains("-XX:+UseTransparentHugePages"), flags);
+    }
+
+    @ParameterizedTest
     @CsvSource({"--memory-limit=256m, , 112, 256", "-memory-limit 1GiB, , 512, 1024",
         "--name=a, 400Mi, 200, 400", "--config-file FILE, 400m, 256, 512",
         "--memory-limit=3g, , 1024, 2048"})
