@@ -88,7 +88,7 @@ record ColdTrial(Contest.Turn turn, ServerProcess server, BulkClient client, Col
         meter.cold(Group.DEFRAG, client::defragment);
         server.kill();
         Contest.wipe(data);
-        Files.move(copy, data);
+        execute("mv", copy.toString(), data.toString());
         readEngineFiles();
         serve();
         meter.warm(Group.DEFRAG, client::defragment);
