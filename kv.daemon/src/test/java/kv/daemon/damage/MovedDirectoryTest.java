@@ -23,6 +23,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.MaintenanceService;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,7 +125,8 @@ class MovedDirectoryTest {
     void endsAfterADeletion(String name) throws IOException {
         try (LocalServer server = start("rocksdb")) {
             server.put("key", new byte[1]);
-            DiskFiles.INSTANCE.deleteTree(temp.resolve(name));
+            // The engine may add a file while its directory is being emptied.
+            Polling.eventually(() -> DiskFiles.INSTANCE.deleteTree(temp.resolve(name)));
             defragmentUnlessStopped(server);
             assertEndsWith(server, temp.resolve(name), "deleted");
         }
