@@ -1,6 +1,6 @@
 package kv.plugin.proxy.grpc.member;
 
-import java.util.List;
+import java.util.regex.Pattern;
 import kv.api.KvException;
 import kv.api.StatusCode;
 
@@ -8,9 +8,10 @@ import kv.api.StatusCode;
 public final class Refusals {
 
     /// Error texts of calls whose connection was never established, so that nothing was sent.
-    private static final List<String> NOT_CONNECTED = List.of(
-            "Connection refused", "No route to host", "Network is unreachable",
-            "connection timed out", "no such host");
+    /// The system reports a timeout or a missing route also for an open connection, so only Netty's
+    /// own timeout counts.
+    private static final Pattern NOT_CONNECTED =
+            Pattern.compile("[Cc]onnection refused|connection timed out after|no such host");
 
     private Refusals() {
     }
@@ -31,7 +32,6 @@ public final class Refusals {
 
     /// Whether the request was certainly not sent.
     static boolean notSent(KvException refusal) {
-        return unreachable(refusal)
-                && NOT_CONNECTED.stream().anyMatch(refusal.getMessage()::contains);
+        return unreachable(refusal) && NOT_CONNECTED.matcher(refusal.getMessage()).find();
     }
 }
