@@ -63,8 +63,14 @@ final class SlowDisks implements GrayFailure {
         }
         // Timers that have expired during the fault take effect only now.
         Await.pause(WAIT_AFTER_FAULT.toMillis());
+        if (delay.compareTo(length) >= 0) {
+            // Of several disks, the first is the leader's. If that hangs before the leader has sent
+            // an entry, a follower has nothing to sync.
+            disks.getFirst().requireWaitOf(length.dividedBy(2));
+            return;
+        }
         for (SlowDisk disk : disks) {
-            disk.requireWaitOf(delay.compareTo(length) < 0 ? delay : length.dividedBy(2));
+            disk.requireWaitOf(delay);
         }
     }
 }
