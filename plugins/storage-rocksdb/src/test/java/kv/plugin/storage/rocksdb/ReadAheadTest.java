@@ -35,8 +35,9 @@ class ReadAheadTest {
     void aScanOfLargeValuesReadsAheadAndAGetDoesNot() throws Exception {
         try (StorageEngine engine = new RocksProvider().open(directory, StorageOptions.small())) {
             fill(engine);
-            // Loads the classes, and the one block of the table.
+            // Loads the classes, also those of the count, and the one block of the table.
             engine.scan(Table.KEY, key(0), null, (key, value) -> true);
+            coldBytes(() -> engine.get(Table.KEY, key(150)));
             long forGet = coldBytes(() -> engine.get(Table.KEY, key(100)));
             assumeTrue(forGet > 0, "the temporary folder is not on a disk");
             assertTrue(forGet <= VALUE_BYTES + 2 * PAGE_BYTES, forGet + " bytes");
