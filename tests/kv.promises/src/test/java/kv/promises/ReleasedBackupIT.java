@@ -56,6 +56,14 @@ class ReleasedBackupIT {
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }
 
+    /// Since 0.7.0, several large rows of a snapshot share a leaf of several pages.
+    @Test
+    void packedSnapshotIsRestored() throws IOException {
+        String name = "backup/85e3af81/packed";
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
+        assertRestored(name, List.of(), "--to-revision=" + earlier);
+    }
+
     /// @param access the flags for reading the backup
     /// @param earlier the flag that selects the moment of [ServedState#old]
     private void assertRestored(String name, List<String> access, String earlier)

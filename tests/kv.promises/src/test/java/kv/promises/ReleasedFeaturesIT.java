@@ -31,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
-/// the files of etcd, limits, times of revisions, audit records, the origin of an alarm, and
-/// exports.
+/// the files of etcd, limits, times of revisions, audit records, the origin of an alarm, the proof
+/// of a founding, and exports.
 @Timeout(180)
 class ReleasedFeaturesIT {
 
@@ -42,9 +42,11 @@ class ReleasedFeaturesIT {
     private static final String TAKEOVER = "data/4c0bf616/rocksdb-takeover";
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
+    private static final String FOUNDER = "data/85e3af81/rocksdb-founder";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
-    static final Set<String> DIRECTORIES = Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE);
+    static final Set<String> DIRECTORIES =
+            Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE, FOUNDER);
 
     @TempDir
     private Path folder;
@@ -71,6 +73,33 @@ class ReleasedFeaturesIT {
             assertEquals(200, HttpRequests.post(
                     url.resolve("/v3/auth/disable"), root, Map.of()).statusCode());
             ServedState.assertMatchesRecording(USERS, server);
+        }
+    }
+
+    @Test
+    void founderKeepsItsPasswordAndItsProof() throws Exception {
+        Path other = Files.writeString(folder.resolve("password"), "other");
+        try (ProcessMember server =
+                Released.start(FOUNDER, folder, "--root-password-file=" + other)) {
+            URI url = server.clientUrl();
+            assertEquals(400, statusOfKeyCall(url, "", "range", "k0001"));
+            assertEquals(200, HttpRequests.post(url.resolve("/v3/auth/disable"),
+                    token(url, "root", "root-password"), Map.of()).statusCode());
+            assertEquals(1, server.metric("kvd_auth_unexpectedly_off"));
+            ServedState.assertMatchesRecording(FOUNDER, server);
+        }
+        assertEquals("", Files.readString(folder.resolve("data/member/founded-alone")));
+    }
+
+    @Tag("long")
+    @Test
+    void founderThatHasMetItsFormerClusterDoesNotStart() throws IOException {
+        Path data = Released.unpack(FOUNDER, folder.resolve("data"));
+        // This is how 0.7.0 notes the leader of that cluster.
+        Files.writeString(data.resolve("member/founded-alone"), "5d20c7a41be96f03\n");
+        try (ProcessMember server = ProcessMember.kvd(data)) {
+            String log = server.runUntilExit().output();
+            assertTrue(log.contains("two clusters have the same id"), log);
         }
     }
 

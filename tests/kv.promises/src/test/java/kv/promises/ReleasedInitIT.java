@@ -2,11 +2,13 @@ package kv.promises;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
 import kv.harness.ReservedPorts;
@@ -41,6 +43,28 @@ class ReleasedInitIT {
             kvsh(cluster.resolve("users/app"), endpoint).succeed("put", "key", "value");
             assertEquals("key\nvalue\n",
                     kvsh(cluster.resolve("users/reader"), endpoint).succeed("get", "key"));
+        }
+    }
+
+    /// The changes make this build write the list and the configuration anew, from the record.
+    @Test
+    void revocationAndSharedSettingsOutlastChanges() throws IOException {
+        Path cluster = Released.unpack("init/85e3af81", folder.resolve("kvd-cluster"));
+        ExternalCommand init = LinkedImage.BUILT.kvd().inDirectory(folder).with("init");
+        init.succeed("renew");
+        init.succeed("revoke", "app");
+        init.succeed("set", "max-txn-ops=200");
+        List<String> settings = Files.readAllLines(cluster.resolve("members/m1/kvd.yml"));
+        assertTrue(settings.containsAll(List.of("auto-compaction-mode: \"space\"",
+                "quota-backend-bytes: 123456789", "max-txn-ops: 200")), settings::toString);
+
+        try (ReservedPorts ports = new ReservedPorts();
+                RunningProcess member = start(cluster, ports)) {
+            URI endpoint = member.awaitReady().listeners("client").getFirst();
+            kvsh(cluster.resolve("admin"), endpoint).succeed("put", "key", "value");
+            try (var _ = kvsh(cluster.resolve("users/gone"), endpoint).start("get", "key")) {
+                member.awaitLine(" revoked in ");
+            }
         }
     }
 

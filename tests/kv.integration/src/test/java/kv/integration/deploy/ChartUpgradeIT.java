@@ -55,6 +55,13 @@ class ChartUpgradeIT {
 
     @Test
     @ExtendWith(IsolatedNetwork.class)
+    void upgradesTheFourthChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(RenderedChart.FOURTH_CHART, directory);
+    }
+
+    /// Right after a release, the image is older than this chart, so no value may need a new flag.
+    @Test
+    @ExtendWith(IsolatedNetwork.class)
     void upgradesTheNewestChartAndRollsBack(@TempDir Path directory) throws Exception {
         upgradeAndRollBack(RenderedChart.NEWEST_CHART, directory);
     }

@@ -10,13 +10,14 @@ import kv.harness.ExternalCommand;
 record RenderedChart(List<ManifestPart> objects) {
 
     static final Path CHART = ContainerSpec.JLINK.resolve("deploy/chart");
-    /// The charts of 0.3, of 0.4.0, of 0.5.0 and of 0.6.0.
+    /// The charts of 0.3, of 0.4.0, of 0.5.0, of 0.6.0 and of 0.7.0.
     static final Path FIRST_CHART = released("d9b154be");
     static final Path SECOND_CHART = released("8171441c");
     static final Path THIRD_CHART = released("420b4f05");
-    static final Path NEWEST_CHART = released("a5dbaf4e");
+    static final Path FOURTH_CHART = released("a5dbaf4e");
+    static final Path NEWEST_CHART = released("85e3af81");
     static final List<Path> RELEASED_CHARTS =
-            List.of(FIRST_CHART, SECOND_CHART, THIRD_CHART, NEWEST_CHART);
+            List.of(FIRST_CHART, SECOND_CHART, THIRD_CHART, FOURTH_CHART, NEWEST_CHART);
 
     private static Path released(String commit) {
         return ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/" + commit);
