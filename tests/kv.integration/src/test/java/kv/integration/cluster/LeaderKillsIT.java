@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import kv.harness.RpcClient;
 import kv.harness.ServerProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills the leader again and again, while writers at all members put unique keys. Each
@@ -46,7 +48,7 @@ class LeaderKillsIT {
     private static final int WRITERS_PER_MEMBER = 3;
     private static final int PAUSE_MS = 10;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
     private final AtomicLong keyCount = new AtomicLong();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
@@ -245,13 +247,15 @@ class LeaderKillsIT {
         private void write(ProcessMember member) {
             while (!stopped) {
                 String key = "k" + keyCount.incrementAndGet();
+                Instant start = Instant.now();
                 try {
                     member.rpc().put(key, "v");
                     acknowledged.add(key);
                     acknowledgedCount.incrementAndGet();
                 } catch (StatusRuntimeException failed) {
                     if (!expectsFailures) {
-                        failures.add(member.name() + ": " + failed.getMessage());
+                        failures.add("%s, from %s to %s: %s".formatted(member.directory(), start,
+                                Instant.now(), failed.getMessage()));
                     }
                 }
                 Await.pause(PAUSE_MS);
