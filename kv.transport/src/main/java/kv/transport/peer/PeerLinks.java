@@ -17,6 +17,7 @@ public interface PeerLinks extends AutoCloseable {
     /// Enqueues a proposal that has a term, if its receiver has declared for the present connection
     /// that it [takes such proposals][PeerEvents#takesTermProposals()]. The message is lost with
     /// that connection, because the next one may lead to etcd, which such a message can crash.
+    /// A closed connection counts as the present one until the member is [reached][#reaches] again.
     ///
     /// @return false if there is no such connection; nothing was sent then
     default boolean sendTermProposal(Message proposal) {

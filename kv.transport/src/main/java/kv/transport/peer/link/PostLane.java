@@ -21,11 +21,14 @@ final class PostLane {
 
     private final PeerContext peer;
     private final MessageQueue queue;
+    private final Runnable arrived;
     private int posting;
     private volatile boolean stopped;
 
-    PostLane(PeerContext peer) {
+    /// @param arrived called when the peer has confirmed a message
+    PostLane(PeerContext peer, Runnable arrived) {
         this.peer = peer;
+        this.arrived = arrived;
         this.queue = new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
     }
 
@@ -70,6 +73,7 @@ final class PostLane {
                     if (failure == null && answer.status() == NO_CONTENT) {
                         peer.counts().sentBytes().add(body.length);
                         peer.status().activate();
+                        arrived.run();
                     } else {
                         failed(message, url, answer, failure);
                     }

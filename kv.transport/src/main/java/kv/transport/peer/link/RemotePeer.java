@@ -30,10 +30,10 @@ final class RemotePeer {
         this.member = member;
         appends = new StreamWriter(context, StreamKind.MSGAPP);
         others = new StreamWriter(context, StreamKind.MESSAGE);
-        posts = new PostLane(context);
+        posts = new PostLane(context, others::onPostArrived);
         appendReader = new StreamReader(context, StreamKind.MSGAPP, this::refused);
         otherReader = new StreamReader(context, StreamKind.MESSAGE, this::refused);
-        prober = new Prober(context, () -> reached() && !status().silent());
+        prober = new Prober(context, () -> connected() && !status().silent());
     }
 
     void start() {
@@ -87,6 +87,10 @@ final class RemotePeer {
 
     /// See [kv.transport.peer.PeerLinks#reaches].
     boolean reached() {
+        return connected() && !others.losesTermProposals();
+    }
+
+    private boolean connected() {
         return streaming() || status().active();
     }
 

@@ -26,6 +26,8 @@ final class StreamWriter {
     private final PeerContext peer;
     private final StreamKind kind;
     private volatile Outgoing attached;
+    /// Whether the last closed stream took proposals with a term, and no post has arrived since.
+    private volatile boolean termStreamLost;
     private boolean stopped;
 
     /// The result of offering a message: enqueued, not enqueued because the queue is full, or not
@@ -43,11 +45,24 @@ final class StreamWriter {
         return outgoing == null ? Offer.DETACHED : outgoing.offer(message);
     }
 
-    /// Enqueues a proposal with a term if there is a stream that takes it.
+    /// Enqueues a proposal with a term if there is a stream that takes it. If that stream has
+    /// just closed, the proposal is lost like those in its queue, so that it can be repeated.
     Offer offerTermProposal(Message proposal) {
         Outgoing outgoing = attached;
-        return outgoing == null || !outgoing.takesTermProposals
-                ? Offer.DETACHED : outgoing.offer(proposal);
+        if (outgoing == null) {
+            return termStreamLost ? Offer.TAKEN : Offer.DETACHED;
+        }
+        return outgoing.takesTermProposals ? outgoing.offer(proposal) : Offer.DETACHED;
+    }
+
+    /// Whether [#offerTermProposal] would lose a proposal now.
+    boolean losesTermProposals() {
+        return attached == null && termStreamLost;
+    }
+
+    /// Called when a posted message has arrived. So the peer lives, and proposals may be posted.
+    void onPostArrived() {
+        termStreamLost = false;
     }
 
     /// Whether the peer has requested this stream and its connection is open.
@@ -101,6 +116,7 @@ final class StreamWriter {
             if (attached != gone) {
                 return;
             }
+            termStreamLost = gone.takesTermProposals;
             attached = null;
         }
         peer.status().deactivate(kind.label(), "stream closed");

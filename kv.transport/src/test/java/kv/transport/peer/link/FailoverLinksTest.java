@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,6 +17,7 @@ import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.transport.TestPort;
 import kv.transport.peer.client.Dialer;
+import kv.transport.peer.codec.StreamKind;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsSettings;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,66 @@ class FailoverLinksTest {
             two.send(MessageType.MsgHeartbeat, one, 0);
             assertEquals(MessageType.MsgHeartbeat, one.hear().getType());
         }
+    }
+
+    /// Otherwise the follower would post the write without its term, and could not repeat it.
+    @Test
+    void aProposalKeepsItsTermIfTheLeaderHasJustExited() throws IOException {
+        try (var one = TestMember.open(1)) {
+            pairWithAPeerThatExits(one, 2);
+
+            assertTrue(one.links().sendTermProposal(proposal(1, 2)));
+        }
+    }
+
+    @Test
+    void aLateKeepaliveDoesNotMakeUpForTheStreamOfProposals() throws IOException {
+        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
+            closeProposalStream(one, two);
+            one.links().member(2).status().activate();
+
+            assertFalse(one.links().reaches(2));
+        }
+    }
+
+    @Test
+    void aPeerThatTakesOnlyPostsGetsProposalsWithoutATerm() throws IOException {
+        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
+            closeProposalStream(one, two);
+
+            await("a post has arrived", () -> {
+                one.send(MessageType.MsgHeartbeatResp, two, 0);
+                return one.links().reaches(2);
+            });
+
+            assertFalse(one.links().sendTermProposal(proposal(1, 2)));
+        }
+    }
+
+    @Test
+    void theEndOfAStreamThatTookNoTermChangesNothing() throws IOException {
+        try (var one = TestMember.open(1)) {
+            pairWithAPeerThatExits(one, 3);
+
+            assertFalse(one.links().sendTermProposal(proposal(1, 3)));
+        }
+    }
+
+    private static void pairWithAPeerThatExits(TestMember one, long id) throws IOException {
+        try (var other = TestMember.open(id)) {
+            pair(one, other);
+        }
+        await("it is gone", () -> one.gone.contains(id));
+    }
+
+    /// Closes the stream that takes proposals to `two`, which still takes posts. It has a wrong
+    /// URL of `one`, so it requests no new stream.
+    private static void closeProposalStream(TestMember one, TestMember two) {
+        two.links().connect(one.id, List.of(two.url()));
+        one.connect(two);
+        var stream = new EmbeddedChannel();
+        one.links().member(two.id).attach(StreamKind.MESSAGE, stream, true);
+        stream.close();
     }
 
     private static Message proposal(long from, long to) {
