@@ -59,7 +59,7 @@ class ReleasedBackupIT {
     /// Since 0.7.0, several large rows of a snapshot share a leaf of several pages.
     @Test
     void packedSnapshotIsRestored() throws IOException {
-        String name = "backup/85e3af81/packed";
+        String name = "backup/72695def/packed";
         long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }

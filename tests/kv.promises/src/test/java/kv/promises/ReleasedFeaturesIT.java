@@ -42,7 +42,7 @@ class ReleasedFeaturesIT {
     private static final String TAKEOVER = "data/4c0bf616/rocksdb-takeover";
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
-    private static final String FOUNDER = "data/85e3af81/rocksdb-founder";
+    private static final String FOUNDER = "data/72695def/rocksdb-founder";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES =

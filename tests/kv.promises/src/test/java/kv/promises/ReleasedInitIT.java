@@ -49,7 +49,7 @@ class ReleasedInitIT {
     /// The changes make this build write the list and the configuration anew, from the record.
     @Test
     void revocationAndSharedSettingsOutlastChanges() throws IOException {
-        Path cluster = Released.unpack("init/85e3af81", folder.resolve("kvd-cluster"));
+        Path cluster = Released.unpack("init/72695def", folder.resolve("kvd-cluster"));
         ExternalCommand init = LinkedImage.BUILT.kvd().inDirectory(folder).with("init");
         init.succeed("renew");
         init.succeed("revoke", "app");

@@ -15,7 +15,7 @@ record RenderedChart(List<ManifestPart> objects) {
     static final Path SECOND_CHART = released("8171441c");
     static final Path THIRD_CHART = released("420b4f05");
     static final Path FOURTH_CHART = released("a5dbaf4e");
-    static final Path NEWEST_CHART = released("85e3af81");
+    static final Path NEWEST_CHART = released("72695def");
     static final List<Path> RELEASED_CHARTS =
             List.of(FIRST_CHART, SECOND_CHART, THIRD_CHART, FOURTH_CHART, NEWEST_CHART);
 
