@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +43,9 @@ final class DrillClient {
     /// Whether a call has failed without an answer to its request, so that it may have taken
     /// effect, and may succeed when it is repeated.
     static boolean isUndecided(StatusRuntimeException failure) {
+        // gRPC reports UNKNOWN for a call on a connection that has just ended.
         return UNDECIDED_CODES.contains(failure.getStatus().getCode())
+                || failure.getCause() instanceof ClosedChannelException
                 || TRANSIENT_ERRORS.matcher(failure.getMessage()).find();
     }
 
