@@ -203,13 +203,21 @@ class SpaceBoundsIT {
             model.assertMatchesServer(member.rpc(), model.revision());
         }
 
-        /// Writes a burst of data, and waits until the member has measured it, because the manual
-        /// allows faster writes to fail.
+        /// Writes a burst of data, and waits for room, because the manual allows faster writes to
+        /// fail. The room suffices for this burst, which may not count yet, and for the next.
         private void writeBurst(DataKind kind, int keys) throws IOException {
-            long beforeBytes = inUseBytes();
-            writes.write(kind, quotaPercentBytes(8), keys);
-            Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
+            writeAndAwaitMeasurement(kind, quotaPercentBytes(8), keys);
             Await.until("the mode has made room", () -> inUseBytes() < quotaPercentBytes(76));
+        }
+
+        /// Writes data, and waits for a measurement that includes all data written before it.
+        private void writeAndAwaitMeasurement(DataKind kind, long bytes, int keys)
+                throws IOException {
+            // A hash waits for the engine's commits, which can be several bursts behind.
+            member.hashKv(0);
+            long beforeBytes = inUseBytes();
+            writes.write(kind, bytes, keys);
+            Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
         }
 
         private long compactRevision() throws IOException {
@@ -242,10 +250,8 @@ class SpaceBoundsIT {
             defragment();
             var refusal = assertThrows(StatusRuntimeException.class, () -> {
                 while (model.liveBytes() < 3 * quotaBytes) {
-                    long beforeBytes = inUseBytes();
-                    long bytes = Math.max(quotaPercentBytes(4), (quotaBytes - beforeBytes) / 2);
-                    writes.write(DataKind.LONG_KEYS, bytes, Integer.MAX_VALUE / 2);
-                    Await.until("the member has measured", () -> inUseBytes() != beforeBytes);
+                    long bytes = Math.max(quotaPercentBytes(4), (quotaBytes - inUseBytes()) / 2);
+                    writeAndAwaitMeasurement(DataKind.LONG_KEYS, bytes, Integer.MAX_VALUE / 2);
                 }
             });
             assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusal.getStatus().getCode());
