@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,8 @@ final class IncidentClient implements AutoCloseable {
             try {
                 return response.add(callOnce(method, request, like));
             } catch (StatusRuntimeException refusal) {
-                if (RETRYABLE_CODES.contains(refusal.getStatus().getCode())) {
+                if (RETRYABLE_CODES.contains(refusal.getStatus().getCode())
+                        || refusal.getCause() instanceof ClosedChannelException) {
                     return false;
                 }
                 throw refusal;
