@@ -14,7 +14,8 @@ runroot = "$work/run"
 [storage.options.overlay]
 skip_mount_home = "true"
 END
-trap 'jobs -rp | xargs -r kill; wait; buildah umount --all >/dev/null; rm -rf "$work"' EXIT
+# A container that was killed is mounted twice, and `buildah umount` would undo only one mount.
+trap 'jobs -rp | xargs -r kill; wait; buildah rm --all >/dev/null; rm -rf "$work"' EXIT
 trap 'exit 143' HUP INT TERM
 
 say() { printf '\n== %s\n' "$*"; }
