@@ -48,6 +48,7 @@ import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSink;
+import kv.transport.peer.TermProposalResult;
 
 /// The four main loops of a member and their connections. [ThreadedMember] runs them on threads; a
 /// simulation runs them on a single thread.
@@ -362,7 +363,7 @@ public final class MemberLoops {
         }
 
         @Override
-        public boolean forward(TermProposal proposal) {
+        public TermProposalResult forward(TermProposal proposal) {
             return peers.forward(proposal);
         }
 

@@ -11,6 +11,7 @@ import kv.raft.RaftNode;
 import kv.raft.model.EntryKind;
 import kv.raft.model.Outcome;
 import kv.raft.model.Payload;
+import kv.transport.peer.TermProposalResult;
 
 /// Moves the proposals of this member and its clients from the [ProposalQueue] to the leader, and
 /// back into the queue if they are lost in a leader change. Confined to kvd-raft, except [#put].
@@ -81,10 +82,16 @@ final class ProposalFlow {
         List<Payload> payloads = batch.stream().<Payload>map(PendingProposal::payload).toList();
         long term = node.term();
         long leader = node.leader();
-        if (commands && leader != selfId
-                && outputs.forward(new TermProposal(leader, selfId, term, payloads))) {
-            batch.forEach(proposal -> proposal.handOver(term, true));
-            return true;
+        if (commands && leader != selfId) {
+            TermProposalResult result =
+                    outputs.forward(new TermProposal(leader, selfId, term, payloads));
+            if (result == TermProposalResult.TAKEN) {
+                batch.forEach(proposal -> proposal.handOver(term, true));
+                return true;
+            }
+            if (result == TermProposalResult.STREAM_CLOSED) {
+                return false;
+            }
         }
         Outcome outcome = commands ? node.propose(payloads)
                 : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());

@@ -7,6 +7,7 @@ import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
+import kv.transport.peer.TermProposalResult;
 
 /// Receives the output of the Raft node from [RaftLoop]. Called on kvd-raft; the methods only
 /// enqueue the work for other threads.
@@ -49,9 +50,7 @@ public interface RaftOutputs {
 
     /// Sends commands to the leader, if the present connection to it takes them for one term. They
     /// may get lost.
-    ///
-    /// @return false if nothing was sent
-    boolean forward(TermProposal proposal);
+    TermProposalResult forward(TermProposal proposal);
 
     /// Logs that this leader sends nothing more to a member, because the member has lost entries
     /// that it had acknowledged.

@@ -18,6 +18,7 @@ import kv.raft.model.InvariantError;
 import kv.raft.model.Message;
 import kv.raft.model.Payload;
 import kv.raft.model.SnapshotMeta;
+import kv.transport.peer.TermProposalResult;
 import org.junit.jupiter.api.Test;
 
 /// How a member that is behind gets a snapshot or older entries, and how the log is cut.
@@ -236,7 +237,7 @@ class CatchUpTest {
         two.outputs.diskStalled = true;
         cluster.tick(1);
         three.put("a");
-        three.outputs.leaderTakesTermProposals = false;
+        three.outputs.forwardResult = TermProposalResult.UNSUPPORTED;
         three.put("b");
         assertTrue(two.unreleasedPackets > 0);
         assertEquals(0, one.unreleasedPackets);

@@ -21,6 +21,7 @@ import kv.raft.model.Message;
 import kv.raft.model.NodeIds;
 import kv.raft.model.Proposal;
 import kv.raft.model.SoftState;
+import kv.transport.peer.TermProposalResult;
 import org.junit.jupiter.api.Test;
 
 /// Which member succeeds a leader that has exited, is silent or hands over; how soon; and what is
@@ -174,7 +175,7 @@ class FailoverTest {
     void writesOfAllKindsThatArriveDuringATransferAreAppliedOnce() {
         cluster.delay(packet -> packet.is(Message.TimeoutNow.class));
         requestTransfer(three, 5);
-        two.outputs.leaderTakesTermProposals = false;
+        two.outputs.forwardResult = TermProposalResult.UNSUPPORTED;
         List<ScriptedWrite> writes =
                 List.of(two.put("a"), two.put("b"), one.put("c"), one.addLearner(4));
 

@@ -8,6 +8,7 @@ import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
+import kv.transport.peer.TermProposalResult;
 
 /// Records the output of a Raft loop, and simulates its disk.
 final class RecordedOutputs implements RaftOutputs {
@@ -80,8 +81,9 @@ final class RecordedOutputs implements RaftOutputs {
     }
 
     @Override
-    public boolean forward(TermProposal proposal) {
-        return takesTermProposals && forwarded.add(proposal);
+    public TermProposalResult forward(TermProposal proposal) {
+        return takesTermProposals && forwarded.add(proposal)
+                ? TermProposalResult.TAKEN : TermProposalResult.UNSUPPORTED;
     }
 
     @Override

@@ -14,6 +14,7 @@ import kv.member.call.CleanUpCall;
 import kv.member.consensus.ScriptedCluster.Packet;
 import kv.member.consensus.command.PendingProposal;
 import kv.raft.model.Message;
+import kv.transport.peer.TermProposalResult;
 import org.junit.jupiter.api.Test;
 
 /// A write that is lost with its leader is repeated, but no write is applied twice, and none after
@@ -37,6 +38,29 @@ class RepeatedProposalsTest {
         assertAllApply(ONCE);
         assertEquals(APPLIED, write.outcome());
         assertEquals(1, two.loop.state().proposalsRepeated());
+    }
+
+    /// The stream closes after the follower has checked that it reaches the leader.
+    @Test
+    void aWriteThatMeetsAClosedStreamIsSentOnTheNextStream() {
+        two.outputs.forwardResult = TermProposalResult.STREAM_CLOSED;
+        ScriptedWrite write = two.put("a");
+        assertEquals(WAITING, write.outcome(), "a write without its term could not be repeated");
+        two.outputs.forwardResult = TermProposalResult.TAKEN;
+        assertAllApply(ONCE);
+        assertEquals(APPLIED, write.outcome());
+    }
+
+    @Test
+    void aWriteThatMeetsAClosedStreamReachesTheNextLeaderOnceUnlessItIsCancelled() {
+        ClientCall call = ClientCall.unlimited();
+        two.outputs.forwardResult = TermProposalResult.STREAM_CLOSED;
+        two.put("a");
+        two.put("cancelled", 0, call);
+        cluster.elect(three);
+        call.cancel();
+        two.outputs.forwardResult = TermProposalResult.TAKEN;
+        assertAllApply(ONCE);
     }
 
     @Test
@@ -108,7 +132,7 @@ class RepeatedProposalsTest {
     /// A deposed leader that runs etcd passes such a proposal on to the next leader.
     @Test
     void aProposalWithoutATermIsNotRepeated() {
-        two.outputs.leaderTakesTermProposals = false;
+        two.outputs.forwardResult = TermProposalResult.UNSUPPORTED;
         cluster.delay(packet -> packet.isProposal() && packet.to() == one.id);
         ScriptedWrite write = two.put("a");
         cluster.elect(three);

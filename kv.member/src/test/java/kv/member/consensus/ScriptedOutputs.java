@@ -13,6 +13,7 @@ import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
+import kv.transport.peer.TermProposalResult;
 
 /// The disk and the links of a [ScriptedMember].
 final class ScriptedOutputs implements RaftOutputs {
@@ -20,7 +21,7 @@ final class ScriptedOutputs implements RaftOutputs {
     /// While set, the disk completes nothing.
     boolean diskStalled;
     /// If false, the member forwards commands without a term, as to a leader that runs etcd.
-    boolean leaderTakesTermProposals = true;
+    TermProposalResult forwardResult = TermProposalResult.TAKEN;
     /// The members to which there is no connection.
     final Set<Long> unreachable = new HashSet<>();
     /// The commit index that was last passed to the disk.
@@ -103,11 +104,11 @@ final class ScriptedOutputs implements RaftOutputs {
     }
 
     @Override
-    public boolean forward(TermProposal proposal) {
-        if (leaderTakesTermProposals) {
+    public TermProposalResult forward(TermProposal proposal) {
+        if (forwardResult == TermProposalResult.TAKEN) {
             cluster.send(new ScriptedCluster.Packet(id, proposal.to(), proposal));
         }
-        return leaderTakesTermProposals;
+        return forwardResult;
     }
 
     @Override

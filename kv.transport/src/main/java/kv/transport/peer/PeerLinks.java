@@ -24,6 +24,12 @@ public interface PeerLinks extends AutoCloseable {
         return false;
     }
 
+    /// Like [#sendTermProposal], but also tells if the connection had closed before the call.
+    default TermProposalResult offerTermProposal(Message proposal) {
+        return sendTermProposal(proposal)
+                ? TermProposalResult.TAKEN : TermProposalResult.UNSUPPORTED;
+    }
+
     /// Sends a snapshot to the receiver named in its header, on a separate connection. The transfer
     /// fails if the receiver is unknown or too many snapshots are being sent.
     default void sendSnapshot(SnapshotSource snapshot) {

@@ -22,6 +22,7 @@ import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSink;
+import kv.transport.peer.TermProposalResult;
 
 /// The links to the other members. Connects them according to the membership, sends the messages of
 /// kvd-raft, and passes received messages to it. Any thread.
@@ -130,9 +131,9 @@ public final class Peers implements PeerEvents, AutoCloseable {
         links.send(wire);
     }
 
-    /// Sends commands to the leader for its term; false if its connection does not take that.
-    public boolean forward(TermProposal proposal) {
-        return links.sendTermProposal(RaftMessageEncoder.of(proposal));
+    /// Sends commands to the leader for its term, if its connection takes that.
+    public TermProposalResult forward(TermProposal proposal) {
+        return links.offerTermProposal(RaftMessageEncoder.of(proposal));
     }
 
     @Override

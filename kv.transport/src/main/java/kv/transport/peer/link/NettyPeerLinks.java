@@ -16,6 +16,7 @@ import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSource;
+import kv.transport.peer.TermProposalResult;
 import kv.transport.peer.client.Dialer;
 import kv.transport.peer.client.PeerClient;
 
@@ -120,8 +121,13 @@ public final class NettyPeerLinks implements PeerLinks {
 
     @Override
     public boolean sendTermProposal(Message proposal) {
+        return offerTermProposal(proposal) != TermProposalResult.UNSUPPORTED;
+    }
+
+    @Override
+    public TermProposalResult offerTermProposal(Message proposal) {
         RemotePeer peer = peers.get(proposal.getTo());
-        return peer != null && peer.sendTermProposal(proposal);
+        return peer == null ? TermProposalResult.UNSUPPORTED : peer.offerTermProposal(proposal);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import java.util.OptionalDouble;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
+import kv.transport.peer.TermProposalResult;
 import kv.transport.peer.codec.StreamKind;
 
 /// Sends messages to one other member. Any thread.
@@ -87,7 +88,7 @@ final class RemotePeer {
 
     /// See [kv.transport.peer.PeerLinks#reaches].
     boolean reached() {
-        return connected() && !others.losesTermProposals();
+        return connected() && !others.hasLostTermStream();
     }
 
     private boolean connected() {
@@ -109,13 +110,9 @@ final class RemotePeer {
         }
     }
 
-    /// See [kv.transport.peer.PeerLinks#sendTermProposal].
-    boolean sendTermProposal(Message proposal) {
-        StreamWriter.Offer offer = others.offerTermProposal(proposal);
-        if (offer == StreamWriter.Offer.FULL) {
-            context.lost(proposal);
-        }
-        return offer != StreamWriter.Offer.DETACHED;
+    /// See [kv.transport.peer.PeerLinks#offerTermProposal].
+    TermProposalResult offerTermProposal(Message proposal) {
+        return others.offerTermProposal(proposal);
     }
 
     /// Enqueues a message, or drops and reports it if the queue is full.

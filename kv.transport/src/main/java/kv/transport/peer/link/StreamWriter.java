@@ -9,6 +9,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.pb.raftpb.Message;
+import kv.transport.peer.TermProposalResult;
 import kv.transport.peer.codec.FrameEncoder;
 import kv.transport.peer.codec.StreamKind;
 
@@ -45,18 +46,24 @@ final class StreamWriter {
         return outgoing == null ? Offer.DETACHED : outgoing.offer(message);
     }
 
-    /// Enqueues a proposal with a term if there is a stream that takes it. If that stream has
-    /// just closed, the proposal is lost like those in its queue, so that it can be repeated.
-    Offer offerTermProposal(Message proposal) {
+    /// Enqueues a proposal with a term if there is a stream that takes it.
+    TermProposalResult offerTermProposal(Message proposal) {
         Outgoing outgoing = attached;
         if (outgoing == null) {
-            return termStreamLost ? Offer.TAKEN : Offer.DETACHED;
+            return termStreamLost
+                    ? TermProposalResult.STREAM_CLOSED : TermProposalResult.UNSUPPORTED;
         }
-        return outgoing.takesTermProposals ? outgoing.offer(proposal) : Offer.DETACHED;
+        if (!outgoing.takesTermProposals) {
+            return TermProposalResult.UNSUPPORTED;
+        }
+        if (outgoing.offer(proposal) == Offer.FULL) {
+            peer.lost(proposal);
+        }
+        return TermProposalResult.TAKEN;
     }
 
-    /// Whether [#offerTermProposal] would lose a proposal now.
-    boolean losesTermProposals() {
+    /// Whether [#offerTermProposal] would report a closed stream now.
+    boolean hasLostTermStream() {
         return attached == null && termStreamLost;
     }
 

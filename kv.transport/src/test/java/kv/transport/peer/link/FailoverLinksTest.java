@@ -16,6 +16,7 @@ import java.util.Set;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
 import kv.transport.TestPort;
+import kv.transport.peer.TermProposalResult;
 import kv.transport.peer.client.Dialer;
 import kv.transport.peer.codec.StreamKind;
 import kv.transport.tls.TlsContext;
@@ -90,7 +91,7 @@ class FailoverLinksTest {
             pair(one, two);
 
             assertFalse(two.links().sendTermProposal(proposal(2, 1)));
-            assertTrue(one.links().sendTermProposal(proposal(1, 2)));
+            assertEquals(TermProposalResult.TAKEN, one.links().offerTermProposal(proposal(1, 2)));
 
             assertEquals(proposal(1, 2), two.hear());
             two.send(MessageType.MsgHeartbeat, one, 0);
@@ -103,6 +104,8 @@ class FailoverLinksTest {
     void aProposalKeepsItsTermIfTheLeaderHasJustExited() throws IOException {
         try (var one = TestMember.open(1)) {
             pairWithAPeerThatExits(one, 2);
+            assertEquals(TermProposalResult.STREAM_CLOSED,
+                    one.links().offerTermProposal(proposal(1, 2)));
 
             assertTrue(one.links().sendTermProposal(proposal(1, 2)));
         }

@@ -14,6 +14,7 @@ import kv.raft.model.Message;
 import kv.raft.model.Payload;
 import kv.raft.model.Ready;
 import kv.simulation.world.World;
+import kv.transport.peer.TermProposalResult;
 
 /// Checks that no member proposes a request that its client has cancelled, or whose deadline has
 /// passed.
@@ -60,7 +61,7 @@ public final class AbandonedRequestChecker {
             }
 
             @Override
-            public boolean forward(TermProposal proposal) {
+            public TermProposalResult forward(TermProposal proposal) {
                 proposal.commands().forEach(command -> checkPayload(machine, command));
                 return super.forward(proposal);
             }

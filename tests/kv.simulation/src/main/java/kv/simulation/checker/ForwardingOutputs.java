@@ -11,6 +11,7 @@ import kv.raft.model.HardState;
 import kv.raft.model.Message;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
+import kv.transport.peer.TermProposalResult;
 
 /// Forwards all calls to another object. Subclasses override the calls that they observe or change.
 public class ForwardingOutputs implements RaftOutputs {
@@ -72,7 +73,7 @@ public class ForwardingOutputs implements RaftOutputs {
     }
 
     @Override
-    public boolean forward(TermProposal proposal) {
+    public TermProposalResult forward(TermProposal proposal) {
         return real.forward(proposal);
     }
 

@@ -15,6 +15,7 @@ import kv.raft.model.Message;
 import kv.raft.model.Proposal;
 import kv.raft.model.Ready;
 import kv.simulation.checker.ForwardingOutputs;
+import kv.transport.peer.TermProposalResult;
 
 /// Wraps the outputs of the Raft core with planted bugs. Each wrapper is for one start of a member.
 final class BuggyOutputs {
@@ -70,8 +71,9 @@ final class BuggyOutputs {
             }
 
             @Override
-            public boolean forward(TermProposal proposal) {
-                return super.forward(proposal) && super.forward(proposal);
+            public TermProposalResult forward(TermProposal proposal) {
+                super.forward(proposal);
+                return super.forward(proposal);
             }
         };
     }
@@ -80,10 +82,10 @@ final class BuggyOutputs {
     static RaftOutputs forgetsTerms(RaftOutputs real) {
         return new ForwardingOutputs(real) {
             @Override
-            public boolean forward(TermProposal proposal) {
+            public TermProposalResult forward(TermProposal proposal) {
                 super.send(List.of(new Message.Propose(proposal.to(), proposal.from(),
                         proposal.commands().stream().map(Proposal::normal).toList())));
-                return true;
+                return TermProposalResult.TAKEN;
             }
         };
     }
