@@ -348,7 +348,8 @@ public final class MemberServices {
     private Leadership newLeadership() {
         var priorities = new LeaderPriorities(state.id(), config.timing().leaderPriority(),
                 () -> !growth.isReplaying() && loops.backlog() <= MAX_FIT_BACKLOG
-                        && loops.snapshotGate().refusal().isEmpty(), survey::preferences);
+                        && loops.snapshotGate().refusal().isEmpty(),
+                survey::preferences, survey::unreachedIds);
         loops.raft().setSuccessorRank(priorities::rank);
         return new Leadership(loops.raft(), state.cluster()::membership,
                 loops.peers().links(), world.clock(), config.timing(), priorities);

@@ -2,6 +2,7 @@ package kv.member.service;
 
 import static kv.member.cluster.version.LeaderPreference.NO_PRIORITY;
 
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,7 @@ public final class LeaderPriorities {
     private final long priority;
     private final BooleanSupplier healthy;
     private final Supplier<Map<Long, LeaderPreference>> reports;
+    private final Supplier<List<Long>> unreachedIds;
     private OperatorChoice choice = OperatorChoice.NONE;
     /// The newest term for which another member has reported this one as the operator's choice.
     private long chosenTerm;
@@ -27,18 +29,20 @@ public final class LeaderPriorities {
     /// @param priority this member's, if it has one
     /// @param healthy whether this member's data is up to date and not contradicted
     /// @param reports by id, of the members that responded when they were last asked
+    /// @param unreachedIds of the members that did not respond
     public LeaderPriorities(long selfId, OptionalLong priority, BooleanSupplier healthy,
-            Supplier<Map<Long, LeaderPreference>> reports) {
+            Supplier<Map<Long, LeaderPreference>> reports, Supplier<List<Long>> unreachedIds) {
         this.selfId = selfId;
         this.priority = priority.orElse(NO_PRIORITY);
         this.healthy = healthy;
         this.reports = reports;
+        this.unreachedIds = unreachedIds;
     }
 
     /// What this member reports to the others.
     public synchronized LeaderPreference local() {
-        return new LeaderPreference(
-                priority, priority != NO_PRIORITY && !stopping && healthy.getAsBoolean(), choice);
+        boolean fit = priority != NO_PRIORITY && !stopping && healthy.getAsBoolean();
+        return new LeaderPreference(priority, fit, choice, unreachedIds.get());
     }
 
     /// Orders the successors of a leader that must leave; the highest is the best. A member without
@@ -57,6 +61,15 @@ public final class LeaderPriorities {
     boolean isPreferred(long id) {
         LeaderPreference report = reports.get().getOrDefault(id, LeaderPreference.NONE);
         return report.fit() && report.priority() > priority;
+    }
+
+    /// The members that respond to this member, but would lose their leader if the candidate led.
+    /// Either end may report the broken link, so a member that reports nothing is protected too.
+    List<Long> cutOffBy(long candidateId) {
+        Map<Long, LeaderPreference> all = reports.get();
+        List<Long> unreached = all.getOrDefault(candidateId, LeaderPreference.NONE).unreachedIds();
+        return all.keySet().stream().filter(id -> unreached.contains(id)
+                || all.get(id).unreachedIds().contains(candidateId)).toList();
     }
 
     /// Notes whether an operator has chosen this member, before the reporting member may stop.

@@ -1,6 +1,7 @@
 package kv.member.service;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import kv.raft.Status;
 ///
 /// - A voter keeps up if it has synced what the leader or a quorum had at the previous check. That
 ///   is stricter than the rule by which a leader with a slow disk leaves.
+/// - The transfer waits while the voter has no link to a member that this leader reaches.
 /// - In an idle cluster even a dead voter keeps up, so a probe precedes the last checks.
 /// - A voter may fail only when it leads. So the pause after a transfer doubles each time.
 public final class PriorityStepDown {
@@ -74,6 +76,7 @@ public final class PriorityStepDown {
                 status.peers().stream().filter(this::isCandidate).forEach(peer ->
                         passedChecks.put(peer.id(), before.getOrDefault(peer.id(), 0) + 1));
                 passedChecks.keySet().stream().filter(id -> passedChecks.get(id) > REQUIRED_CHECKS)
+                        .filter(this::confirmLinks)
                         .max(Comparator.comparingLong(priorities::rank))
                         .ifPresent(target -> transfer(target, nowNs));
             });
@@ -86,6 +89,20 @@ public final class PriorityStepDown {
 
     private boolean isCandidate(Status.Peer peer) {
         return !peer.learner() && peer.match() >= awaitedIndex && priorities.isPreferred(peer.id());
+    }
+
+    /// A voter that fails here begins its checks again, so that a probe precedes any transfer.
+    private boolean confirmLinks(long id) {
+        List<Long> cutOff = priorities.cutOffBy(id);
+        if (cutOff.isEmpty()) {
+            return true;
+        }
+        passedChecks.replace(id, 0);
+        LOG.warn("not transferring leadership to a member of higher priority, which has no link to"
+                + " another member", "preferred-member-id", Long.toHexString(id),
+                "unreached-member-id", Long.toHexString(cutOff.getFirst()),
+                "next-step", "check the network between the peer URLs of these two members");
+        return false;
     }
 
     private void transfer(long target, long nowNs) {

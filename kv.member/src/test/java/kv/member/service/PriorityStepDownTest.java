@@ -29,7 +29,7 @@ class PriorityStepDownTest {
     private long maxMatch = Long.MAX_VALUE;
     private long nowNs;
     private final LeaderPriorities priorities =
-            new LeaderPriorities(1, OptionalLong.of(2), () -> true, () -> reports);
+            new LeaderPriorities(1, OptionalLong.of(2), () -> true, () -> reports, List::of);
     private final Loop loop =
             new PriorityStepDown(priorities, this::onRaftEvent, unused -> lastIndex++, 1_000)
                     .loop();
@@ -46,8 +46,9 @@ class PriorityStepDownTest {
         }
     }
 
-    private void report(long id, long priority, boolean fit) {
-        reports.put(id, new LeaderPreference(priority, fit, OperatorChoice.NONE));
+    private void report(long id, long priority, boolean fit, Long... unreachedIds) {
+        reports.put(id,
+                new LeaderPreference(priority, fit, OperatorChoice.NONE, List.of(unreachedIds)));
     }
 
     private List<Long> targetsWithin(int seconds) {
@@ -83,6 +84,29 @@ class PriorityStepDownTest {
     }
 
     @Test
+    void waitsWhileEitherEndReportsABrokenLinkOfTheCandidate() {
+        report(2, 3, true, 3L);
+        reports.put(3L, LeaderPreference.NONE);
+        assertEquals(List.of(), targetsWithin(60));
+        report(2, 3, true);
+        report(LEARNER, LeaderPreference.NO_PRIORITY, false, 2L);
+        assertEquals(List.of(), targetsWithin(60));
+        report(LEARNER, LeaderPreference.NO_PRIORITY, false);
+        long indexBefore = lastIndex;
+        assertEquals(List.of(2L), targetsWithin(11));
+        assertEquals(indexBefore + 1, lastIndex, "a new probe precedes the transfer");
+    }
+
+    @Test
+    void aDeadVoterAndTheLinksOfOthersDoNotPreventATransfer() {
+        long deadId = 5;
+        report(2, 3, true, deadId);
+        report(3, 4, true, deadId, 4L);
+        reports.put(4L, LeaderPreference.NONE);
+        assertEquals(List.of(2L), targetsWithin(11));
+    }
+
+    @Test
     void anIdleVoterThatMissesTheProbeBeginsAgain() {
         report(2, 3, true);
         maxMatch = lastIndex;
@@ -105,9 +129,9 @@ class PriorityStepDownTest {
 
     @Test
     void anOperatorsChoiceOutlastsItsReportButNotItsTerm() {
-        reports.put(2L, new LeaderPreference(3, true, new OperatorChoice(1, term)));
+        reports.put(2L, new LeaderPreference(3, true, new OperatorChoice(1, term), List.of()));
         priorities.onReports();
-        reports.put(2L, new LeaderPreference(3, true, new OperatorChoice(3, term + 1)));
+        reports.put(2L, new LeaderPreference(3, true, new OperatorChoice(3, term + 1), List.of()));
         priorities.onReports();
         assertEquals(List.of(), targetsWithin(60));
         term++;

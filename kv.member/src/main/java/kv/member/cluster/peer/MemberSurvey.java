@@ -136,6 +136,12 @@ public final class MemberSurvey {
                 .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().preference()));
     }
 
+    /// The ids of the members that are missing in [#programs()].
+    public List<Long> unreachedIds() {
+        return membership.get().members().stream().map(MemberRow::id)
+                .filter(id -> id != selfId && !responses.containsKey(id)).toList();
+    }
+
     /// The etcd version that all members understand: the cluster version or, while there is none,
     /// the lowest version of the members. Empty if neither is known.
     public Optional<PeerVersion> oldestVersion() {

@@ -58,7 +58,8 @@ class MemberSurveyTest {
     void readsTheLeaderPreferenceOfMembersThatReportOne() {
         var choice = new LeaderPreference.OperatorChoice(Long.MIN_VALUE + 1, 7);
         for (LeaderPreference sent : List.of(LeaderPreference.NONE,
-                new LeaderPreference(2, true, choice), new LeaderPreference(0, false, choice))) {
+                new LeaderPreference(2, true, choice, List.of()),
+                new LeaderPreference(0, false, choice, List.of(Long.MIN_VALUE + 1, 3L)))) {
             response = LEVEL_2.replace("}", sent.jsonFields() + "}");
             survey.ask().join();
             assertEquals(sent, survey.preferences().get(2L));
@@ -107,7 +108,7 @@ class MemberSurveyTest {
         Random random = new Random(1);
         String alphabet = "{}[]\":,.-+09ae";
         String whole = LEVEL_2.replace("}", new LeaderPreference(2, true,
-                new LeaderPreference.OperatorChoice(3, 4)).jsonFields() + "}");
+                new LeaderPreference.OperatorChoice(3, 4), List.of(5L, 6L)).jsonFields() + "}");
         int read = 0;
         for (int i = 0; i < 2_000; i++) {
             char[] text = whole.toCharArray();

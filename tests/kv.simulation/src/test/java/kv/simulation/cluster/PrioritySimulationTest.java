@@ -18,6 +18,7 @@ import kv.simulation.world.World;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Clusters with `--leader-priority`, on a fifth of the seeds of [ClusterSimulationTest].
@@ -143,6 +144,33 @@ class PrioritySimulationTest {
                 steady.cluster().machines().get(1).id(), Runnable::run,
                 () -> former.after(50, () -> former.crash("loses power")), _ -> { });
         requireOneTransfer(steady, steady.term(), 1);
+    }
+
+    /// Finds a cluster of three whose arbiter wins the first election.
+    private static SteadyCluster ledByTheArbiter() {
+        return LongStream.range(1, 100).filter(seed -> Settings.of(seed).members() == 3)
+                .mapToObj(seed -> new SteadyCluster(
+                        seed, new Priorities(FIXED), SteadyCluster.LARGE_SEGMENT_BYTES))
+                .filter(one -> one.leader().number() == 1).findFirst().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "2, 0"})
+    void aTransferTakesServiceFromNoMember(int from, int to) {
+        SteadyCluster steady = ledByTheArbiter();
+        steady.cluster().network().cut(from, to, true);
+        steady.runFor(SECONDS.toNanos(25), () -> steady.cluster().up().forEach(
+                machine -> assertTrue(view(machine).hasLeader(), "m" + machine.number())));
+        steady.cluster().network().heal();
+        awaitLeader(steady, 0);
+    }
+
+    @Test
+    void aDeadVoterDoesNotPreventATransfer() {
+        SteadyCluster steady = ledByTheArbiter();
+        steady.clients().getLast().allowFailures();
+        steady.cluster().machines().get(2).crash("loses power");
+        awaitLeader(steady, 0);
     }
 
     @Test
