@@ -222,7 +222,7 @@ public final class MemberServices {
                 "1 while authentication is off although --root-password-file is set.", Map.of(),
                 () -> context.view().get().users().enabled() ? 0 : 1);
         var auth = new InitialAuth(
-                context, loops::leadingTerm, newPasswords(), world.clock(), ready);
+                context, survey, loops::leadingTerm, newPasswords(), world.clock(), ready);
         var published = new CompletableFuture<Void>();
         published.thenRun(() -> auth.begin(file)).exceptionally(failure -> {
             ready.completeExceptionally(failure.getCause());

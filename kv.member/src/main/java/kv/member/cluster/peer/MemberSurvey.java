@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.EntryFields;
 import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
@@ -31,9 +32,9 @@ public final class MemberSurvey {
     private final Function<List<URI>, CompletableFuture<Optional<ReportedProgram>>> fetchProgram;
     private final LongUnaryOperator linkedSinceNs;
     private final Map<Long, Response> responses = new ConcurrentHashMap<>();
-    /// Whether each member needs etcd's compaction hashes, by member id. Unlike a response, the
-    /// value is kept while the member is down.
-    private final Map<Long, Boolean> needsHashes = new ConcurrentHashMap<>();
+    /// The last program of each member, by member id. Unlike a response, the program is kept while
+    /// the member is down.
+    private final Map<Long, ReportedProgram> lastPrograms = new ConcurrentHashMap<>();
     private volatile Consumer<ReportedPrograms> listener = programs -> { };
 
     /// The program that a member has last reported.
@@ -103,7 +104,7 @@ public final class MemberSurvey {
         return fetchProgram.apply(member.peerUrls().stream().map(URI::create).toList())
                 .thenAccept(program -> program.ifPresentOrElse(known -> {
                     responses.put(member.id(), new Response(known, sinceNs));
-                    needsHashes.put(member.id(), known.needsHashes());
+                    lastPrograms.put(member.id(), known);
                 }, () -> responses.remove(member.id())));
     }
 
@@ -112,7 +113,23 @@ public final class MemberSurvey {
     /// started, and so has no client URLs.
     public boolean othersNeedHashes() {
         return membership.get().members().stream().anyMatch(member -> member.id() != selfId
-                && needsHashes.getOrDefault(member.id(), !member.clientUrls().isEmpty()));
+                && lastProgram(member).map(ReportedProgram::needsHashes)
+                        .orElse(!member.clientUrls().isEmpty()));
+    }
+
+    /// Finds a member that has last reported etcd 3.4, or that is linked and has yet to report.
+    public Optional<MemberRow> possibleEtcd34() {
+        return membership.get().members().stream().filter(this::mayRunEtcd34).findFirst();
+    }
+
+    private boolean mayRunEtcd34(MemberRow member) {
+        return lastProgram(member).map(last -> last.version().compareTo(EntryFields.ETCD_34) <= 0)
+                .orElseGet(() -> linkedSinceNs.applyAsLong(member.id()) != PeerLinks.NEVER);
+    }
+
+    private Optional<ReportedProgram> lastProgram(MemberRow member) {
+        return member.id() == selfId ? Optional.of(ReportedProgram.local(localVersion()))
+                : Optional.ofNullable(lastPrograms.get(member.id()));
     }
 
     /// The programs of the members that responded when they were last asked.

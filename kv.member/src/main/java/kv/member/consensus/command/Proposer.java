@@ -129,6 +129,12 @@ public final class Proposer {
         return limits.check();
     }
 
+    /// A proposer without the [#check()], for a caller that has its own rule for its command.
+    public Proposer withoutCheck() {
+        return new Proposer(ids, registry, raft, clock, callers, new Limits(limits.backlog(),
+                limits.maxRequestBytes(), limits.timeoutNs(), ProposalCheck.NONE));
+    }
+
     /// Generates an id for a lease whose client leaves the choice to the server.
     public long nextLeaseId() {
         return ids.nextLease();

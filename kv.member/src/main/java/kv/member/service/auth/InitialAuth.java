@@ -8,8 +8,10 @@ import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.member.cluster.peer.MemberSurvey;
 import kv.member.config.RootPasswordFile;
 import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.Proposer;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.service.ServiceContext;
@@ -30,6 +32,7 @@ public final class InitialAuth {
     private static final long POLLS_PER_WARNING = 5_000 / POLL_MS;
 
     private final ServiceContext context;
+    private final MemberSurvey survey;
     private final LongSupplier leadingTerm;
     private final Passwords passwords;
     private final Clock clock;
@@ -44,9 +47,10 @@ public final class InitialAuth {
     /// @param leadingTerm returns the term in which this member leads and has applied an entry; 0
     ///     if there is none
     /// @param ready is completed when the member may serve clients; failing it ends the work
-    public InitialAuth(ServiceContext context, LongSupplier leadingTerm, Passwords passwords,
-            Clock clock, CompletableFuture<Void> ready) {
+    public InitialAuth(ServiceContext context, MemberSurvey survey, LongSupplier leadingTerm,
+            Passwords passwords, Clock clock, CompletableFuture<Void> ready) {
         this.context = context;
+        this.survey = survey;
         this.leadingTerm = leadingTerm;
         this.passwords = passwords;
         this.clock = clock;
@@ -108,7 +112,7 @@ public final class InitialAuth {
         try {
             if (!attempt.equals(proposed.get())) {
                 proposed.set(attempt);
-                context.proposer().proposeAsLeader(attempt.term(), Runnable::run,
+                proposerFor(attempt.step()).proposeAsLeader(attempt.term(), Runnable::run,
                         attempt.step().command(hash), repeatIfNotAppended(attempt));
             }
             return "an entry is not committed yet";
@@ -116,6 +120,23 @@ public final class InitialAuth {
             proposed.set(null);
             return refusal.getMessage();
         }
+    }
+
+    /// etcd 3.4 ignores a password's hash, and the usual check takes a missing member for 3.4. A
+    /// quorum must serve without that member, so here only the founders that have been seen count.
+    private Proposer proposerFor(InitialAuthStep step) {
+        if (step != InitialAuthStep.ADD_USER || survey.oldestVersion().isPresent()) {
+            return context.proposer();
+        }
+        survey.possibleEtcd34().ifPresent(founder -> {
+            throw new KvException(StatusCode.FAILED_PRECONDITION, "the founder at "
+                    + founder.peerUrls() + " has reported no version or etcd 3.4, which would give"
+                    + " root an empty password; start that founder with kvd");
+        });
+        LOG.warn("adding root although some founders have not reported their version",
+                "next-step", "start the missing founders with kvd; etcd 3.4 would give root an"
+                        + " empty password");
+        return context.proposer().withoutCheck();
     }
 
     /// After any other error the entry is in the leader's log, or the term is over.

@@ -63,6 +63,7 @@ final class MixedCluster {
     String othersRelease = "";
     PeerVersion localVersion = new PeerVersion(3, 7);
     boolean takenOver;
+    long linkedSinceNs;
     private final ApplyLoop loop;
 
     MixedCluster(int voters) {
@@ -74,7 +75,7 @@ final class MixedCluster {
                         new SlowRequests(metrics, Long.MAX_VALUE)))),
                 event -> { }, Wakeup.NONE, Wakeup.NONE);
         MemberSurvey survey = new MemberSurvey(1, () -> localVersion, cluster::membership,
-                unused -> CompletableFuture.completedFuture(program()), unused -> 0);
+                unused -> CompletableFuture.completedFuture(program()), unused -> linkedSinceNs);
         Proposer proposer = new Proposer(new RequestIds(1, 1), registry, proposed::add,
                 Clock.SYSTEM, CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
                         new OldestMemberCheck(survey, cluster, alarms, store::view)));

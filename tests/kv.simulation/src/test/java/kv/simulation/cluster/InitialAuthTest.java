@@ -93,6 +93,20 @@ class InitialAuthTest {
         assertEquals(1, leader().running().member().state().store().view().revision());
     }
 
+    @Test
+    void aQuorumOfFoundersServesAndTheLastOneFollows() throws IOException {
+        provision(1, 3, false);
+        givePasswords(founders);
+        List<Machine> quorum = founders.subList(0, 2);
+        quorum.forEach(Machine::start);
+        keepWriting(new Caller(cluster, ""));
+        await(() -> quorum.stream().allMatch(Machine::ready) && refusalCount > 10);
+        founders.getLast().start();
+        awaitReady();
+        assertEquals(users(founders.getFirst()).account("root").orElseThrow().passwordHash(),
+                users(founders.getLast()).account("root").orElseThrow().passwordHash());
+    }
+
     /// Nothing of a follower can arrive late, because it proposes nothing.
     @Test
     void aFollowerWaitsForALeaderWithTheFlag() throws IOException {
