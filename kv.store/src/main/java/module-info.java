@@ -31,6 +31,7 @@ module kv.store {
     // The member uses them to apply entries and to serve reads.
     exports kv.store.lease to kv.member, kv.daemon;
     exports kv.store.mvcc to kv.member, kv.server, kv.daemon;
+    exports kv.store.quota to kv.member;
     exports kv.store.range to kv.member, kv.daemon;
     exports kv.store.restore to kv.member;
     exports kv.store.rows to kv.member, kv.daemon;

@@ -68,11 +68,14 @@ import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.offline.takeover.KeptVersion;
+import kv.member.quota.QuotaMetrics;
+import kv.member.quota.QuotasCall;
 import kv.member.service.LeaderPriorities;
 import kv.member.service.Leadership;
 import kv.member.service.MemberCluster;
 import kv.member.service.MemberHealth;
 import kv.member.service.MemberWatch;
+import kv.member.service.PrefixQuotaCheck;
 import kv.member.service.PriorityStepDown;
 import kv.member.service.Quota;
 import kv.member.service.ReadLane;
@@ -174,6 +177,7 @@ public final class MemberServices {
         MemberWatch watch = watch();
         localCalls = newLocalCalls(logins, watch);
         quota = newQuota();
+        state.store().quotas().addListener(new QuotaMetrics(world.metrics()));
         guard(Services.none()
                 .with(KvService.class, kv())
                 .with(WatchService.class, watch)
@@ -283,6 +287,7 @@ public final class MemberServices {
         calls.add(
                 LocalCall.forRoot("slow", (request, user) -> gate.traffic().slowRequestsReport()));
         calls.add(LocalCall.forRoot("user", new UserCall(() -> context.view().get().users())));
+        calls.add(LocalCall.forRoot("quotas", new QuotasCall(state.store())));
         new LimitCalls(world.files(),
                 DataDirectory.clientLimits(config.member().dataDirectory()), gate.limits())
                 .calls().forEach(calls::add);
@@ -391,7 +396,8 @@ public final class MemberServices {
     private ReplicatedKv kv() {
         LimitConfig limits = config.limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
-                limits.maxRequestBytes(), quota, state.meters()));
+                limits.maxRequestBytes(), quota,
+                new PrefixQuotaCheck(context, state.store().quotas()), state.meters()));
     }
 
     private MemberWatch watch() {

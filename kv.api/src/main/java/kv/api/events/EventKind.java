@@ -41,6 +41,9 @@ public enum EventKind {
     /// before.
     BACKUP_WRITTEN("backup-written"),
     BACKUP_GAP("backup-gap"),
+    QUOTA_SET("quota-set"),
+    QUOTA_REMOVED("quota-removed"),
+    QUOTA_INVALID("quota-invalid"),
     /// An event kind from a newer release, unknown to this one.
     OTHER("");
 

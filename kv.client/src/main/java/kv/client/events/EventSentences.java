@@ -107,6 +107,9 @@ record EventSentences(Map<String, String> names, Map<String, Instant> removals) 
             case BACKUP_FAILS -> "The backup began to fail at " + who + "; its log says why";
             case BACKUP_WORKS, BACKUP_WRITTEN -> "The backup worked again at " + who;
             case BACKUP_GAP -> who + " found a gap in the backup, which needs a new snapshot";
+            case QUOTA_SET -> "A quota was set for " + one.detail();
+            case QUOTA_REMOVED -> "The quota of " + one.detail() + " was removed";
+            case QUOTA_INVALID -> "An invalid quota was ignored for " + one.detail();
             case OTHER -> witnesses + " recorded the event " + one.kindName() + " about " + who;
         };
     }

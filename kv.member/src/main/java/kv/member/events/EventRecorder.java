@@ -46,6 +46,7 @@ public final class EventRecorder {
     private volatile Optional<EventPoller> eventPoller = Optional.empty();
     private volatile OptionalLong stopNs = OptionalLong.empty();
     private Optional<ClusterChangePoller> changePoller = Optional.empty();
+    private volatile Optional<QuotaEvents> quotaEvents = Optional.empty();
     private Optional<ClusterFaultPoller> faultPoller = Optional.empty();
     /// The membership at the previous poll, which still has the name of a member that was just
     /// removed.
@@ -67,6 +68,8 @@ public final class EventRecorder {
     /// @param ready completes when the member has caught up
     public void start(long startNs, boolean forced, CompletableFuture<Void> ready) {
         thread.execute(loggingFailures(() -> recordStart(startNs, forced)));
+        quotaEvents = Optional.of(new QuotaEvents(ready::isDone));
+        quotaEvents.ifPresent(member.store().quotas()::addListener);
         ready.thenRunAsync(
                 () -> changePoller = Optional.of(new ClusterChangePoller(member, this::add)),
                 thread);
@@ -119,6 +122,7 @@ public final class EventRecorder {
             long beforeNs = nowNs - TimeUnit.MILLISECONDS.toNanos(EventPoller.POLL_INTERVAL_MS);
             followClock(beforeNs);
             changePoller.ifPresent(one -> one.poll(beforeNs));
+            quotaEvents.ifPresent(one -> one.drainTo(this::add, beforeNs));
             eventPoller.ifPresent(one -> one.poll(nowNs));
             faultPoller.ifPresent(one -> one.poll(beforeNs, nowNs));
             previousMembership = members;
@@ -191,6 +195,7 @@ public final class EventRecorder {
             long atNs = stopNs.orElseThrow();
             eventPoller.ifPresent(one -> one.recordElections(stopNs));
             changePoller.ifPresent(one -> one.poll(atNs));
+            quotaEvents.ifPresent(one -> one.drainTo(this::add, atNs));
             add(atNs, failure.map(cause -> aboutSelf(EventKind.FAILURE)
                             .withDetail(Objects.toString(cause.getMessage(), cause.toString())))
                     .orElse(aboutSelf(EventKind.STOP)));

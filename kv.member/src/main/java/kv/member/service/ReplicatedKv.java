@@ -53,8 +53,10 @@ public final class ReplicatedKv implements KvService {
     /// @param maxTxnOps `--max-txn-ops`
     /// @param maxRequestBytes `--max-request-bytes`
     /// @param quota limits the stored data
+    /// @param prefixQuotas limits the live keys under prefixes
     /// @param meters measures reads
-    public record Limits(int maxTxnOps, int maxRequestBytes, Quota quota, RequestMeters meters) {
+    public record Limits(int maxTxnOps, int maxRequestBytes, Quota quota,
+            PrefixQuotaCheck prefixQuotas, RequestMeters meters) {
     }
 
     public ReplicatedKv(ServiceContext context, Limits limits) {
@@ -169,6 +171,10 @@ public final class ReplicatedKv implements KvService {
     public void put(CallContext call, PutRequest request, Reply<PutResponse> reply) {
         limits.quota().check(GrowthCost.of(request));
         RequestChecks.check(request);
+        limits.prefixQuotas().admit(call, request, reply, () -> propose(call, request, reply));
+    }
+
+    private void propose(CallContext call, PutRequest request, Reply<PutResponse> reply) {
         ReservedWrite.propose(context, call, InternalRaftRequest.newBuilder().setPut(request),
                 request.getPrevKv() ? atLeastOwn(expectedRows().of(request), request) : NONE,
                 new CommandReply<>(reply, PutResponse.class::cast));
@@ -204,14 +210,18 @@ public final class ReplicatedKv implements KvService {
         limits.quota().check(GrowthCost.of(request));
         RequestChecks.check(request, limits.maxTxnOps());
         if (!RequestChecks.readOnly(request)) {
-            ReservedWrite.propose(context, call, InternalRaftRequest.newBuilder().setTxn(request),
-                    atLeastOwn(expectedRows().of(request), request),
-                    new CommandReply<>(reply, TxnResponse.class::cast));
+            limits.prefixQuotas().admit(call, request, reply, () -> propose(call, request, reply));
         } else if (RequestChecks.serializable(request)) {
             serve(call, request, reply);
         } else {
             context.reads().linearizable(call, () -> serve(call, request, reply), reply::fail);
         }
+    }
+
+    private void propose(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {
+        ReservedWrite.propose(context, call, InternalRaftRequest.newBuilder().setTxn(request),
+                atLeastOwn(expectedRows().of(request), request),
+                new CommandReply<>(reply, TxnResponse.class::cast));
     }
 
     private void serve(CallContext call, TxnRequest request, Reply<TxnResponse> reply) {

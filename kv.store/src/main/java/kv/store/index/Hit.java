@@ -55,6 +55,11 @@ public record Hit(byte[] key, long main, long sub, long version, long create, lo
         return KeyValueCodec.sizeOf(key, stamp(), 0);
     }
 
+    /// The length of the value, which follows from the size of the row.
+    public int valueBytes() {
+        return KeyValueCodec.valueSize(rowBytes - sizeWithoutValue());
+    }
+
     private KeyValueCodec.Stamp stamp() {
         return new KeyValueCodec.Stamp(create, main, version, lease);
     }

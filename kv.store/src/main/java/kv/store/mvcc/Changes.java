@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import kv.api.spi.storage.Slice;
 import kv.store.index.Hit;
+import kv.store.quota.QuotaCounter;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.rows.PendingBatch;
@@ -26,12 +27,14 @@ final class Changes {
     private final StoreState state;
     private final RevisionSplitter parts;
     private final LiveKeyChecksums checksums;
+    private final QuotaCounter quotas;
     private LargeEntryHooks store;
     private long main;
     private long subs;
     private long writtenBytes;
 
-    Changes(StoreState state) {
+    Changes(StoreState state, QuotaCounter quotas) {
+        this.quotas = quotas;
         this.state = state;
         parts = new RevisionSplitter(state.batches);
         checksums = LiveKeyChecksums.of(
@@ -163,6 +166,7 @@ final class Changes {
             checksums.remove(previous);
         }
         checksums.add(version);
+        quotas.onChange(previous, version);
         state.index.add(version);
         writtenBytes += version.weightBytes(version.key().length);
         state.lessor.move(version.key(), lease, version.lease());

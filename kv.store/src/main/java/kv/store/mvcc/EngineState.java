@@ -11,6 +11,7 @@ import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
 import kv.store.memory.HeapFootprint;
 import kv.store.memory.MemoryShare;
+import kv.store.quota.QuotaCounter;
 import kv.store.range.KeyReads;
 import kv.store.restore.PrebuiltKeyIndex;
 import kv.store.restore.Restored;
@@ -33,11 +34,13 @@ public final class EngineState {
     private final Compactor compactor;
     private final WriteTxn txn;
     private final Lessor found;
+    private final QuotaCounter quotas;
     private final AtomicInteger snapshots = new AtomicInteger();
 
     private EngineState(StorageEngine engine, Restored restored, Lessor lessor,
-            MvccOptions options, Headers headers) {
+            MvccOptions options, Headers headers, QuotaCounter quotas) {
         this.engine = engine;
+        this.quotas = quotas;
         cache = new ValueCache(options.valueCacheBytes());
         PendingBatches batches = new PendingBatches(options.sealLimits(), cache,
                 number(restored, MetaRows.CONSISTENT_INDEX), number(restored, MetaRows.TERM));
@@ -47,7 +50,7 @@ public final class EngineState {
         committer = new EngineCommitter(engine, batches, options.compactionBatchRows(),
                 options.compactionTimes());
         compactor = new Compactor(keys, committer, options.compactionTimes());
-        txn = new WriteTxn(keys, compactor, headers);
+        txn = new WriteTxn(keys, compactor, headers, quotas);
         if (restored.compactRevision() != restored.finishedRevision()) {
             compactor.resume(restored.compactRevision(), restored.finishedRevision());
         }
@@ -57,11 +60,12 @@ public final class EngineState {
     ///
     /// @param lessor receives the leases when this state replaces the current one; null to create a
     ///     new lessor
+    /// @param quotas is passed on from state to state
     static EngineState open(StorageEngine engine, Optional<? extends PrebuiltKeyIndex> saved,
-            MvccOptions options, Headers headers, Lessor lessor) {
+            MvccOptions options, Headers headers, Lessor lessor, QuotaCounter quotas) {
         Restored restored = Restored.from(
                 engine, saved, options.minLeaseTtlSeconds(), options.memory().plan());
-        return new EngineState(engine, restored, lessor, options, headers);
+        return new EngineState(engine, restored, lessor, options, headers, quotas);
     }
 
     private static long number(Restored restored, String name) {
@@ -101,13 +105,17 @@ public final class EngineState {
         return compactor;
     }
 
+    QuotaCounter quotas() {
+        return quotas;
+    }
+
     WriteTxn txn() {
         return txn;
     }
 
     /// Counts the heap that the data takes, and packs it tightly above half of its share.
     HeapFootprint measure() {
-        long tablesBytes = keys.tables.heapBytes();
+        long tablesBytes = keys.tables.heapBytes() + quotas.heapBytes();
         HeapFootprint all = keys.index.footprint().plus(keys.lessor.footprint())
                 .plus(new HeapFootprint(tablesBytes, tablesBytes));
         boolean tight = all.worstCaseBytes() > keys.memory.plannedBytes(MemoryShare.DATA) / 2;
@@ -123,6 +131,7 @@ public final class EngineState {
     }
 
     void retire() {
+        quotas.onSnapshot();
         keys.pins.retire();
         compactor.abandon();
     }

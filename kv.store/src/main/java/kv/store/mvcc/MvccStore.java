@@ -13,6 +13,7 @@ import kv.store.engine.KeptTombstones;
 import kv.store.lease.Lessor;
 import kv.store.memory.HeapFootprint;
 import kv.store.memory.MemoryShare;
+import kv.store.quota.QuotaCounter;
 import kv.store.range.InconsistentStore;
 import kv.store.range.Pins;
 import kv.store.restore.LoadingIndexBuilder;
@@ -62,7 +63,7 @@ public final class MvccStore {
             Headers headers) {
         this.options = options;
         this.headers = headers;
-        state = EngineState.open(engine, saved, options, headers, null);
+        state = EngineState.open(engine, saved, options, headers, null, new QuotaCounter());
         watch = new WatchFeed(state.keys().revision, () -> view().reads(), headers::at,
                 options.watchRingBytes());
         publish();
@@ -133,7 +134,7 @@ public final class MvccStore {
     }
 
     private EngineState load(StorageEngine engine, Optional<PrebuiltKeyIndex> index) {
-        return EngineState.open(engine, index, options, headers, lessor());
+        return EngineState.open(engine, index, options, headers, lessor(), quotas());
     }
 
     /// Replaces the current state by a prepared one. Reads in progress continue on the old engine;
@@ -253,6 +254,23 @@ public final class MvccStore {
     /// thread.
     public LiveKeyChecksums liveKeyChecksums() {
         return state.txn().checksums();
+    }
+
+    /// The prefix quotas and their usage; always the same object. Any thread.
+    public QuotaCounter quotas() {
+        return state.quotas();
+    }
+
+    /// Does a part of the work that new quotas, a start or a snapshot have left.
+    ///
+    /// @return whether there was such work
+    public boolean countQuotasSlice() {
+        if (!quotas().isCounting()) {
+            return false;
+        }
+        quotas().countSlice(state.keys().reads(state.keys().revision), appliedIndex());
+        footprint = state.measure();
+        return true;
     }
 
     /// The feed that encodes published changes as watch events.

@@ -1,6 +1,7 @@
 package kv.store.mvcc;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -17,6 +18,10 @@ import kv.store.engine.HistorySizeEstimate;
 import kv.store.engine.RowScrubber;
 import kv.store.index.IndexCursor;
 import kv.store.lease.Lessor;
+import kv.store.quota.PrefixQuota;
+import kv.store.quota.QuotaTable;
+import kv.store.quota.WriteGrowth;
+import kv.store.quota.WriteGrowth.Growth;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.RangeAnswer;
@@ -202,6 +207,16 @@ public final class ReadView {
     /// Estimates the responses to writes.
     public ResponseSizeEstimator expectedRows() {
         return new ResponseSizeEstimator(reads);
+    }
+
+    /// See [WriteGrowth#ofPuts]. Too high if a compaction has passed this view.
+    public Map<PrefixQuota, Growth> growthByPuts(QuotaTable quotas, TxnRequest request) {
+        return WriteGrowth.ofPuts(quotas, reads, request);
+    }
+
+    /// See [WriteGrowth#net]. Runs on kvd-read.
+    public Map<PrefixQuota, Growth> netGrowth(QuotaTable quotas, TxnRequest request) {
+        return read(0, (pinned, at) -> WriteGrowth.net(quotas, pinned, request));
     }
 
     /// Estimates the size of a range.

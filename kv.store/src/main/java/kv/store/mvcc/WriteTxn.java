@@ -24,6 +24,7 @@ import kv.store.auth.AccessCheck;
 import kv.store.auth.AuthEdits;
 import kv.store.auth.AuthState;
 import kv.store.lease.Lease;
+import kv.store.quota.QuotaCounter;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
@@ -52,12 +53,12 @@ public final class WriteTxn {
     private final AuthEdits auth;
     private final ResponseRows rows;
 
-    WriteTxn(StoreState state, Compactor compactor, Headers headers) {
+    WriteTxn(StoreState state, Compactor compactor, Headers headers, QuotaCounter quotas) {
         this.state = state;
         this.compactor = compactor;
         this.headers = headers;
         rows = new ResponseRows(ReadBudget.of(state.responses()));
-        changes = new Changes(state);
+        changes = new Changes(state, quotas);
         ops = new KvOps(changes, state.lessor, rows);
         txns = new TxnRunner(changes::reads, ops, state.lessor, rows);
         auth = new AuthEdits(() -> state.auth, state::change);

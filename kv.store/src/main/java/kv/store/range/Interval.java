@@ -31,6 +31,14 @@ public record Interval(byte[] from, byte[] to, boolean single) {
         return Arrays.copyOf(key, key.length + 1);
     }
 
+    /// The part of this range that is inside `bounds`, which must have an end.
+    public Interval within(Interval bounds) {
+        byte[] end = end();
+        boolean startsInside = Arrays.compareUnsigned(from, bounds.from) > 0;
+        boolean endsInside = end != null && Arrays.compareUnsigned(end, bounds.to) < 0;
+        return new Interval(startsInside ? from : bounds.from, endsInside ? end : bounds.to, false);
+    }
+
     /// Whether the range cannot contain a key.
     public boolean empty() {
         return !single && to != null && Arrays.compareUnsigned(from, to) >= 0;

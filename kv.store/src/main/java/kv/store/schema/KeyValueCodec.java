@@ -44,6 +44,15 @@ public final class KeyValueCodec {
                 + bytesSize(valueSize) + numberSize(stamp.lease);
     }
 
+    /// The length of a value whose field takes `fieldBytes`, with its tag and its encoded length.
+    public static int valueSize(int fieldBytes) {
+        int size = Math.max(0, fieldBytes - 2);
+        while (size > 0 && bytesSize(size) > fieldBytes) {
+            size--;
+        }
+        return size;
+    }
+
     /// Encodes a KeyValue into an array.
     ///
     /// @return the offset after the last written byte

@@ -16,6 +16,7 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.memory.MemoryShare;
+import kv.store.quota.QuotaCounter;
 import kv.store.range.Interval;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,8 +86,8 @@ class LargeEntryTest {
     @Test
     void aDeletionCopiesFewLongKeysAtOnce() {
         StoreState state = EngineState.open(new HeapEngine(HeapState.EMPTY), Optional.empty(),
-                options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null).keys();
-        Changes changes = new Changes(state);
+                options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null, new QuotaCounter()).keys();
+        Changes changes = new Changes(state, new QuotaCounter());
         changes.begin(1, 1, null);
         for (int i = 0; i < 5; i++) {
             changes.put(text("k".repeat(200_000) + i).toByteArray(), null, text(""), 0);

@@ -138,6 +138,9 @@ public final class ApplyLoop implements Loop {
     @Override
     public int doWork(long nowNs) {
         int work = applyEntries(nowNs);
+        if (store.countQuotasSlice() && store.quotas().isCounting()) {
+            work++;
+        }
         work += confirmed.drain(Integer.MAX_VALUE, waiting::add);
         serveReads();
         work += runTasks();

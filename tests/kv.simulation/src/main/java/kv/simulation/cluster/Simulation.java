@@ -138,6 +138,10 @@ public final class Simulation {
         checker.checkAll(revision);
     }
 
+    Cluster cluster() {
+        return cluster;
+    }
+
     /// The number of linearizable reads that replicas have answered.
     long replicaReads() {
         return clients.stream().mapToLong(KeyClient::replicaReads).sum();
