@@ -63,6 +63,7 @@ public final class Contest {
     private Path chart;
 
     private ContestResults known;
+    private Readings kvdReadings;
     private Path own;
 
     private record Server(String binary, Readings readings) {
@@ -141,6 +142,7 @@ public final class Contest {
             throws IOException, InterruptedException {
         ContestResults all = known();
         ContestResults now = new ContestResults();
+        kvdReadings = now.kvd();
         ContestResults progress = new ContestResults(new Readings(), now.kvd());
         Path files = directory();
         int failures = 0;
@@ -197,6 +199,11 @@ public final class Contest {
     /// The peer's median, from the turns so far or else from the file of results.
     public OptionalDouble ofPeer(Measure measure) throws IOException {
         return known().peer().median(measure);
+    }
+
+    /// Whether a turn runs the server of `--kvd`. Another server may be the same program.
+    public boolean isTurnOfKvd(Turn turn) {
+        return turn.readings() == kvdReadings;
     }
 
     private ContestResults known() throws IOException {

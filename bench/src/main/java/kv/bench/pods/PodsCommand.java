@@ -43,6 +43,10 @@ public final class PodsCommand implements Callable<Integer> {
     @Option(names = "--sizes", description = PodSizes.HELP, defaultValue = "equal")
     private PodSizes sizes;
 
+    @Option(names = "--quotas", description = "Covers all objects with 107 prefix quotas, only in"
+            + " the cluster of --kvd.")
+    private boolean quotas;
+
     @Option(names = "--rate", description = "Writes a second of the group fixed; restart,"
             + " replace and cold have half. 0 takes four fifths of the peer's highest rate.")
     private int rate;
@@ -90,6 +94,7 @@ public final class PodsCommand implements Callable<Integer> {
         int code;
         try (TestbedSwitcher switcher =
                 new TestbedSwitcher(directory, PodLoad.UNLIMITED_RATE, warmUpS)) {
+            switcher.defineQuotasIf(turn -> quotas && contest.isTurnOfKvd(turn));
             code = contest.compare(command.getOut(), command.getErr(), trials(switcher, size));
         }
         if (code == 0) {

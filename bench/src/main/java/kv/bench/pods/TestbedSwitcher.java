@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import kv.bench.contest.Contest;
 import kv.bench.contest.Measure;
 import kv.bench.contest.Readings;
@@ -18,6 +19,7 @@ final class TestbedSwitcher implements AutoCloseable {
     private final int warmUpRate;
     private final int warmUpSeconds;
     private final Map<Key, PodTestbed> testbeds = new HashMap<>();
+    private Predicate<Contest.Turn> getsQuotas = _ -> false;
     private PodTestbed running;
 
     /// Identifies a cluster. The server is identified by its `Readings` object, because both
@@ -29,6 +31,11 @@ final class TestbedSwitcher implements AutoCloseable {
         this.directory = Files.createDirectories(directory);
         this.warmUpRate = warmUpRate;
         this.warmUpSeconds = warmUpSeconds;
+    }
+
+    /// Selects the clusters that get [PodQuotas] before they are filled.
+    void defineQuotasIf(Predicate<Contest.Turn> condition) {
+        getsQuotas = condition;
     }
 
     /// Suspends the running cluster, and returns the cluster for this server and size. That cluster
@@ -59,6 +66,9 @@ final class TestbedSwitcher implements AutoCloseable {
                 PodTestbed.start(turn, Files.createTempDirectory(directory, "servers"), size);
         try {
             long term = testbed.highestTerm();
+            if (getsQuotas.test(turn)) {
+                PodQuotas.define(testbed);
+            }
             testbed.fill();
             testbed.warmUp(warmUpRate, warmUpSeconds);
             if (size.memberCount() > 1) {
