@@ -3,19 +3,21 @@ package kv.simulation.cluster;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.report.QuotasReport;
 import kv.api.service.KvService;
+import kv.member.Member;
 import kv.member.quota.QuotasCall;
 import kv.simulation.checker.Model;
+import kv.store.mvcc.LiveKeyChecksums;
 
 /// Changes quotas and deletes ranges during a [Simulation], and compares each member's usage with a
 /// plain recount of the model. Confined to the simulation's thread.
@@ -29,6 +31,7 @@ final class QuotaRecount {
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Caller caller;
+    private final Map<Member, LiveKeyChecksums> firstChecksums = new HashMap<>();
     private long tickCount;
     private long checksAfterSnapshots;
 
@@ -86,7 +89,10 @@ final class QuotaRecount {
         Map<String, List<Long>> expected = recount(report.revision());
         cluster.world().invariants().require(expected.equals(reported), "usage of quotas",
                 () -> "m" + machine.number() + " reports " + reported + ", not " + expected);
-        if (!expected.isEmpty() && member.loops().install().installed().isPresent()) {
+        // A snapshot replaces the object with the checksums.
+        LiveKeyChecksums checksums = member.state().store().liveKeyChecksums();
+        LiveKeyChecksums first = firstChecksums.computeIfAbsent(member, _ -> checksums);
+        if (!expected.isEmpty() && checksums != first) {
             checksAfterSnapshots++;
         }
     }
