@@ -54,9 +54,17 @@ public final class Readings {
     }
 
     /// Reads the state of the cluster with the rights of the visitor, even if it does not respond.
+    /// Logs the visitor in again if another member has lost the token in a restart.
     public static ClusterView anyView(Visit visit) {
-        return new ClusterReader(
-                visit.session(), () -> visit.signed(ClientCall.within(TIME_LIMIT))).read();
+        var reader = new ClusterReader(
+                visit.session(), () -> visit.signed(ClientCall.within(TIME_LIMIT)));
+        Map<String, String> used = visit.credentials().metadata();
+        ClusterView view = reader.read();
+        if (view.membersWithoutLogin().isEmpty() || view.leaderId() == 0) {
+            return view;
+        }
+        visit.credentials().renew();
+        return used.equals(visit.credentials().metadata()) ? view : reader.read();
     }
 
     /// Reads the state of the cluster with the rights of the visitor.

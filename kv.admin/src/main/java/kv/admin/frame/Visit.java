@@ -3,7 +3,6 @@ package kv.admin.frame;
 import com.google.protobuf.MessageLite;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
@@ -11,14 +10,14 @@ import kv.client.call.Caller;
 import kv.client.local.MemberCalls;
 
 /// One request of a user. Its calls to the cluster have the rights of that user: the cluster
-/// refuses what the user may not do, and the page shows its response. Immutable.
+/// refuses what the user may not do, and the page shows its response. Thread-safe.
 ///
 /// @param values the parameters
 /// @param session the cluster
-/// @param credentials the metadata that tells the cluster who calls
+/// @param credentials tells the cluster who calls
 /// @param user the name of the user; empty for a guest
 public record Visit(
-        Values values, ClientSession session, Map<String, String> credentials, String user) {
+        Values values, ClientSession session, Credentials credentials, String user) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
     private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);
@@ -31,7 +30,7 @@ public record Visit(
 
     /// Adds the user's token to a call.
     public ClientCall signed(ClientCall call) {
-        return call.with(credentials);
+        return call.with(credentials.metadata());
     }
 
     /// The cluster's services with the user's rights. Any member responds.

@@ -2,12 +2,17 @@ package kv.admin.guard;
 
 import java.util.Map;
 
-/// The login of one browser. Immutable.
+/// The login of one browser. Thread-safe.
 ///
 /// @param id the secret in the browser's cookie
 /// @param user name of the user; empty if the cluster has no users
-/// @param token the user's token at the cluster; empty if the cluster has no users
-public record Session(String id, String user, String token) {
+/// @param login the user's login at the cluster
+public record Session(String id, String user, Login login) {
+
+    /// The user's current token at the cluster; empty if the cluster has no users.
+    public String token() {
+        return login.token();
+    }
 
     /// The metadata that tells the cluster who calls.
     ///
@@ -16,8 +21,8 @@ public record Session(String id, String user, String token) {
     ///
     /// @param open whether the call shows only what everybody on this machine may see
     public Map<String, String> credentials(boolean open) {
-        if (!token.isEmpty()) {
-            return Map.of("token", token);
+        if (!token().isEmpty()) {
+            return Map.of("token", token());
         }
         return open ? Map.of() : Map.of("grpcgateway-accept", "application/json");
     }

@@ -36,10 +36,8 @@ public final class Sessions {
     }
 
     /// Starts a session.
-    ///
-    /// @param token the user's token; empty if the cluster has no users
-    public synchronized Session start(String user, String token) {
-        var session = new Session(secrets.next(), user, token);
+    public synchronized Session start(String user, Login login) {
+        var session = new Session(secrets.next(), user, login);
         long nowNs = clockNs.getAsLong();
         sessions.values().removeIf(entry -> entry.isOver(nowNs));
         if (sessions.size() >= MOST) {
@@ -55,10 +53,10 @@ public final class Sessions {
     ///
     /// @param id the value of the cookie; may be null
     public synchronized Optional<Session> find(String id) {
-        Entry entry = sessions.get(id);
         long nowNs = clockNs.getAsLong();
-        if (entry == null || entry.isOver(nowNs)) {
-            sessions.remove(id);
+        sessions.values().removeIf(old -> old.isOver(nowNs)); // all, since they hold passwords
+        Entry entry = sessions.get(id);
+        if (entry == null) {
             return Optional.empty();
         }
         sessions.put(id, new Entry(entry.session(), entry.startedNs(), nowNs));

@@ -22,7 +22,7 @@ import kv.client.call.Caller;
 /// While the cluster has no users, everybody on the machine is a guest, as at the client port.
 public final class Users {
 
-    private static final Session GUEST = new Session("", "", "");
+    private static final Session GUEST = new Session("", "", Login.none());
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
     private static final int MAX_NAME = 1_000;
 
@@ -85,11 +85,11 @@ public final class Users {
     /// Returns the session of a request. Starts one for a guest without a session.
     public Session remember(Context context) {
         Session session = admit(context, false);
-        return session.id().isEmpty() ? start(context, "", "") : session;
+        return session.id().isEmpty() ? start(context, "", Login.none()) : session;
     }
 
-    private Session start(Context context, String user, String token) {
-        Session session = sessions.start(user, token);
+    private Session start(Context context, String user, Login login) {
+        Session session = sessions.start(user, login);
         cookies.write(context, session.id());
         return session;
     }
@@ -114,13 +114,24 @@ public final class Users {
         AuditLog.write(user, context.ip(), "login", "done");
         lockOut.succeed(user, context.ip());
         find(context).ifPresent(sessions::end);
-        start(context, user, token);
+        start(context, user, new Login(token, password));
+    }
+
+    /// See [kv.admin.frame.Credentials#renew()].
+    public void renewToken(Session session) {
+        var caller = new Caller(cluster.services(), () -> ClientCall.within(QUESTION_LIMIT));
+        session.login().renew(System.nanoTime(),
+                password -> authenticate(caller, session.user(), password));
+    }
+
+    private static String authenticate(Caller caller, String user, String password) {
+        return caller.ask(AuthService.class, AuthService::authenticate, AuthenticateRequest
+                .newBuilder().setName(user).setPassword(password).build()).getToken();
     }
 
     private String token(String user, String password, String address) {
         try {
-            return cluster.ask(AuthService.class, AuthService::authenticate, AuthenticateRequest
-                    .newBuilder().setName(user).setPassword(password).build()).getToken();
+            return authenticate(cluster, user, password);
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED))) {
                 AuditLog.write(user, address, "login", "refused: wrong name or password");

@@ -69,10 +69,10 @@ final class StatusFeed implements AutoCloseable {
     synchronized Status document(Visit visit) {
         long nowNs = System.nanoTime();
         if (document.isEmpty() || nowNs - madeNs > FRESH_NS
-                || !madeFor.equals(visit.credentials())) {
+                || !madeFor.equals(visit.credentials().metadata())) {
             ownReads.incrementAndGet();
             ClusterView view = Readings.anyView(visit);
-            madeFor = visit.credentials();
+            madeFor = visit.credentials().metadata();
             history.onVisit(view.members());
             Measurements own = measurements();
             Map<Long, Scrape> rest = others.read(view.members().stream().filter(

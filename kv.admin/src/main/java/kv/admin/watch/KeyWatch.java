@@ -43,7 +43,7 @@ final class KeyWatch implements Live {
     record Change(long revision, String kind, Blob key, Blob value, Optional<Blob> previous) {
     }
 
-    /// Changes that happened together. The first response has none.
+    /// Changes that happened together. The first response has none, nor has a report of progress.
     ///
     /// @param revision the revision up to which the page has received all changes
     /// @param count the number of changes; one deletion may cause millions
@@ -65,7 +65,7 @@ final class KeyWatch implements Live {
                 .watch(call, responses)
                 .next(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(range.start()).setRangeEnd(range.end())
-                        .setStartRevision(start)
+                        .setStartRevision(start).setProgressNotify(true)
                         .setPrevKv(values.flag("previous"))).build());
     }
 
@@ -93,12 +93,15 @@ final class KeyWatch implements Live {
                 .orElseGet(() -> new KvException(StatusCode.UNKNOWN, reason));
     }
 
-    /// The header has the cluster's revision, which is ahead of a watch that starts in the past.
+    /// The first header has the cluster's revision, which is ahead of a watch from the past.
     private long received(WatchResponse response) {
         if (response.getEventsCount() > 0) {
             return response.getEventsList().getLast().getKv().getModRevision();
         }
-        return start > 0 ? start - 1 : response.getHeader().getRevision();
+        if (response.getCreated() && start > 0) {
+            return start - 1;
+        }
+        return Math.max(start - 1, response.getHeader().getRevision());
     }
 
     private boolean matches(Event event) {

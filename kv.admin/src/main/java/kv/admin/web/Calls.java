@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kv.admin.frame.Attempt;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
+import kv.admin.frame.Credentials;
 import kv.admin.frame.Live;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Signature.Kind;
@@ -84,11 +85,28 @@ final class Calls {
         }
     }
 
-    /// The member sees the console's address, so its audit is told the browser's.
     private Visit visit(Call call, Context context, Session session, Values values) {
-        Map<String, String> caller = new HashMap<>(session.credentials(call.signature().open()));
-        caller.put("x-forwarded-for", context.ip().replaceAll("[^!-~]", "?"));
-        return new Visit(values, options.session(), Map.copyOf(caller), session.user());
+        var credentials = new BrowserCredentials(
+                users, session, call.signature().open(), context.ip().replaceAll("[^!-~]", "?"));
+        return new Visit(values, options.session(), credentials, session.user());
+    }
+
+    /// Reads the session's token for each call, because a live page outlasts a renewal.
+    private record BrowserCredentials(Users users, Session session, boolean open, String address)
+            implements Credentials {
+
+        /// The member sees the console's address, so its audit is told the browser's.
+        @Override
+        public Map<String, String> metadata() {
+            Map<String, String> caller = new HashMap<>(session.credentials(open));
+            caller.put("x-forwarded-for", address);
+            return Map.copyOf(caller);
+        }
+
+        @Override
+        public void renew() {
+            users.renewToken(session);
+        }
     }
 
     /// Asks the question again, because keys may have been added while the user was reading it.

@@ -56,8 +56,8 @@ class TimeLimitsTest {
 
     @Test
     void aSessionEndsWhenIdleOrOld() {
-        String idle = sessions.start("a", "token").id();
-        String used = sessions.start("a", "token").id();
+        String idle = sessions.start("a", new Login("token", "secret")).id();
+        String used = sessions.start("a", new Login("token", "secret")).id();
         for (int halfHour = 0; halfHour < 24; halfHour++) {
             pass(1800);
             assertTrue(sessions.find(used).isPresent());
@@ -70,7 +70,7 @@ class TimeLimitsTest {
     @Test
     void aConfirmationLastsTwoMinutes() {
         var tokens = new OneTimeTokens(() -> nowNs);
-        Session session = sessions.start("", "");
+        Session session = sessions.start("", Login.none());
         String early = tokens.issue(session, "request", "3");
         String late = tokens.issue(session, "request", "3");
         pass(120);
@@ -81,10 +81,10 @@ class TimeLimitsTest {
 
     @Test
     void guestsDoNotEndTheSessionOfAUser() {
-        String user = sessions.start("a", "token").id();
-        String guest = sessions.start("", "").id();
+        String user = sessions.start("a", new Login("token", "secret")).id();
+        String guest = sessions.start("", Login.none()).id();
         for (int i = 0; i < 1000; i++) {
-            sessions.start("", "");
+            sessions.start("", Login.none());
         }
         assertTrue(sessions.find(user).isPresent());
         assertEquals(Optional.empty(), sessions.find(guest));

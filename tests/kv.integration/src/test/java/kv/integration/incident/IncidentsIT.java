@@ -164,9 +164,6 @@ class IncidentsIT {
 
         cluster.start();
         final String limits = operator.repeatUntil("limit list", "m1,m2,m3");
-        assertOverviewShows("Your login is not known at m");
-        tab.page().context().clearCookies();
-        logIn();
         assertOverviewShows(HEALTHY);
         awaitHealth();
         assertTrue(limits.matches("(?s).*early[^\n]*m1,m2,m3.*late[^\n]*m1(?!,).*"), limits);
