@@ -404,7 +404,8 @@ public final class MemberServices {
         return new MemberWatch(state.store().watch(), context,
                 world.clock(), MemberWatch.limits(
                         config.limits().maxRequestBytes(),
-                        config.timing().watchProgressNs(), world.memory()));
+                        config.timing().watchProgressNs(), world.memory()),
+                config.timing().watchProgressToAll());
     }
 
     private MemberCluster cluster(Reconfiguration reconfiguration, ReconfigurationRules rules) {

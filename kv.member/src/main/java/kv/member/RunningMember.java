@@ -126,6 +126,11 @@ public interface RunningMember extends AutoCloseable {
     /// requests.
     CompletableFuture<Throwable> failure();
 
+    /// Tells the watchers where to resume. Called before the clients' connections are closed.
+    ///
+    /// @return a future that completes within a second, and waits for no client
+    CompletableFuture<Void> reportWatchProgress();
+
     /// Stops the loops in order, commits applied entries to the storage engine and closes the
     /// files.
     @Override

@@ -337,6 +337,14 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
+    public CompletableFuture<Void> reportWatchProgress() {
+        if (failure.isDone()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return state.store().watch().onStopping().completeOnTimeout(null, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
     public CompletableFuture<Void> ready() {
         return ready;
     }

@@ -10,9 +10,11 @@ import java.util.OptionalLong;
 /// @param initialTickAdvance whether a starting member shortens its first election timeout
 /// @param preVote whether candidates run a pre-vote before they increase the term (thesis §9.6)
 /// @param watchProgressNs interval of progress notifications to watchers
+/// @param watchProgressToAll whether compactions and a stop also notify watchers that did not ask
 /// @param leaderPriority a leader hands over to a voter with a higher one; empty for none
 public record TimingConfig(long heartbeatMs, long electionMs, boolean initialTickAdvance,
-        boolean preVote, long watchProgressNs, OptionalLong leaderPriority) {
+        boolean preVote, long watchProgressNs, boolean watchProgressToAll,
+        OptionalLong leaderPriority) {
 
     private static final long REQUEST_BASE_MS = 5_000;
 

@@ -39,11 +39,14 @@ public final class MemberWatch implements WatchService {
     private final WatchFeed feed;
     private final ServiceContext context;
     private final WatchHub.Shared shared;
+    private final boolean reportsToAll;
     private final OpenWatches open = new OpenWatches();
     private final Map<Executor, WatchHub> hubs = new ConcurrentHashMap<>();
 
-    public MemberWatch(
-            WatchFeed feed, ServiceContext context, Clock clock, WatchLimits limits) {
+    /// @param reportsToAll `--watch-progress-notify-all`
+    public MemberWatch(WatchFeed feed, ServiceContext context, Clock clock, WatchLimits limits,
+            boolean reportsToAll) {
+        this.reportsToAll = reportsToAll;
         this.feed = feed;
         this.context = context;
         shared = new WatchHub.Shared(
@@ -71,7 +74,8 @@ public final class MemberWatch implements WatchService {
             closed.run();
             stream.close();
         });
-        return new Requests(tracked, stream, context);
+        // The watchers of locks, elections and the member itself never resume after a restart.
+        return new Requests(tracked, stream, context, reportsToAll && tracked.isExternal());
     }
 
     private String user(CallContext call) {
@@ -89,8 +93,8 @@ public final class MemberWatch implements WatchService {
 
     /// Handles the requests of one client stream in order. Events continue after the client has
     /// closed its sending side.
-    private record Requests(TrackedCall call, WatchStream stream, ServiceContext context)
-            implements RequestSink<WatchRequest> {
+    private record Requests(TrackedCall call, WatchStream stream, ServiceContext context,
+            boolean reportsToAll) implements RequestSink<WatchRequest> {
 
         @Override
         public void next(WatchRequest request) {
@@ -119,7 +123,8 @@ public final class MemberWatch implements WatchService {
             stream.create(request.getWatchId(), new WatchOptions(
                     Interval.of(key, request.getRangeEnd()), request.getStartRevision(),
                     !filters.contains(FilterType.NOPUT), !filters.contains(FilterType.NODELETE),
-                    request.getPrevKv(), request.getProgressNotify(), request.getFragment()));
+                    request.getPrevKv(), request.getProgressNotify(), request.getFragment(),
+                    reportsToAll || request.getProgressNotify()));
         }
 
         /// Returns the error in the format of Go's gRPC library, because clients search for that

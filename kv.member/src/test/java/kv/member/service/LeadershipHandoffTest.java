@@ -104,7 +104,7 @@ class LeadershipHandoffTest {
 
     private CompletableFuture<Void> start() {
         return new LeadershipHandoff(this::onRaftEvent, () -> view, world, world,
-                new TimingConfig(100, 1_000, true, true, 0, OptionalLong.empty()),
+                new TimingConfig(100, 1_000, true, true, 0, false, OptionalLong.empty()),
                 id -> ranks.getOrDefault(id, 0L))
                 .start();
     }

@@ -13,7 +13,8 @@ final class Assembly implements AutoCloseable {
 
     /// The order in which parts stop:
     ///
-    /// 1. The client port, so that clients switch to another member immediately.
+    /// 1. The client port, so that clients switch to another member immediately. Their watchers
+    ///    get a progress notification before the connections close.
     /// 2. The join, so that a member that stops asks for no vote. Then the peer port's address,
     ///    before the member closes its streams: other members would reconnect immediately, and the
     ///    shutdown would wait for these new connections.
@@ -22,6 +23,7 @@ final class Assembly implements AutoCloseable {
     /// 5. Metrics, event loops and plugins, which the other parts use until the end.
     static final List<Part> STOP_ORDER = List.of(
             Part.CLIENT_ADDRESSES,
+            Part.WATCHERS,
             Part.CONSOLE,
             Part.CLIENT_PROTOCOLS,
             Part.CLIENT_LISTENERS,

@@ -37,6 +37,8 @@ enum Part {
     PEER_PROTOCOLS,
     /// The protocols on connections from clients.
     CLIENT_PROTOCOLS,
+    /// The watchers of clients, which are told at the stop where to resume.
+    WATCHERS,
     /// The browser console with its client session.
     CONSOLE
 }

@@ -434,6 +434,7 @@ final class ServerAssembler {
     Optional<URI> serveClients() {
         join.checkCaughtUp(member);
         serves = true; // first, so that /readyz never fails for this at the client port
+        assembly.add(Part.WATCHERS, () -> member.reportWatchProgress().join());
         boolean apart = !http.isEmpty();
         serve(clients, config.listen().client(), protocols.stream()
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());

@@ -131,6 +131,7 @@ final class ConfigBuilder {
                 values.flag("initial-election-tick-advance"),
                 values.flag("pre-vote"),
                 watchProgress(),
+                values.flag("watch-progress-notify-all"),
                 values.optionalNumber("leader-priority"));
     }
 

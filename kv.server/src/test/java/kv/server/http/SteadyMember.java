@@ -174,6 +174,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public CompletableFuture<Void> reportWatchProgress() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public void close() {
         // nothing to stop
     }

@@ -44,7 +44,7 @@ public final class WatchSession implements AutoCloseable {
         /// Called when events have arrived.
         void events(WatchResponse answer);
 
-        /// Called when the server has sent a progress notification.
+        /// Called when the server has sent a progress notification that the caller asked for.
         void progress(WatchResponse answer);
 
         /// Called when the connection is lost. The watchers continue when a server responds.
@@ -79,8 +79,10 @@ public final class WatchSession implements AutoCloseable {
         return lastId;
     }
 
+    /// Always asks for progress, so that the watcher of a quiet key resumes above a compaction.
     private void create(WatchCreateRequest request) {
-        requests.next(WatchRequest.newBuilder().setCreateRequest(request).build());
+        requests.next(WatchRequest.newBuilder()
+                .setCreateRequest(request.toBuilder().setProgressNotify(true)).build());
     }
 
     /// Requests a progress notification.
@@ -114,9 +116,15 @@ public final class WatchSession implements AutoCloseable {
             listener.canceled(answer);
         } else if (answer.getEventsCount() > 0) {
             listener.events(answer);
-        } else if (!answer.getCreated()) {
+        } else if (!answer.getCreated() && callerWantsProgress(answer.getWatchId())) {
             listener.progress(answer);
         }
+    }
+
+    /// The response to [#progress()] has the id of no watcher.
+    private synchronized boolean callerWantsProgress(long watchId) {
+        WatchCreateRequest request = watchers.get(watchId);
+        return request == null || request.getProgressNotify();
     }
 
     /// Stores the revision from which the watcher continues after a reconnection.
@@ -129,8 +137,9 @@ public final class WatchSession implements AutoCloseable {
         } else if (request != null && !(answer.getCreated() && request.getStartRevision() > 0)) {
             long received = answer.getEventsCount() == 0 ? answer.getHeader().getRevision()
                     : answer.getEvents(answer.getEventsCount() - 1).getKv().getModRevision();
-            watchers.put(answer.getWatchId(),
-                    request.toBuilder().setStartRevision(received + 1).build());
+            // Older versions of etcd also report progress below the watcher's start.
+            long next = Math.max(request.getStartRevision(), received + 1);
+            watchers.put(answer.getWatchId(), request.toBuilder().setStartRevision(next).build());
         }
     }
 

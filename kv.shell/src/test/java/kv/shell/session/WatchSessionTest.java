@@ -2,6 +2,7 @@ package kv.shell.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class WatchSessionTest {
             new KvException(StatusCode.UNAVAILABLE, "Connection reset by peer");
 
     private final List<Long> revisions = new ArrayList<>();
+    private final List<Long> notifiedIds = new ArrayList<>();
     private final BlockingQueue<ReplyStream<WatchResponse>> streams = new LinkedBlockingQueue<>();
     private final BlockingQueue<WatchCreateRequest> created = new LinkedBlockingQueue<>();
     private final Connection connection = new Connection(options -> new Session());
@@ -45,7 +47,7 @@ class WatchSessionTest {
 
         @Override
         public void progress(WatchResponse answer) {
-            // ignored: the test only looks at events
+            notifiedIds.add(answer.getWatchId());
         }
 
         @Override
@@ -136,6 +138,24 @@ class WatchSessionTest {
             session.await();
         }
         assertEquals(List.of(6L, 7L, 9L), revisions);
+    }
+
+    @Test
+    void resumesAfterProgressButPassesOnOnlyRequestedProgress() throws InterruptedException {
+        try (WatchSession session = watch()) {
+            assertTrue(created.take().getProgressNotify());
+            session.watch(WatchCreateRequest.newBuilder()
+                    .setProgressNotify(true).setStartRevision(50).build());
+            created.take();
+            ReplyStream<WatchResponse> first = streams.take();
+            for (long id : List.of(1L, 2L, -1L)) {
+                first.next(response(9).toBuilder().setCreated(false).setWatchId(id).build());
+            }
+            first.fail(LOST);
+            assertEquals(10, created.take().getStartRevision());
+            assertEquals(50, created.take().getStartRevision());
+        }
+        assertEquals(List.of(2L, -1L), notifiedIds);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package kv.store.watch;
 
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
@@ -42,6 +43,7 @@ public final class WatchFeed {
     private final AtomicLong streams = new AtomicLong();
     private volatile Runnable timerCall = () -> { };
     private long published;
+    private long compactRevision;
     private boolean news;
 
     /// @param revision revision of the state that was loaded at start
@@ -59,14 +61,12 @@ public final class WatchFeed {
 
     /// Encodes the changes of a newly published state if there are watchers. Called on kvd-apply.
     public void published(KeyReads state) {
-        if (state.revision() == published) {
-            return;
-        }
-        if (hubs.get().length > 0) {
+        if (state.revision() != published && hubs.get().length > 0) {
             encode(state);
             news = true;
         }
         published = state.revision();
+        announceCompaction(state);
     }
 
     /// Called on kvd-apply when a snapshot from another member has replaced the state. There are no
@@ -77,6 +77,26 @@ public final class WatchFeed {
             news = true;
         }
         published = state.revision();
+        announceCompaction(state);
+    }
+
+    /// Called after the state's events are in the ring, so that the reports include these events.
+    private void announceCompaction(KeyReads state) {
+        if (state.compactRevision() > compactRevision) {
+            compactRevision = state.compactRevision();
+            for (WatchHub hub : hubs.get()) {
+                hub.onCompaction();
+            }
+        }
+    }
+
+    /// Reports progress to the watchers before the member closes their connections. Any thread.
+    ///
+    /// @return a future that waits for the event loops, but for no client. It never completes if an
+    ///     event loop has ended
+    public CompletableFuture<Void> onStopping() {
+        return CompletableFuture.allOf(Arrays.stream(hubs.get()).map(WatchHub::onStopping)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /// Wakes all hubs if there are new events, otherwise only those with a due timer. Called on

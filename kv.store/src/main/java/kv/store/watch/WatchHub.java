@@ -1,5 +1,6 @@
 package kv.store.watch;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,17 +17,19 @@ import kv.store.watch.event.EventRing;
 import kv.store.watch.event.PrevValues;
 
 /// The watchers of all connections of one event loop. Everything here runs on that event loop,
-/// except [#wake].
+/// unless its comment says otherwise.
 ///
 /// The hub has a revision: its synced watchers have received every event up to it. A turn
 ///
 /// 1. delivers the batches that were published since then, from the feed's ring;
 /// 2. runs the timers that are due;
 /// 3. catches up some of the watchers that are behind;
-/// 4. responds to progress requests that have waited for these.
+/// 4. responds to progress requests that have waited for these;
+/// 5. sends some of the due [ProgressReports].
 public final class WatchHub {
 
     private static final int BATCHES_PER_TURN = 64;
+    private static final int REPORTS_PER_TURN = 1_000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final WatchFeed feed;
@@ -119,10 +122,32 @@ public final class WatchHub {
         timers.run(nowNs());
         more |= catchUps.run();
         catchUps.settleProgress();
+        more |= table.reports.send(REPORTS_PER_TURN);
         showNeededRevision();
         if (more) {
             wake();
         }
+    }
+
+    /// Reports progress in the next turns. Any thread.
+    void onCompaction() {
+        execute(() -> {
+            deliverAll();
+            table.reports.markDue(table);
+            wake();
+        });
+    }
+
+    /// Reports progress to all clients that are ready. Any thread.
+    ///
+    /// @return a future that completes when the protocols have the responses
+    CompletableFuture<Void> onStopping() {
+        return new CompletableFuture<Void>().completeAsync(() -> {
+            deliverAll();
+            table.reports.markDue(table);
+            table.reports.send(Integer.MAX_VALUE);
+            return null;
+        }, this::execute);
     }
 
     /// The oldest revision that this hub's watchers need: the one before their next events, which
@@ -236,6 +261,7 @@ public final class WatchHub {
             watcher.holdHistory(false);
             watcher.enter(Watcher.State.SYNCED);
             table.synced.add(watcher.slot());
+            table.reports.onSynced(watcher);
             counts().settled(1);
         } else {
             watcher.enter(Watcher.State.BEHIND);
@@ -305,6 +331,7 @@ public final class WatchHub {
 
     void closed(WatchStream stream) {
         catchUps.remove(stream);
+        table.reports.onClosed(stream);
         counts().streams(-1);
     }
 

@@ -176,6 +176,27 @@ public final class WatchStream {
         }
     }
 
+    /// Tells a synced watcher up to which revision it has all events, unless its client knows that.
+    /// Some clients resume at the reported revision, and would get an event of that revision twice.
+    void reportProgress(Watcher watcher) {
+        watcher.skipTo(hub.revision() + 1);
+        if (upToDate(watcher) && !watcher.has(Watcher.Flag.CLIENT_KNOWS_NEXT)) {
+            watcher.set(Watcher.Flag.CLIENT_KNOWS_NEXT, true);
+            // A catch-up from storage can be ahead of the hub's revision.
+            respond(WatchResponse.newBuilder().setHeader(hub.header(watcher.next() - 1))
+                    .setWatchId(watcher.id()));
+        }
+    }
+
+    /// Whether a response without events would be sent now, and not queued.
+    boolean canSendAtOnce() {
+        return waiting.isEmpty() && ready();
+    }
+
+    StreamWatchers watchers() {
+        return watchers;
+    }
+
     private boolean upToDate(Watcher watcher) {
         return watcher.state() == Watcher.State.SYNCED
                 && watcher.startRevision() <= hub.revision();
@@ -355,6 +376,7 @@ public final class WatchStream {
             transmit(response);
             times.clientListens();
         }
+        hub.table().reports.onClientReady(this);
         requestCatchUp();
     }
 

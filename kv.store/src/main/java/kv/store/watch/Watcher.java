@@ -36,9 +36,13 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         GONE
     }
 
-    /// What is true or false for a watcher. The first five are its [WatchOptions].
+    /// What is true or false for a watcher. The first six are its [WatchOptions].
     enum Flag {
-        PUTS, DELETIONS, PREV_KV, PROGRESS, FRAGMENT,
+        PUTS, DELETIONS, PREV_KV, PROGRESS, FRAGMENT, REPORTS,
+        /// It is still to get the report of a compaction or a stop, see [ProgressReports].
+        REPORT_DUE,
+        /// Its last event or report had the revision before [#next], so a report would add nothing.
+        CLIENT_KNOWS_NEXT,
         /// It has received events since the last time for progress notifications.
         ACTIVE,
         /// It needs previous key-value pairs that are not in memory.
@@ -60,7 +64,8 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         table.nextRevisions.set(slot, next);
         table.bits.set(slot, State.BEHIND.ordinal() | Flag.PUTS.bit(options.puts())
                 | Flag.DELETIONS.bit(options.deletions()) | Flag.PREV_KV.bit(options.prevKv())
-                | Flag.PROGRESS.bit(options.progress()) | Flag.FRAGMENT.bit(options.fragment()));
+                | Flag.PROGRESS.bit(options.progress()) | Flag.FRAGMENT.bit(options.fragment())
+                | Flag.REPORTS.bit(options.reports()));
     }
 
     boolean gone() {
@@ -116,9 +121,10 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
     }
 
     private void moveTo(long revision) {
-        if (gone()) {
+        if (gone() || revision == next()) {
             return;
         }
+        set(Flag.CLIENT_KNOWS_NEXT, false);
         if (has(Flag.HOLDS_HISTORY)) {
             table.held.remove(next());
             table.held.add(revision);
@@ -174,6 +180,8 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
                 stream.hub().fallBehind(this);
                 return;
             }
+            skipTo(mine.lastRevision() + 1);
+            set(Flag.CLIENT_KNOWS_NEXT, true);
         }
         set(Flag.FROM_DISK, false);
         skipTo(events.batch().lastRevision() + 1);

@@ -20,6 +20,7 @@ final class WatcherTable {
     final LongColumn startRevisions = new LongColumn(0);
     final LongColumn nextRevisions = new LongColumn(0);
     final WatchHistoryHolds held = new WatchHistoryHolds();
+    final ProgressReports reports = new ProgressReports();
     /// The lists of [StreamWatchers].
     final SlotLists ofStreams = new SlotLists();
     final SlotLists behind = new SlotLists();
@@ -52,6 +53,11 @@ final class WatcherTable {
             slot = slots.findNext(slot);
         }
         return slot == Slots.NONE ? null : at(slot);
+    }
+
+    /// Whether a slot below [#end] has a watcher.
+    boolean inUse(int slot) {
+        return owners.get(slot) != null;
     }
 
     /// Returns the watcher in a slot that is in use.

@@ -14,6 +14,7 @@
 ///
 /// A compaction cancels only watchers of slow clients. For all others its removal of history waits:
 /// each hub shows kvd-apply the lowest revision that it needs ([WatchHistoryHolds]).
+/// [ProgressReports] lets clients resume above the compacted history.
 ///
 /// Watchers are rows of a [WatcherTable], not objects. [kv.store.watch.ranges] finds them by key.
 ///

@@ -99,6 +99,8 @@ final class OperationFlags {
                     + " that of the machine or container if empty."),
             served("leader-priority", UINT32, "", "A leader hands over to a healthy voter with a"
                     + " higher number; 0 is the lowest. Members without the flag take no part."),
+            served("watch-progress-notify-all", BOOL, "false", "At compactions and at a clean stop,"
+                    + " send progress notifications also to watchers that did not ask for them."),
             served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
                     + " of this member's files in the background; 0s for none."),
             served("root-password-file", TEXT, "",

@@ -58,7 +58,7 @@ final class WatchRecorder implements StreamObserver<WatchResponse> {
                 answer.getEventsList().forEach(event -> event(answer.getWatchId(), event));
             } else if (answer.getCanceled()) {
                 tell("watcher " + answer.getWatchId(), control(answer));
-            } else {
+            } else if (answer.getWatchId() == -1) { // only kvd notifies watchers at a compaction
                 tell("progress", control(answer));
             }
         }

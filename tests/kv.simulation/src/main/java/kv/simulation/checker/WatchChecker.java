@@ -9,7 +9,8 @@ import kv.simulation.world.World;
 
 /// Checks the events of one watcher over all its connections. It must receive every change of its
 /// keys exactly once and in order, starting at its first revision. No event may be missing when it
-/// gets a progress notification or learns that history was compacted.
+/// gets a progress notification or learns that history was compacted. A progress notification
+/// never goes back, and never names a future revision.
 ///
 /// Confined to the simulation's thread.
 public final class WatchChecker {
@@ -75,7 +76,10 @@ public final class WatchChecker {
         require(missed == null || missed.modified() > revision, () -> name
                 + " got a progress notification for revision " + revision + ", but missed "
                 + Keys.text(missed));
-        next = Math.max(next, revision + 1);
+        require(revision >= next - 1 && revision <= model.revision(), () -> name
+                + " got a progress notification for revision " + revision + " after revision "
+                + (next - 1) + ", and the newest revision is " + model.revision());
+        next = revision + 1;
     }
 
     private void compacted(long revision) {
@@ -91,6 +95,11 @@ public final class WatchChecker {
     /// Whether the watcher has received all events.
     public boolean done() {
         return peek() == null;
+    }
+
+    /// Whether the watcher's next connection would start in history that is not compacted.
+    public boolean canResume() {
+        return next >= model.compacted();
     }
 
     private Model.Version peek() {

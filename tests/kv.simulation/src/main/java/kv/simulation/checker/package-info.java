@@ -18,7 +18,7 @@
 /// - `KeyComparisonChecker`: members with the same data report no difference of their live keys.
 /// - `ClientChecker`: each response equals the model's at its revision, and is not older than any
 ///   response sent before the request (linearizability).
-/// - `WatchChecker`: every event exactly once and in order.
+/// - `WatchChecker`: every event exactly once and in order, and progress up to the last compaction.
 /// - `AbandonedRequestChecker`: no member proposes a put or a change of members after its client
 ///   has cancelled it, or its deadline has passed.
 /// - `LockChecker`: a lock or an election has one holder, whose key stays until it is released.

@@ -64,6 +64,7 @@ public final class Simulation {
         watchers.add(new WatchClient(cluster, "w0", ByteString.EMPTY));
         watchers.add(new WatchClient(cluster, "w1", ByteString.copyFromUtf8("k1")));
         watchers.add(new WatchClient(cluster, "w2", ByteString.copyFromUtf8("t0")));
+        watchers.add(new WatchClient(cluster, "w3", WatchClient.QUIET_KEY));
         cluster.machines().forEach(machine -> new PromptWatcher(cluster, machine));
         if (settings.smallMemory()) {
             stops.add(new FillingClient(cluster)::stop);
@@ -123,6 +124,8 @@ public final class Simulation {
                 "m" + machine.number(), machine.running().member().state().store().view()));
         await("delivery of all events to watchers",
                 () -> watchers.stream().allMatch(watcher -> watcher.checker().done()));
+        await("progress of all watchers up to the last compaction",
+                () -> watchers.stream().allMatch(watcher -> watcher.checker().canResume()));
         askForHashes();
         await("a hash from each member", () -> hashes.size() == members().size());
         world.invariants().require(

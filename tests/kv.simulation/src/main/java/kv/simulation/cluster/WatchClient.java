@@ -18,6 +18,10 @@ import kv.simulation.world.SimulatedCall;
 /// and sometimes stops reading.
 final class WatchClient {
 
+    /// A key that nobody writes. Its watcher sends no progress requests, so it depends on the
+    /// notifications at compactions.
+    static final ByteString QUIET_KEY = ByteString.copyFromUtf8("quiet");
+
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -55,7 +59,7 @@ final class WatchClient {
                 || stream.ended;
         if (lost || !steady && random.nextInt(100) == 0) {
             connect();
-        } else if (random.nextInt(10) == 0) {
+        } else if (!only.equals(QUIET_KEY) && random.nextInt(10) == 0) {
             stream.sink.next(WatchRequest.newBuilder().setProgressRequest(
                     kv.api.pb.etcdserverpb.WatchProgressRequest.getDefaultInstance()).build());
         }

@@ -75,9 +75,7 @@ final class ClientWatcher {
     /// Called for each response of the feed: events, or a progress notification.
     void next(WatchResponse response) {
         if (response.getEventsCount() == 0) {
-            if (request.getProgressNotify() && response.getHeader().getRevision() >= start - 1) {
-                client.send(response.toBuilder().setWatchId(id).build());
-            }
+            onProgress(response);
             return;
         }
         long last = response.getEvents(response.getEventsCount() - 1).getKv().getModRevision();
@@ -95,6 +93,17 @@ final class ClientWatcher {
         if (!events.isEmpty()) {
             client.send(response.toBuilder().setWatchId(id).clearEvents().addAllEvents(events)
                     .build());
+        }
+    }
+
+    private void onProgress(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        if (revision < start - 1) {
+            return;
+        }
+        start = revision + 1; // or the watcher would continue in compacted history after a pause
+        if (request.getProgressNotify() && client.ready()) {
+            client.send(response.toBuilder().setWatchId(id).build());
         }
     }
 

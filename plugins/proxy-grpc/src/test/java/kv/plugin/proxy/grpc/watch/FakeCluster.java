@@ -25,6 +25,8 @@ final class FakeCluster implements WatchService {
     private final List<Event> history = new ArrayList<>();
     private final List<Stream> streams = new ArrayList<>();
     private boolean refuses;
+    private long otherWriteCount;
+    private long compactRevision;
 
     /// A watch stream of the proxy. Stores the next revision of each of its watches.
     private final class Stream implements RequestSink<WatchRequest> {
@@ -59,6 +61,11 @@ final class FakeCluster implements WatchService {
             long id = lastId++;
             next.put(id, start == 0 ? revision() + 1 : start);
             reply.next(response(id).setCreated(true).build());
+            if (start > 0 && start < compactRevision) {
+                next.remove(id);
+                reply.next(response(id).setCanceled(true)
+                        .setCompactRevision(compactRevision).build());
+            }
             send();
         }
 
@@ -80,7 +87,7 @@ final class FakeCluster implements WatchService {
     }
 
     private long revision() {
-        return history.size() + FIRST - 1;
+        return history.size() + otherWriteCount + FIRST - 1;
     }
 
     private WatchResponse.Builder response(long id) {
@@ -102,6 +109,15 @@ final class FakeCluster implements WatchService {
                 .setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8(value))
                 .setModRevision(revision() + 1)).build());
         streams.forEach(Stream::send);
+    }
+
+    /// Compacts after ten writes to other keys, and reports progress to all watches.
+    synchronized void compact() {
+        otherWriteCount += 10;
+        compactRevision = revision();
+        for (Stream stream : streams) {
+            stream.next.keySet().forEach(id -> stream.reply.next(response(id).build()));
+        }
     }
 
     /// Ends all streams, as if the member had failed.

@@ -145,6 +145,28 @@ class SharedWatchTest {
     }
 
     @Test
+    void aQuietWatchSurvivesACompactionAndTheLossOfItsMember() {
+        final Client plain = new Client().watches(from(0)).begun();
+        Client asking = new Client().watches(from(0).setProgressNotify(true)).begun();
+        cluster.compact();
+        assertEquals(11, asking.next().getHeader().getRevision());
+        cluster.fail();
+        cluster.put("1");
+        assertEquals(1, plain.next().getEventsCount());
+    }
+
+    @Test
+    void aSlowClientContinuesAboveACompactionWithoutQueuedProgress() throws Exception {
+        Client slow = new Client().watches(from(0).setProgressNotify(true)).begun();
+        slow.received.read(false);
+        cluster.compact();
+        cluster.put("1");
+        settle();
+        slow.received.read(true);
+        assertEquals(1, slow.next().getEventsCount());
+    }
+
+    @Test
     void aSlowClientMissesNothing() throws Exception {
         Client fast = new Client().watches(from(0)).begun();
         Client slow = new Client().watches(from(0)).begun();
