@@ -320,8 +320,16 @@ public final class Member {
                 config.member().name(),
                 config.cluster().advertiseClient().stream().map(Object::toString).toList());
         publication.replayed().thenRun(services.growth()::onReplayFinished);
+        ready.thenRun(this::startCountingQuotas);
         publication.begin(config.auth().rootPassword()
                 .map(file -> services.initialAuth(file, ready)).orElse(ready));
+    }
+
+    private void startCountingQuotas() {
+        state.store().quotas().start();
+        if (state.store().quotas().isCounting()) {
+            loops.apply().run(() -> { }); // wakes kvd-apply
+        }
     }
 
     /// Saves the key index for the next start. After a failure it deletes it instead, so that the

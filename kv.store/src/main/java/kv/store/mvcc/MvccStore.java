@@ -263,14 +263,15 @@ public final class MvccStore {
 
     /// Does a part of the work that new quotas, a start or a snapshot have left.
     ///
-    /// @return whether there was such work
+    /// @return whether another slice should follow at once
     public boolean countQuotasSlice() {
         if (!quotas().isCounting()) {
             return false;
         }
-        quotas().countSlice(state.keys().reads(state.keys().revision), appliedIndex());
+        StoreState keys = state.keys();
+        boolean more = quotas().countSlice(keys.reads(keys.revision), appliedIndex());
         footprint = state.measure();
-        return true;
+        return more;
     }
 
     /// The feed that encodes published changes as watch events.

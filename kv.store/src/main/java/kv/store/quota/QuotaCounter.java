@@ -18,6 +18,7 @@ public final class QuotaCounter {
     private final DefinitionReader definitions = new DefinitionReader();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private boolean definitionsChanged = true;
+    private volatile boolean started;
     private volatile boolean counting = true;
     private volatile QuotaTable table = QuotaTable.UNREAD;
 
@@ -28,7 +29,13 @@ public final class QuotaCounter {
         void onQuotas(QuotaTable before, QuotaTable now);
     }
 
-    /// Adds a listener. Without any, as in the offline tools, nothing is counted. Any thread.
+    /// Lets the counting begin. A member calls this once it serves, so that quotas do not delay its
+    /// start; the offline tools never do. Any thread.
+    public void start() {
+        started = true;
+    }
+
+    /// Adds a listener. Any thread.
     public void addListener(Listener listener) {
         listeners.add(listener);
     }
@@ -40,7 +47,7 @@ public final class QuotaCounter {
 
     /// Whether definitions remain to be read, or prefixes to be counted. Any thread.
     public boolean isCounting() {
-        return counting && !listeners.isEmpty();
+        return counting;
     }
 
     /// The most heap that the present quotas take.
@@ -74,11 +81,17 @@ public final class QuotaCounter {
     }
 
     /// Reads some definitions, and counts some keys. Called between two log entries.
-    public void countSlice(KeyReads reads, long appliedIndex) {
+    ///
+    /// @return whether another slice should follow at once
+    public boolean countSlice(KeyReads reads, long appliedIndex) {
+        if (!started && reads.count(DefinitionReader.KEYS, reads.revision()) > 0) {
+            table = QuotaTable.UNREAD; // so that replayed definitions do not count as changes
+            return false;
+        }
         QuotaTable before = table;
         if (definitionsChanged) {
             if (!definitions.readSlice(reads)) {
-                return;
+                return true;
             }
             table = definitions.table(appliedIndex, before);
             definitionsChanged = false;
@@ -98,6 +111,7 @@ public final class QuotaCounter {
             notifyListeners(before);
         }
         counting = !allCounted;
+        return counting;
     }
 
     private void notifyListeners(QuotaTable before) {

@@ -23,8 +23,8 @@ class QuotaCountingTest {
     private final LiveStore live = new LiveStore();
 
     @BeforeEach
-    void listen() {
-        live.store().quotas().addListener((before, now) -> { });
+    void startCounting() {
+        live.store().quotas().start();
     }
 
     private static ByteString utf8(String text) {
@@ -64,7 +64,9 @@ class QuotaCountingTest {
         assertEquals(2 + length, count().find("a").usage().bytes());
 
         live.restart(directory);
-        listen();
+        assertFalse(live.store().countQuotasSlice());
+        assertEquals(QuotaTable.UNREAD, live.store().quotas().table(), "a start counts nothing");
+        startCounting();
         assertEquals(2 + length, count().find("a").usage().bytes());
     }
 
@@ -91,7 +93,7 @@ class QuotaCountingTest {
         assertEquals((keys - 2) * 10, usage.bytes());
 
         put("a", "");
-        assertFalse(live.store().countQuotasSlice(), "a write leaves no work");
+        assertFalse(live.store().quotas().isCounting(), "a write leaves no work");
         define("a", "{\"keys\":6}");
         live.store().countQuotasSlice();
         assertTrue(live.store().quotas().table().find("a").isEnforced(), "no new count");

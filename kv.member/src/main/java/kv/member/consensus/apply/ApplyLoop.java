@@ -138,7 +138,7 @@ public final class ApplyLoop implements Loop {
     @Override
     public int doWork(long nowNs) {
         int work = applyEntries(nowNs);
-        if (store.countQuotasSlice() && store.quotas().isCounting()) {
+        if (store.countQuotasSlice()) {
             work++;
         }
         work += confirmed.drain(Integer.MAX_VALUE, waiting::add);

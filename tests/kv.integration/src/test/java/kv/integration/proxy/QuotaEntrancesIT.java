@@ -37,6 +37,10 @@ class QuotaEntrancesIT {
             member.stop();
             member.start();
             replica.start("--name=replica", "--replica", "--join", member.clientUrl());
+            for (ProcessMember one : List.of(member, replica)) {
+                Await.until("the prefix is counted",
+                        () -> one.metrics().contains("kvd_prefix_quota_used{"));
+            }
 
             assertRefused(member.etcdctl().run("lock", "a/lock", "true"));
             assertRefused(replica.etcdctl().run("put", "a/2", "value"));
