@@ -27,6 +27,7 @@
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
 /// | `upkeep.space` | compactions that follow the quota and the memory |
+/// | `quota` | the metrics and the report of prefix quotas |
 /// | `events` | the record of elections, lost members, stalled disks and the like |
 /// | `config`, `log`, `loop` | what all others use |
 ///

@@ -86,7 +86,8 @@ class LargeEntryTest {
     @Test
     void aDeletionCopiesFewLongKeysAtOnce() {
         StoreState state = EngineState.open(new HeapEngine(HeapState.EMPTY), Optional.empty(),
-                options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null, new QuotaCounter()).keys();
+                options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null,
+                new QuotaCounter()).keys();
         Changes changes = new Changes(state, new QuotaCounter());
         changes.begin(1, 1, null);
         for (int i = 0; i < 5; i++) {

@@ -1,4 +1,4 @@
-package kv.simulation.member;
+package kv.simulation.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupHistory;
-import kv.simulation.backup.BackupRestorer;
-import kv.simulation.backup.MapTarget;
 import kv.store.mvcc.ReadView;
 import kv.store.range.RangeResult;
 import org.junit.jupiter.api.Test;
