@@ -40,5 +40,10 @@ final class ConsistencyParameter {
         public TxnResponse txn(TxnRequest request) {
             return keys.txn(request);
         }
+
+        @Override
+        public KeySpace withMaxResponseBytes(int bytes) {
+            return new SerializableKeySpace(keys.withMaxResponseBytes(bytes));
+        }
     }
 }

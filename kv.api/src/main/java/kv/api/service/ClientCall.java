@@ -14,39 +14,54 @@ public final class ClientCall implements CallContext {
 
     private final long deadlineNs;
     private final Map<String, String> metadata;
+    private final int maxResponseBytes;
     private final AtomicReference<Runnable> cancellation = new AtomicReference<>();
 
-    private ClientCall(long deadlineNs, Map<String, String> metadata) {
+    private ClientCall(long deadlineNs, Map<String, String> metadata, int maxResponseBytes) {
         this.deadlineNs = deadlineNs;
         this.metadata = metadata;
+        this.maxResponseBytes = maxResponseBytes;
     }
 
     /// A call without a timeout.
     public static ClientCall unlimited() {
-        return new ClientCall(Long.MAX_VALUE, Map.of());
+        return until(Long.MAX_VALUE);
     }
 
     /// A call that fails with `context deadline exceeded` after `timeout`.
     public static ClientCall within(Duration timeout) {
-        return new ClientCall(System.nanoTime() + timeout.toNanos(), Map.of());
+        return until(System.nanoTime() + timeout.toNanos());
     }
 
     /// A call with the deadline of another, such as one that a proxy passes on.
     ///
     /// @param deadlineNs on the scale of [System#nanoTime()]; [Long#MAX_VALUE] for none
     public static ClientCall until(long deadlineNs) {
-        return new ClientCall(deadlineNs, Map.of());
+        return new ClientCall(deadlineNs, Map.of(), Integer.MAX_VALUE);
     }
 
     /// Returns the same call with additional `metadata`; keys are lower-case. A new value
     /// replaces the one that its key had.
     public ClientCall with(Map<String, String> metadata) {
         if (this.metadata.isEmpty()) {
-            return new ClientCall(deadlineNs, Map.copyOf(metadata));
+            return new ClientCall(deadlineNs, Map.copyOf(metadata), maxResponseBytes);
         }
         Map<String, String> all = new HashMap<>(this.metadata);
         all.putAll(metadata);
-        return new ClientCall(deadlineNs, Map.copyOf(all));
+        return new ClientCall(deadlineNs, Map.copyOf(all), maxResponseBytes);
+    }
+
+    /// Returns a call that fails with `RESOURCE_EXHAUSTED` instead of receiving a larger message.
+    /// Use the result in place of this call; cancelling this call cancels the result too.
+    public ClientCall withMaxResponseBytes(int bytes) {
+        ClientCall bounded = new ClientCall(deadlineNs, metadata, bytes);
+        onCancel(bounded::cancel);
+        return bounded;
+    }
+
+    /// The maximum size of a response message. The session's limit applies too.
+    public int maxResponseBytes() {
+        return maxResponseBytes;
     }
 
     /// All metadata; the protocol sends it with the request.

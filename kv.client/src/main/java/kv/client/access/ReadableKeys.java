@@ -44,10 +44,14 @@ public final class ReadableKeys implements KeySpace {
     /// user may read none of its keys.
     @Override
     public RangeResponse range(RangeRequest request) {
+        return range(keys, request);
+    }
+
+    private RangeResponse range(KeySpace source, RangeRequest request) {
         KeyRange range = new KeyRange(request.getKey(), request.getRangeEnd());
         if (!isNarrowed()) {
             try {
-                return keys.range(request);
+                return source.range(request);
             } catch (KvException refusal) {
                 if (refusal.status() != StatusCode.PERMISSION_DENIED) {
                     throw refusal;
@@ -60,13 +64,14 @@ public final class ReadableKeys implements KeySpace {
             }
         }
         RangeResponse.Builder all = RangeResponse.newBuilder();
-        range.within(readableRanges).forEach(part -> add(request, part, all));
+        range.within(readableRanges).forEach(part -> add(source, request, part, all));
         return all.build();
     }
 
-    private void add(RangeRequest whole, KeyRange part, RangeResponse.Builder all) {
+    private static void add(
+            KeySpace source, RangeRequest whole, KeyRange part, RangeResponse.Builder all) {
         boolean full = whole.getLimit() > 0 && all.getKvsCount() == whole.getLimit();
-        RangeResponse found = keys.range(whole.toBuilder().setKey(part.start())
+        RangeResponse found = source.range(whole.toBuilder().setKey(part.start())
                 .setRangeEnd(part.end()).setCountOnly(whole.getCountOnly() || full)
                 .setLimit(Math.max(0, whole.getLimit() - all.getKvsCount()))
                 .setRevision(whole.getRevision() == 0
@@ -81,5 +86,22 @@ public final class ReadableKeys implements KeySpace {
     @Override
     public TxnResponse txn(TxnRequest request) {
         return keys.txn(request);
+    }
+
+    /// The limit applies to each permitted part of a range.
+    @Override
+    public KeySpace withMaxResponseBytes(int bytes) {
+        KeySpace bounded = keys.withMaxResponseBytes(bytes);
+        return new KeySpace() {
+            @Override
+            public RangeResponse range(RangeRequest request) {
+                return ReadableKeys.this.range(bounded, request);
+            }
+
+            @Override
+            public TxnResponse txn(TxnRequest request) {
+                return bounded.txn(request);
+            }
+        };
     }
 }

@@ -1,15 +1,10 @@
 package kv.client.copy;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.mvccpb.KeyValue;
@@ -46,10 +41,9 @@ public final class Import {
     ///     user knows that this is the exported cluster: equal flags give the same id
     /// @throws IOException if the file cannot be read or is damaged
     public void run(ExportReader file, boolean update) throws IOException {
-        TargetWriter writer = new TargetWriter(keys, options, false, outcomes);
+        TargetWriter writer =
+                new TargetWriter(keys, options, false, outcomes, UnaryOperator.identity());
         long seen = options.overwrite() ? Long.MAX_VALUE : update ? seen(file) : 0;
-        List<Target> targets = new ArrayList<>();
-        Set<ByteString> names = new HashSet<>();
         for (Optional<KeyValue> next = file.next(); next.isPresent(); next = file.next()) {
             KeyValue pair = next.get();
             long lease = permanent ? 0 : pair.getLease();
@@ -57,17 +51,10 @@ public final class Import {
                 outcomes.add(Outcome.EXPIRED, pair.getKey());
                 continue;
             }
-            // A transaction cannot change a key twice.
-            if (targets.size() == options.maxOperations() || !names.add(pair.getKey())) {
-                writer.write(targets, UnaryOperator.identity());
-                targets.clear();
-                names.clear();
-                names.add(pair.getKey());
-            }
-            targets.add(new Target(pair.getKey(), pair.getValue(), lease, seen,
+            writer.add(new Target(pair.getKey(), pair.getValue(), lease, seen,
                     KeyValue.getDefaultInstance()));
         }
-        writer.write(targets, UnaryOperator.identity());
+        writer.flush();
     }
 
     /// Returns the revision of the export, up to which values may be replaced. In another cluster

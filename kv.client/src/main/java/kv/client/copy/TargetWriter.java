@@ -2,7 +2,9 @@ package kv.client.copy;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -11,11 +13,10 @@ import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.keys.BoundedReads;
 import kv.client.keys.KeySpace;
 import kv.client.keys.WriteCheck;
 
@@ -32,48 +33,43 @@ final class TargetWriter {
     private final CopyOptions options;
     private final boolean move;
     private final Outcomes outcomes;
+    private final UnaryOperator<List<Target>> reread;
+    /// The targets of the next transaction, by their keys.
+    private final Map<ByteString, Target> batch = new LinkedHashMap<>();
+    private int batchBytes;
 
     /// @param move whether to delete the sources
-    TargetWriter(KeySpace keys, CopyOptions options, boolean move, Outcomes outcomes) {
+    /// @param reread reads the sources again after they have changed
+    TargetWriter(KeySpace keys, CopyOptions options, boolean move, Outcomes outcomes,
+            UnaryOperator<List<Target>> reread) {
         this.keys = keys;
         this.options = options;
         this.move = move;
         this.outcomes = outcomes;
+        this.reread = reread;
     }
 
-    /// Reads keys at one revision. The result has the default instance for a missing key.
-    static List<KeyValue> read(KeySpace keys, List<ByteString> names) {
-        TxnRequest.Builder request = TxnRequest.newBuilder();
-        names.forEach(name -> request.addSuccess(RequestOp.newBuilder()
-                .setRequestRange(RangeRequest.newBuilder().setKey(name))));
-        return keys.txn(request.build()).getResponsesList().stream().map(answer -> {
-            RangeResponse found = answer.getResponseRange();
-            return found.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : found.getKvs(0);
-        }).toList();
-    }
-
-    /// Changes keys, in several transactions if they are large.
-    ///
-    /// @param targets not more than fit into a transaction by their number
-    /// @param reread reads the sources again after they have changed
-    void write(List<Target> targets, UnaryOperator<List<Target>> reread) {
-        List<Target> next = new ArrayList<>();
-        int bytes = 0;
-        for (Target target : targets) {
-            if (!next.isEmpty() && bytes + target.bytes() > MAX_BYTES) {
-                writeTogether(next, reread);
-                next = new ArrayList<>();
-                bytes = 0;
-            }
-            next.add(target);
-            bytes += target.bytes();
+    /// Adds a key to the next transaction. Runs that transaction first if it is full, or already
+    /// has the key: a transaction cannot change a key twice.
+    void add(Target target) {
+        if (batch.size() == options.maxOperations() || batchBytes + target.bytes() > MAX_BYTES
+                || batch.containsKey(target.key())) {
+            flush();
         }
-        writeTogether(next, reread);
+        batch.put(target.key(), target);
+        batchBytes += target.bytes();
     }
 
-    private void writeTogether(List<Target> targets, UnaryOperator<List<Target>> reread) {
+    /// Writes the keys that were added.
+    void flush() {
+        writeTogether(List.copyOf(batch.values()));
+        batch.clear();
+        batchBytes = 0;
+    }
+
+    private void writeTogether(List<Target> targets) {
         try {
-            writeUnchanged(targets, reread);
+            writeUnchanged(targets);
         } catch (KvException refusal) {
             if (refusal.code().filter(ErrorCode.LEASE_NOT_FOUND::equals).isEmpty()) {
                 throw refusal;
@@ -82,12 +78,12 @@ final class TargetWriter {
             if (targets.size() == 1) {
                 outcomes.add(Outcome.EXPIRED, targets.getFirst().key());
             } else {
-                targets.forEach(target -> writeTogether(List.of(target), reread));
+                targets.forEach(target -> writeTogether(List.of(target)));
             }
         }
     }
 
-    private void writeUnchanged(List<Target> targets, UnaryOperator<List<Target>> reread) {
+    private void writeUnchanged(List<Target> targets) {
         List<Target> current = targets;
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
             if (current.isEmpty() || tryOnce(current)) {
@@ -100,16 +96,16 @@ final class TargetWriter {
     }
 
     private boolean tryOnce(List<Target> targets) {
-        List<KeyValue> now = read(keys, targets.stream().map(Target::key).toList());
         List<Outcome> found = new ArrayList<>();
         TxnRequest.Builder request = TxnRequest.newBuilder();
-        for (int i = 0; i < targets.size(); i++) {
-            Outcome outcome = targets.get(i).outcome(now.get(i));
+        BoundedReads.each(keys, targets.stream().map(Target::key).toList(), now -> {
+            Target target = targets.get(found.size());
+            Outcome outcome = target.outcome(now);
             found.add(outcome);
             if (outcome != Outcome.KEPT) {
-                change(targets.get(i), now.get(i), outcome, request);
+                change(target, now, outcome, request);
             }
-        }
+        });
         if (options.dryRun()) {
             WriteCheck.run(request.getSuccessList(), keys::txn);
         } else if (request.getSuccessCount() > 0 && !keys.txn(request.build()).getSucceeded()) {

@@ -4,12 +4,14 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.keys.BoundedReads;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
@@ -56,25 +58,22 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     ///
     /// @param outcomes receives the new names of the keys
     public void run(KeySpace keys, CopyOptions options, Outcomes outcomes) {
-        TargetWriter writer = new TargetWriter(keys, options, move, outcomes);
         if (move) {
-            move(keys, options, writer);
+            move(keys, options, new TargetWriter(keys, options, true, outcomes,
+                    changed -> reread(keys, changed, options)));
         } else {
-            copy(keys, options, writer);
+            copy(keys, options,
+                    new TargetWriter(keys, options, false, outcomes, UnaryOperator.identity()));
         }
     }
 
     private void copy(KeySpace keys, CopyOptions options, TargetWriter writer) {
         Iterator<KeyValue> sources = single ? keys.range(sources().build()).getKvsList().iterator()
                 : new PagedRange(keys, from, 0);
-        List<Target> targets = new ArrayList<>();
         while (sources.hasNext()) {
-            targets.add(target(sources.next(), options, KeyValue.getDefaultInstance()));
-            if (targets.size() == options.maxOperations() || !sources.hasNext()) {
-                writer.write(targets, UnaryOperator.identity());
-                targets.clear();
-            }
+            writer.add(target(sources.next(), options, KeyValue.getDefaultInstance()));
         }
+        writer.flush();
     }
 
     /// A key may be renamed to a place that a pass has left behind. So each further pass moves the
@@ -112,8 +111,8 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
                     .map(KeyValue::getKey).toList();
             for (int from = 0; from < due.size(); from += together) {
                 List<ByteString> some = due.subList(from, Math.min(from + together, due.size()));
-                writer.write(targets(keys, some, options),
-                        changed -> targets(keys, sourceKeys(changed), options));
+                readSources(keys, some, options, writer::add);
+                writer.flush();
             }
             if (!page.getMore()) {
                 return any;
@@ -122,8 +121,11 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
         }
     }
 
-    private static List<ByteString> sourceKeys(List<Target> targets) {
-        return targets.stream().map(target -> target.source().getKey()).toList();
+    private List<Target> reread(KeySpace keys, List<Target> changed, CopyOptions options) {
+        List<Target> targets = new ArrayList<>();
+        readSources(keys, changed.stream().map(target -> target.source().getKey()).toList(),
+                options, targets::add);
+        return targets;
     }
 
     private RangeRequest.Builder sources() {
@@ -131,9 +133,13 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     }
 
     /// Reads the sources of a move. Those that no longer exist are left out.
-    private List<Target> targets(KeySpace keys, List<ByteString> names, CopyOptions options) {
-        return TargetWriter.read(keys, names).stream().filter(source -> source.getModRevision() > 0)
-                .map(source -> target(source, options, source)).toList();
+    private void readSources(
+            KeySpace keys, List<ByteString> names, CopyOptions options, Consumer<Target> targets) {
+        BoundedReads.each(keys, names, source -> {
+            if (source.getModRevision() > 0) {
+                targets.accept(target(source, options, source));
+            }
+        });
     }
 
     private Target target(KeyValue source, CopyOptions options, KeyValue deleted) {

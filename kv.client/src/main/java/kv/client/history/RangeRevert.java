@@ -20,6 +20,7 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.diff.Difference;
 import kv.client.diff.TreeDiff;
 import kv.client.diff.TreeDiff.Tree;
+import kv.client.keys.BoundedReads;
 import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
@@ -169,21 +170,16 @@ public final class RangeRevert {
     }
 
     private List<KeyResult> plan(TxnRequest.Builder request) {
-        TxnRequest.Builder read = TxnRequest.newBuilder();
-        batch.forEach(difference -> read.addSuccess(RequestOp.newBuilder()
-                .setRequestRange(KeyRange.key(difference.name()).request())));
-        var found = keys.txn(read.build()).getResponsesList().iterator();
         Map<Long, Boolean> known = new HashMap<>();
         LeaseRestorePolicy leases = new LeaseRestorePolicy(
                 id -> known.computeIfAbsent(id, leasePolicy.leaseExists()::test),
                 leasePolicy.restoreWithoutLease());
         List<KeyResult> planned = new ArrayList<>();
-        for (Difference difference : batch) {
-            KeyValue now = found.next().getResponseRange().getKvsList().stream().findFirst()
-                    .orElse(KeyValue.getDefaultInstance());
+        BoundedReads.each(keys, batch.stream().map(Difference::name).toList(), now -> {
+            Difference difference = batch.get(planned.size());
             planned.add(new KeyResult(plan(difference, now, leases, request), difference.name(),
                     difference.from(), now));
-        }
+        });
         return planned;
     }
 

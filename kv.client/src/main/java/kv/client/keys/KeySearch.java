@@ -20,6 +20,7 @@ public final class KeySearch {
 
     private final KeySpace keys;
     private final RangeRequest.Builder request;
+    private final int maxPageKeys;
     private final String text;
     private final Predicate<ByteString> hidden;
     private ByteString lastKey = ByteString.EMPTY;
@@ -31,8 +32,8 @@ public final class KeySearch {
     public KeySearch(
             KeySpace keys, RangeRequest range, ByteString text, Predicate<ByteString> hidden) {
         this.keys = keys;
-        this.request = range.toBuilder()
-                .setLimit(range.getKeysOnly() ? KEYS_ONLY_PAGE_SIZE : VALUES_PAGE_SIZE);
+        this.maxPageKeys = range.getKeysOnly() ? KEYS_ONLY_PAGE_SIZE : VALUES_PAGE_SIZE;
+        this.request = range.toBuilder().setLimit(maxPageKeys);
         this.text = text.toString(StandardCharsets.ISO_8859_1);
         this.hidden = hidden;
     }
@@ -47,7 +48,7 @@ public final class KeySearch {
         if (!lastKey.isEmpty()) {
             request.setKey(lastKey.concat(ZERO_BYTE));
         }
-        RangeResponse page = keys.range(request.build());
+        RangeResponse page = BoundedReads.page(keys, request, maxPageKeys);
         Iterator<KeyValue> pairs = page.getKvsList().iterator();
         List<ByteString> found = new ArrayList<>();
         while (pairs.hasNext() && found.size() < most) {

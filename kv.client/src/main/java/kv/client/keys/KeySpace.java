@@ -17,6 +17,12 @@ public interface KeySpace {
     /// Runs a transaction.
     TxnResponse txn(TxnRequest request);
 
+    /// Returns a view whose calls fail with `RESOURCE_EXHAUSTED` instead of receiving a larger
+    /// response. [BoundedReads] uses it. A key space that wraps another must pass it on.
+    default KeySpace withMaxResponseBytes(int bytes) {
+        return this;
+    }
+
     /// Creates the keys that a caller reaches.
     static KeySpace of(Caller caller) {
         return new KeySpace() {
@@ -28,6 +34,12 @@ public interface KeySpace {
             @Override
             public TxnResponse txn(TxnRequest request) {
                 return caller.ask(KvService.class, KvService::txn, request);
+            }
+
+            @Override
+            public KeySpace withMaxResponseBytes(int bytes) {
+                return of(new Caller(caller.services(),
+                        () -> caller.context().get().withMaxResponseBytes(bytes)));
             }
         };
     }

@@ -14,8 +14,6 @@ public final class PagedRange implements Iterator<KeyValue> {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final int FIRST_KEYS = 100;
     private static final int MAX_KEYS = 5_000;
-    /// The size of a page that the next limit aims at.
-    private static final long PAGE_BYTES = 4L << 20;
 
     private final KeySpace keys;
     private final RangeRequest.Builder request;
@@ -58,14 +56,10 @@ public final class PagedRange implements Iterator<KeyValue> {
     }
 
     private RangeResponse read() {
-        RangeResponse answer = keys.range(request.build());
+        RangeResponse answer = BoundedReads.page(keys, request, MAX_KEYS);
         page = answer.getKvsList().iterator();
         more = answer.getMore();
         if (more) {
-            long bytes = Math.max(answer.getSerializedSize(), 1);
-            long fitting = PAGE_BYTES * answer.getKvsCount() / bytes;
-            request.setLimit(Math.clamp(fitting, 1,
-                    Math.min(2 * request.getLimit(), MAX_KEYS)));
             request.setKey(answer.getKvs(answer.getKvsCount() - 1).getKey().concat(ZERO));
         }
         return answer;

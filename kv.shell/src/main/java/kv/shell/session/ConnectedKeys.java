@@ -16,6 +16,7 @@ public final class ConnectedKeys implements KeySpace, AutoCloseable {
     private final Connection connection;
     private final Interrupt interrupt;
     private final boolean serializable;
+    private final int maxResponseBytes;
 
     /// Handles Ctrl-C until it is closed.
     public ConnectedKeys(Connection connection) {
@@ -24,9 +25,26 @@ public final class ConnectedKeys implements KeySpace, AutoCloseable {
 
     /// @param serializable whether a member reads from its own state, which needs no quorum
     public ConnectedKeys(Connection connection, boolean serializable) {
+        this(connection, serializable, new Interrupt(connection, connection::cancel),
+                Integer.MAX_VALUE);
+    }
+
+    private ConnectedKeys(Connection connection, boolean serializable, Interrupt interrupt,
+            int maxResponseBytes) {
         this.connection = connection;
         this.serializable = serializable;
-        interrupt = new Interrupt(connection, connection::cancel);
+        this.interrupt = interrupt;
+        this.maxResponseBytes = maxResponseBytes;
+    }
+
+    /// The keys for a command that already handles Ctrl-C.
+    public static KeySpace of(Connection connection, Interrupt interrupt) {
+        return new ConnectedKeys(connection, false, interrupt, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public KeySpace withMaxResponseBytes(int bytes) {
+        return new ConnectedKeys(connection, serializable, interrupt, bytes);
     }
 
     @Override
@@ -44,7 +62,8 @@ public final class ConnectedKeys implements KeySpace, AutoCloseable {
     private <M extends MessageLite> M call(Connection.Method<KvService, M> method) {
         checkInterrupt();
         try {
-            return connection.call(KvService.class, method);
+            return connection.call(KvService.class, (service, call, reply) ->
+                    method.start(service, call.withMaxResponseBytes(maxResponseBytes), reply));
         } catch (KvException refusal) {
             checkInterrupt();
             throw refusal;

@@ -12,8 +12,6 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -24,8 +22,11 @@ import kv.api.pb.mvccpb.Event.EventType;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.KvService;
 import kv.client.keys.KeyPrefix;
+import kv.client.keys.KeyRange;
+import kv.client.keys.PagedRange;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConnectedKeys;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
 import kv.shell.session.Interrupt;
@@ -35,7 +36,6 @@ import kv.shell.session.WatchSession;
 /// only enqueues changes; a single thread writes them to the other cluster, in order.
 final class Mirror {
 
-    private static final int PAGE_KEYS = 1_000;
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Connection source;
@@ -91,7 +91,7 @@ final class Mirror {
         try (Interrupt interrupt = new Interrupt(source, source::cancel)) {
             try {
                 follow(revision > 1 ? revision : copyAll(interrupt) + 1, interrupt);
-            } catch (KvException canceled) {
+            } catch (KvException | CommandFailure canceled) {
                 if (!interrupt.pressed()) {
                     throw canceled;
                 }
@@ -103,30 +103,12 @@ final class Mirror {
     ///
     /// @return the revision at which the keys were read
     private long copyAll(Interrupt interrupt) {
-        RangeRequest request = RangeRequest.newBuilder()
-                .setKey(keys.first()).setRangeEnd(keys.end()).setLimit(PAGE_KEYS).build();
-        while (true) {
-            RangeResponse page = read(request);
-            for (KeyValue pair : page.getKvsList()) {
-                if (interrupt.pressed()) {
-                    return 0;
-                }
-                write(put(pair));
-            }
-            long revision = request.getRevision() == 0
-                    ? page.getHeader().getRevision() : request.getRevision();
-            if (!page.getMore()) {
-                return revision;
-            }
-            ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
-            request = request.toBuilder().setRevision(revision)
-                    .setKey(last.concat(Keys.ZERO)).build();
+        PagedRange range = new PagedRange(
+                ConnectedKeys.of(source, interrupt), new KeyRange(keys.first(), keys.end()), 0);
+        while (!interrupt.pressed() && range.hasNext()) {
+            write(put(range.next()));
         }
-    }
-
-    private RangeResponse read(RangeRequest request) {
-        return source.call(KvService.class, (service, call, reply) ->
-                service.range(call, request, reply));
+        return range.revision();
     }
 
     private PutRequest put(KeyValue pair) {

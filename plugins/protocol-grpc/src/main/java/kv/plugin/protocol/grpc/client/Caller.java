@@ -31,17 +31,25 @@ final class Caller {
     private static final String CANCELLED = "context canceled";
 
     private final Channel channel;
+    private final int maxReceiveBytes;
     private final Function<CallContext, Optional<KvException>> guard;
     private final Map<Method<?, ?, ?>, MethodDescriptor<?, ?>> descriptors =
             new ConcurrentHashMap<>();
 
     Caller(Channel channel) {
-        this(channel, context -> Optional.empty());
+        this(channel, Integer.MAX_VALUE);
     }
 
+    Caller(Channel channel, int maxReceiveBytes) {
+        this(channel, maxReceiveBytes, context -> Optional.empty());
+    }
+
+    /// @param maxReceiveBytes the channel's limit for a response, which a call can only lower
     /// @param guard returns the reason if a call must not be sent
-    Caller(Channel channel, Function<CallContext, Optional<KvException>> guard) {
+    Caller(Channel channel, int maxReceiveBytes,
+            Function<CallContext, Optional<KvException>> guard) {
         this.channel = channel;
+        this.maxReceiveBytes = maxReceiveBytes;
         this.guard = guard;
     }
 
@@ -147,11 +155,16 @@ final class Caller {
                         .build());
     }
 
-    private static CallOptions options(CallContext context) {
-        return context.deadlineNs() == Long.MAX_VALUE
+    private CallOptions options(CallContext context) {
+        CallOptions options = context.deadlineNs() == Long.MAX_VALUE
                 ? CallOptions.DEFAULT
                 : CallOptions.DEFAULT.withDeadlineAfter(
                         context.deadlineNs() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        if (context instanceof kv.api.service.ClientCall ours
+                && ours.maxResponseBytes() < maxReceiveBytes) {
+            return options.withMaxInboundMessageSize(ours.maxResponseBytes());
+        }
+        return options;
     }
 
     private static Metadata metadata(CallContext context) {

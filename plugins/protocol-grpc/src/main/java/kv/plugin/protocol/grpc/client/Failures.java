@@ -32,6 +32,19 @@ final class Failures {
                 && status.getCause() instanceof KvException diagnosed) {
             return diagnosed; // from HandshakeDiagnosis
         }
+        if (status.getCause() instanceof OutOfMemoryError) {
+            return new KvException(StatusCode.RESOURCE_EXHAUSTED, "the response does not fit into"
+                    + " the client's memory: ask for fewer keys at once, or raise Java's -Xmx");
+        }
+        KvException failure = byCode(status);
+        if (!failure.getMessage().isEmpty()) {
+            return failure;
+        }
+        return new KvException(failure.status(), "the call failed with the status "
+                + status.getCode() + (status.getCause() == null ? "" : ": " + reason(status)));
+    }
+
+    private static KvException byCode(Status status) {
         return switch (status.getCode()) {
             case DEADLINE_EXCEEDED -> saidByServer(status)
                     ? Refusals.refusal(status)

@@ -68,14 +68,15 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public Services services() {
-        return over(new Caller(any()));
+        return over(new Caller(any(), options.maxReceiveBytes()));
     }
 
     @Override
     public Services servicesOf(String endpoint) {
         Channel channel = channel(new Route(endpoint, parse(endpoint).url().secure()));
-        return over(options.endpoints().contains(endpoint) ? new Caller(channel)
-                : new Caller(channel, call -> refusal(endpoint, call)));
+        return over(options.endpoints().contains(endpoint)
+                ? new Caller(channel, options.maxReceiveBytes())
+                : new Caller(channel, options.maxReceiveBytes(), call -> refusal(endpoint, call)));
     }
 
     @Override

@@ -1,0 +1,57 @@
+package kv.integration.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import kv.harness.CommandResult;
+import kv.harness.ExternalCommand;
+import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
+import kv.harness.ServerProgram;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs the commands that read many values with a heap that is smaller than those values. Small
+/// values come first, so that the pages have grown when the large values begin.
+@Tag("long")
+@Timeout(600)
+class LargeValuesIT {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commandsNeedLittleMemory(boolean isKvd) throws IOException {
+        try (ProcessMember member = ProcessMember.of(
+                isKvd ? ServerProgram.KVD : ServerProgram.etcd(), folder.resolve("data")).start()) {
+            for (int i = 0; i < 128; i++) {
+                member.rpc().put("/old/a/" + i, "small");
+                member.rpc().put("/old/b/" + i, new byte[1_000_000]);
+            }
+            ExternalCommand kvsh = LinkedImage.BUILT.kvsh().inDirectory(folder)
+                    .withEnv("KVSH_JVM_OPTS", "-Xmx64m")
+                    .with("--endpoints", member.clientUrl(), "--command-timeout=2m");
+            assertPrints("256 keys", kvsh.run("du", "/"));
+            assertPrints("128 MB", kvsh.run("du", "--history", "/"));
+            assertPrints("/old/a/99", kvsh.run("find", "--values", "small"));
+            assertPrints("256", kvsh.run("cp", "--prefix", "/old/", "/copy/"));
+            assertPrints("256", kvsh.run("mv", "--prefix", "/old/", "/copy/"));
+
+            CommandResult unpaged = kvsh.run("get", "--prefix", "/");
+            assertTrue(unpaged.err().contains("ask for fewer keys"), unpaged.err());
+            CommandResult limited = kvsh.run("du", "/", "--max-recv-bytes=500000");
+            assertTrue(limited.err().contains("500000"), limited.err());
+        }
+    }
+
+    private static void assertPrints(String text, CommandResult result) {
+        assertTrue(result.requireSuccess().contains(text), result.output());
+        assertEquals("", result.err());
+    }
+}
