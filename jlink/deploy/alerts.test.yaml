@@ -584,3 +584,32 @@ tests:
             exp_annotations:
               summary: A certificate has expired, so new connections fail. Replace its files.
               runbook: docs/alerts.md#kvdcertificateexpired
+
+  - interval: 1m
+    input_series:
+      - {series: 'kvd_prefix_quota_used{job="kvd", instance="m1", prefix="/near/", resource="bytes"}', values: 80x60}
+      - {series: 'kvd_prefix_quota_limit{job="kvd", instance="m1", prefix="/near/", resource="bytes"}', values: 100x60}
+      - {series: 'kvd_prefix_quota_used{job="kvd", instance="m2", prefix="/near/", resource="bytes"}', values: 80x60}
+      - {series: 'kvd_prefix_quota_limit{job="kvd", instance="m2", prefix="/near/", resource="bytes"}', values: 100x60}
+      - {series: 'kvd_prefix_quota_used{job="kvd", instance="m1", prefix="/near/", resource="keys"}', values: 900x60}
+      - {series: 'kvd_prefix_quota_used{job="kvd", instance="m1", prefix="/good/", resource="keys"}', values: 79x60}
+      - {series: 'kvd_prefix_quota_limit{job="kvd", instance="m1", prefix="/good/", resource="keys"}', values: 100x60}
+      - {series: 'kvd_prefix_quota_used{job="kvd", instance="m1", prefix="/frozen/", resource="keys"}', values: 5x60}
+      - {series: 'kvd_prefix_quota_limit{job="kvd", instance="m1", prefix="/frozen/", resource="keys"}', values: 0x60}
+      - {series: 'kvd_prefix_quota_invalid_definitions{job="kvd", namespace="bad"}', values: 1x60}
+      - {series: 'kvd_prefix_quota_invalid_definitions{job="kvd", namespace="good"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdPrefixQuotaNearlyFull
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, prefix: /near/, resource: bytes, severity: warning}
+            exp_annotations:
+              summary: A prefix is near or at its quota. Delete keys there, or raise the quota.
+              runbook: docs/alerts.md#kvdprefixquotanearlyfull
+      - alertname: KvdPrefixQuotaInvalid
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, namespace: bad, severity: warning}
+            exp_annotations:
+              summary: A quota definition is invalid and ignored. Run kvsh quota list.
+              runbook: docs/alerts.md#kvdprefixquotainvalid

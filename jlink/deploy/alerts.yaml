@@ -332,3 +332,22 @@ groups:
         annotations:
           summary: The log of this member is damaged, so it may not start again. Replace it.
           runbook: docs/alerts.md#kvdlogdamaged
+
+      - alert: KvdPrefixQuotaNearlyFull
+        # One alert for each prefix, not for each member. A limit of 0 freezes a prefix on purpose.
+        expr: |
+          max by (job, namespace, prefix, resource) (
+            kvd_prefix_quota_used{job=~"kvd|.*etcd.*"} / (kvd_prefix_quota_limit > 0)) >= 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A prefix is near or at its quota. Delete keys there, or raise the quota.
+          runbook: docs/alerts.md#kvdprefixquotanearlyfull
+
+      - alert: KvdPrefixQuotaInvalid
+        expr: max by (job, namespace) (kvd_prefix_quota_invalid_definitions{job=~"kvd|.*etcd.*"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A quota definition is invalid and ignored. Run kvsh quota list.
+          runbook: docs/alerts.md#kvdprefixquotainvalid

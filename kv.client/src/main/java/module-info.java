@@ -32,6 +32,7 @@ module kv.client {
     exports kv.client.local to kv.shell, kv.admin;
     exports kv.client.traffic to kv.shell, kv.admin;
     exports kv.client.limit to kv.shell, kv.admin;
+    exports kv.client.quota to kv.shell, kv.admin;
     exports kv.client.safety to kv.shell, kv.admin;
     exports kv.client.audit to kv.shell, kv.admin;
     exports kv.client.events to kv.shell, kv.admin;

@@ -10,7 +10,7 @@ import kv.admin.frame.Visit;
 import kv.client.keys.Separator;
 import kv.client.usage.FolderSpaceUsage;
 
-/// The console's page `/space` and its API call. Stateless.
+/// The console's page `/space` and its API calls. Stateless.
 public final class SpaceArea {
 
     private static final int MAX_FOLDERS = 200;
@@ -37,12 +37,13 @@ public final class SpaceArea {
             boolean mostlyHistory, List<LargeKey> largest) {
     }
 
-    /// Returns the page's definition with its API call.
+    /// Returns the page's definition with its API calls.
     public Area area() {
         return Area.of("space", "Space", Call.read("space", "Adds up the current values and the"
                 + " history of each folder. Reads all of them.")
                 .takes("prefix", Type.KEY, "The beginning of the keys.")
-                .returns(Usage.class, SpaceArea::usage));
+                .returns(Usage.class, SpaceArea::usage),
+                QuotaCalls.list(), QuotaCalls.set(), QuotaCalls.remove());
     }
 
     private static Usage usage(Visit visit) {

@@ -5,6 +5,7 @@ import { at, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { bytes, count, number } from "../frame/format.js";
 import { fragment, fromFragment, keyLink, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
+import "./quotas.js";
 
 /** Counts the readings. The response to an earlier one is ignored. */
 let turn = 0;

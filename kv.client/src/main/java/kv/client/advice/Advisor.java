@@ -17,6 +17,9 @@ public final class Advisor {
             ClusterRules::fullPorts,
             StorageRules::dataMemory,
             StorageRules::neverCompacted,
+            QuotaRules::notEnforced,
+            QuotaRules::invalidDefinitions,
+            QuotaRules::nearlyFull,
             ClusterRules::storedPeerUrls);
     /// The other rules; of equally urgent findings, those of the first rule come first.
     private static final List<Function<Evidence, Stream<Advice>>> RULES = List.of(

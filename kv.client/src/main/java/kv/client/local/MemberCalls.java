@@ -209,7 +209,7 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
             return "it does not know your login; log in again";
         }
         return refusal.status() == StatusCode.UNIMPLEMENTED
-                ? "it runs etcd or an earlier kvd, or serves no HTTP at its client URL"
+                ? MissingAnswer.UNSUPPORTED
                 : refusal.getMessage().replaceFirst("/kvd/\\S*: ", ": ")
                         .replaceFirst(": .*Connection refused.*", ": connection refused");
     }

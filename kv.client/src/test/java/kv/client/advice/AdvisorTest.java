@@ -225,6 +225,26 @@ class AdvisorTest {
     }
 
     @Test
+    void quotasWarnAndLeaveTheVerdictHealthy() {
+        String metrics = """
+                kvd_prefix_quota_invalid_definitions %d
+                kvd_prefix_quota_used{prefix="/a/",resource="bytes"} %d
+                kvd_prefix_quota_limit{prefix="/a/",resource="bytes"} %d
+                """;
+        assertEquals(List.of(), Advisor.advise(local(metrics.formatted(0, 79, 100))));
+        assertEquals(List.of(), Advisor.advise(local(metrics.formatted(0, 79, 0))));
+        assertAdvice(Level.WARNING, "/a/ (80 %)", local(metrics.formatted(0, 80, 100)));
+        ClusterHealth health = ClusterHealth.of(evidence(
+                List.of(voter(1, LOCAL), voter(2, LOCAL), voter(3, LOCAL)), Optional.empty(),
+                metrics.formatted(1, 200, 100), "up 1"));
+        assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
+        assertEquals(List.of("Quotas are not enforced by m2.",
+                "1 quota definition is invalid and ignored.",
+                "Prefixes near or at their quota: /a/ (200 %)."),
+                health.warnings().stream().map(Advice::sentence).toList());
+    }
+
+    @Test
     void warnsOnceOfARootPasswordWithoutAuthentication() {
         String off = "kvd_auth_unexpectedly_off 1";
         assertEquals(List.of("Authentication is off although --root-password-file is set."),

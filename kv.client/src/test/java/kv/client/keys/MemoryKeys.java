@@ -158,6 +158,11 @@ public final class MemoryKeys implements KeySpace {
         if (compare.getTarget() != CompareTarget.MOD) {
             throw new IllegalArgumentException("not supported: " + compare);
         }
+        if (compare.getResult() == Compare.CompareResult.LESS) {
+            return range(new KeyRange(compare.getKey(), compare.getRangeEnd()).request().build())
+                    .getKvsList().stream()
+                    .allMatch(one -> one.getModRevision() < compare.getModRevision());
+        }
         return pair.getModRevision() == compare.getModRevision();
     }
 

@@ -133,7 +133,7 @@ public final class CommandTree {
                 new LockCommand(kvsh), new ElectCommand(kvsh),
                 new MakeMirrorCommand(kvsh), new CheckCommand(kvsh), new DowngradeCommand(kvsh),
                 new LogCommand(kvsh), new RevertCommand(kvsh), new ConnectCommand(kvsh, defaults),
-                new EditCommand(kvsh), new LimitCommand(kvsh),
+                new EditCommand(kvsh), new LimitCommand(kvsh), new QuotaCommand(kvsh),
                 new MaintenanceCommands.MoveLeader(kvsh),
                 new MaintenanceCommands.Snapshot(kvsh), new ReclaimCommand(kvsh),
                 new HealthCommands.Status(kvsh), new HealthCommands.Advise(kvsh),

@@ -16,6 +16,7 @@ import kv.client.advice.CertificateExpiry;
 import kv.client.advice.ClusterHealth;
 import kv.client.advice.Evidence;
 import kv.client.advice.MemberFindings;
+import kv.client.advice.QuotaRules;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
@@ -65,6 +66,10 @@ final class HealthCommands {
             evidence.findings().safety().backup().map(BackupStatus::verdict)
                     .filter(Status::isHealthy).ifPresent(this::print);
             health.warnings().forEach(warning -> kvsh.out().println(text(kvsh, warning)));
+            if (view.leaderId() != 0 && !QuotaRules.canJudge(evidence)) {
+                QuotaCommand.enforcementWarnings(kvsh.connection())
+                        .forEach(sentence -> kvsh.out().println("warning: " + sentence));
+            }
             health.unchecked().ifPresent(kvsh.out()::println);
             return exitCode(health);
         }

@@ -18,7 +18,8 @@ public final class CommandGroups {
             new Group("Folders", "ls tree find cd pwd cp mv export import"),
             new Group("History", "log diff revert compaction"),
             new Group("Leases and locks", "lease lock elect"),
-            new Group("Load and space", "top monitor stat latency slow limit du bigkeys check"),
+            new Group("Load and space",
+                    "top monitor stat latency slow limit quota du bigkeys check"),
             new Group("Cluster", "status advice events member endpoint alarm move-leader defrag"
                     + " reclaim snapshot downgrade make-mirror"),
             new Group("Access", "auth user role audit"));

@@ -359,6 +359,26 @@ class ConsoleIT {
     }
 
     @Test
+    void setsChangesAndRemovesAQuota() {
+        api.put("/<b>/a", "value");
+        open("space");
+        tab.click("Add a quota");
+        tab.fill("dialog [name=prefix]", "/<b>/");
+        tab.enter("dialog [name=bytes]", "2 GiB");
+        tab.click("Change the quota of /<b>/");
+        assertThat(at("dialog [name=bytes]")).hasValue("2GiB");
+        tab.enter("dialog [name=keys]", "1");
+        tab.shows("#quotas", "100 %");
+        tab.shows("#quotas", "/<b>/enforced");
+        tab.assertAdapts();
+        assertEquals(409, api.post("space/set-quota", "{'prefix':'/','keys':1}").statusCode());
+        assertEquals(400, api.post("space/set-quota", "{'prefix':'x','bytes':'y'}").statusCode());
+        tab.click("Remove the quota of /<b>/");
+        tab.click("Confirm");
+        tab.shows("#quotas", "No prefix has a quota.");
+    }
+
+    @Test
     void triesAndRunsATransaction() {
         api.put("txn", "old");
         open("transactions");
@@ -632,6 +652,10 @@ class ConsoleIT {
         tab.shows("#read-note", "your user may not test it");
         tab.open(url.resolve("/keys"));
         assertThat(at("#names [aria-expanded]")).hasText(new String[] {"/ann/ 1"});
+        tab.open(url.resolve("/space#/ann/"));
+        tab.shows("#summary", "1 key with");
+        assertEquals(false, tab.page().evaluate(
+                "fetch('api/v1/space/quotas').then(r => r.json()).then(list => list.permitted)"));
     }
 
     @Test

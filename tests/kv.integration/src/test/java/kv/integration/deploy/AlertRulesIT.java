@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.AlarmType;
+import kv.harness.Await;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.ProcessMember;
@@ -77,6 +78,9 @@ class AlertRulesIT {
         try (var server = ProcessMember.kvd(directory).start("--peer-auto-tls",
                 "--listen-peer-urls", "https://127.0.0.1:0", "--verify-files-interval=1h",
                 "--backup-url=" + backups.toUri())) {
+            server.rpc().put("_kvd/quotas/a", "{\"keys\":10}");
+            Await.until("the prefix is counted",
+                    () -> server.metrics().contains("kvd_prefix_quota_used{"));
             server.rpc().unary("etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.ACTIVATE).setAlarm(AlarmType.NOSPACE)
                     .build(), AlarmResponse.getDefaultInstance());

@@ -63,6 +63,7 @@ class DashboardIT {
         try (ProcessMember member = ProcessMember.kvd(temp.resolve("data"));
                 RunningProcess prometheus = startPrometheus(member)) {
             member.start("--backup-url=" + Files.createDirectory(temp.resolve("backup")).toUri());
+            member.rpc().put("_kvd/quotas/a", "{\"keys\":10}");
             prometheus.awaitLine("Server is ready to receive web requests");
             for (String query : queries) {
                 prometheus.await("there is a number for " + query, () -> {

@@ -74,6 +74,7 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
                     && run.output().contains("first"), changed("k", printed("second"))),
             of("limit set", "user {name} --requests=1"), of("limit list", ""),
             of("limit lift", "user {name}"), of("snapshot order", ""),
+            of("quota set", "{key}/ --keys=100"), of("quota list", ""), of("quota remove", "none"),
             of("snapshot status", "db"), of("snapshot restore", "db"),
             of("manual", "{folder}/.pages"));
 

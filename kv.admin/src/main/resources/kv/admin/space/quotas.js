@@ -1,0 +1,81 @@
+// The prefix quotas with their usage, and the dialog that sets a quota.
+
+import { ask, change } from "../frame/api.js";
+import { askUser } from "../frame/dialog.js";
+import { at, button, element, run, say } from "../frame/dom.js";
+import { bytes, number } from "../frame/format.js";
+import { fragment, fromFragment, parameter, shown } from "../frame/key.js";
+import { drawTable } from "../frame/table.js";
+import { keepFresh, reporter } from "../cluster/page.js";
+
+/** @typedef {{prefix: import("../frame/key.js").Blob, maxBytes?: number, maxKeys?: number, warnOnly?: boolean}} Definition */
+/** @typedef {Definition & {usedBytes?: number, usedKeys?: number, percent?: number, refused: number, state: string, problem: string}} Quota */
+
+const WARNING_PERCENT = 80;
+const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
+
+let permitted = true;
+const apply = reporter(() => refresh());
+
+/** A size without rounding, so that a field that the user leaves alone keeps its limit. @param {number | undefined} size */
+function exactSize(size) {
+  if (size === undefined) return "";
+  let unit = 0;
+  while (size > 0 && size % 1024 === 0 && unit < UNITS.length - 1) {
+    size /= 1024;
+    unit += 1;
+  }
+  return size + UNITS[unit];
+}
+
+/** @param {Definition} quota what the fields contain at first @param {boolean} isNew */
+async function setQuota(quota, isNew) {
+  const prefix = element("input", { name: "prefix", value: quota.prefix.text ?? "", placeholder: "/tenant-a/", autocomplete: "off", spellcheck: "false" });
+  const size = element("input", { name: "bytes", value: exactSize(quota.maxBytes), placeholder: "no limit", autocomplete: "off",
+    pattern: "[0-9]+ ?([kKmMgGtT]i?B?)?", title: "A whole number, such as 1500MiB or 2GiB" });
+  const keys = element("input", { name: "keys", type: "number", min: "0", value: String(quota.maxKeys ?? ""), placeholder: "no limit" });
+  const warnOnly = element("input", { name: "warnOnly", type: "checkbox" });
+  warnOnly.checked = quota.warnOnly ?? false;
+  prefix.readOnly = !isNew;
+  (prefix.value ? size : prefix).autofocus = true;
+  if (!await askUser("Quota of a prefix", [
+    element("p", { class: "quiet" }, "A full prefix cannot grow. Reads and deletions keep working. History does not count."),
+    element("label", {}, "Keys that begin with", prefix),
+    element("div", { class: "row" }, element("label", {}, "Size, such as 2GiB", size), element("label", {}, "Number of keys", keys)),
+    element("label", {}, warnOnly, "Only warn, and refuse no write")],
+  { accept: "Set the quota", ready: () => prefix.value !== "" && size.value + keys.value !== "" })) return;
+  await apply(change("space/set-quota", { prefix: prefix.value, warnOnly: warnOnly.checked,
+    ...size.value && { bytes: size.value.replace(" ", "") }, ...keys.value && { keys: keys.valueAsNumber } }));
+}
+
+/** @param {(value: number | undefined) => string} format @param {number | undefined} used @param {number | undefined} limit */
+const usage = (format, used, limit) => [format(used), element("small", {}, limit === undefined ? "no limit" : "of " + format(limit))];
+
+/** @param {Quota[]} quotas */
+function draw(quotas) {
+  drawTable(at("quotas"), [
+    { title: "Prefix", type: "wide", cell: quota => [element("a", { href: fragment(quota.prefix), class: "code" }, shown(quota.prefix) || "(empty)"),
+      quota.problem ? element("small", { class: "fault" }, "invalid: " + quota.problem) : element("small", {}, quota.state)] },
+    { title: "Size", type: "number", cell: quota => usage(bytes, quota.usedBytes, quota.maxBytes) },
+    { title: "Keys", type: "number", cell: quota => usage(number, quota.usedKeys, quota.maxKeys) },
+    { title: "Used", type: "number", cell: ({ percent }) => percent === undefined ? "–" : [
+      element("span", percent >= WARNING_PERCENT ? { class: "fault" } : {}, percent + " %"),
+      element("meter", { value: String(percent / 100), "aria-label": "share of the quota" })] },
+    { title: "Refused", type: "number", help: "Writes that the members have refused since they started.", cell: quota => number(quota.refused) },
+    { title: "Actions", type: "actions writes", cell: quota => [
+      button("Change", () => setQuota(quota, false), { "aria-label": "Change the quota of " + shown(quota.prefix) }),
+      button("Remove", () => apply(change("space/remove-quota", parameter("prefix", quota.prefix))),
+        { "aria-label": "Remove the quota of " + shown(quota.prefix) })] }
+  ], quotas, { key: quota => JSON.stringify([quota.prefix, quota.maxBytes, quota.maxKeys, quota.warnOnly]), none: "No prefix has a quota." });
+}
+
+at("add-quota").addEventListener("click", () => run(null, () => setQuota({ prefix: fromFragment() }, true)));
+
+const refresh = keepFresh(async () => {
+  if (!permitted) return;
+  const answer = await ask("space/quotas");
+  permitted = answer.permitted;
+  at("quota-section").hidden = !permitted;
+  say("quota-warnings", answer.warnings.join(" "));
+  draw(answer.quotas);
+});
