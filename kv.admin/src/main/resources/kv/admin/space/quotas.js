@@ -1,6 +1,6 @@
 // The prefix quotas with their usage, and the dialog that sets a quota.
 
-import { ask, change } from "../frame/api.js";
+import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
 import { at, button, element, run, say } from "../frame/dom.js";
 import { bytes, number } from "../frame/format.js";
@@ -64,7 +64,7 @@ function draw(quotas) {
     { title: "Refused", type: "number", help: "Writes that the members have refused since they started.", cell: quota => number(quota.refused) },
     { title: "Actions", type: "actions writes", cell: quota => [
       button("Change", () => setQuota(quota, false), { "aria-label": "Change the quota of " + shown(quota.prefix) }),
-      button("Remove", () => apply(change("space/remove-quota", parameter("prefix", quota.prefix))),
+      button("Remove", () => apply(changeIfConfirmed("space/remove-quota", parameter("prefix", quota.prefix))),
         { "aria-label": "Remove the quota of " + shown(quota.prefix) })] }
   ], quotas, { key: quota => JSON.stringify([quota.prefix, quota.maxBytes, quota.maxKeys, quota.warnOnly]), none: "No prefix has a quota." });
 }

@@ -3,6 +3,7 @@ package kv.client.quota;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -128,7 +129,8 @@ public final class QuotaDefinitions {
 
     private static String describe(QuotaDefinition quota) {
         return (quota.bytes() == null ? "unlimited bytes" : SizeText.binary(quota.bytes()))
-                + " and " + (quota.keys() == null ? "unlimited" : quota.keys()) + " keys"
+                + " and " + (quota.keys() == null ? "unlimited" : quota.keys())
+                + (Objects.equals(quota.keys(), 1L) ? " key" : " keys")
                 + (quota.warnOnly() ? ", warn only" : "");
     }
 

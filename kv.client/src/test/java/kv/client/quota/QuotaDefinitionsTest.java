@@ -53,7 +53,7 @@ class QuotaDefinitionsTest {
     void changesOnlyTheDefinitionThatIsInForce() {
         keys.put("_kvd/quotas//=malformed").put(stored("/a/")).put(stored("/a/b/"));
         assertEquals("Quota of /a/: 2.0 KiB and unlimited keys."
-                + " Before: unlimited bytes and 1 keys.", set("/a/"));
+                + " Before: unlimited bytes and 1 key.", set("/a/"));
         assertRefused("/a/b/", "overlaps");
         assertRefused("/", "overlaps");
     }

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
 import kv.harness.ProcessMember;
 import kv.harness.ServerProgram;
+import kv.integration.console.ConsoleClient;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,10 +33,7 @@ class LargeValuesIT {
     void commandsNeedLittleMemory(boolean isKvd) throws IOException {
         try (ProcessMember member = ProcessMember.of(
                 isKvd ? ServerProgram.KVD : ServerProgram.etcd(), folder.resolve("data")).start()) {
-            for (int i = 0; i < 128; i++) {
-                member.rpc().put("/old/a/" + i, "small");
-                member.rpc().put("/old/b/" + i, new byte[1_000_000]);
-            }
+            fill(member);
             ExternalCommand kvsh = LinkedImage.BUILT.kvsh().inDirectory(folder)
                     .withEnv("KVSH_JVM_OPTS", "-Xmx64m")
                     .with("--endpoints", member.clientUrl(), "--command-timeout=2m");
@@ -47,6 +47,24 @@ class LargeValuesIT {
             assertTrue(unpaged.err().contains("ask for fewer keys"), unpaged.err());
             CommandResult limited = kvsh.run("du", "/", "--max-recv-bytes=500000");
             assertTrue(limited.err().contains("500000"), limited.err());
+        }
+    }
+
+    @Test
+    void theConsoleOfASmallMemberMeasuresThem() throws IOException {
+        try (HttpClient http = HttpClient.newHttpClient();
+                ProcessMember member = ProcessMember.kvd(folder)
+                        .start("--memory-limit=256m", "--listen-admin-urls=http://127.0.0.1:0")) {
+            fill(member);
+            String usage = new ConsoleClient(http, member.consoleUrl(), "").get("space").body();
+            assertTrue(usage.contains("\"keys\":256"), usage);
+        }
+    }
+
+    private static void fill(ProcessMember member) {
+        for (int i = 0; i < 128; i++) {
+            member.rpc().put("/old/a/" + i, "small");
+            member.rpc().put("/old/b/" + i, new byte[1_000_000]);
         }
     }
 

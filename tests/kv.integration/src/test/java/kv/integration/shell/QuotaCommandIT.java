@@ -1,5 +1,6 @@
 package kv.integration.shell;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import kv.harness.Await;
 import kv.harness.CommandResult;
 import kv.harness.ProcessCluster;
@@ -32,7 +34,11 @@ class QuotaCommandIT {
     private URI endpoint;
 
     private CommandResult run(String line) {
-        return kvsh.run(
+        return run(kvsh, line);
+    }
+
+    private CommandResult run(EmbeddedKvsh shell, String line) {
+        return shell.run(
                 List.of(line.split(" ")), Map.of("ETCDCTL_ENDPOINTS", endpoint.toString()), "");
     }
 
@@ -66,6 +72,19 @@ class QuotaCommandIT {
             awaitPrints("quota list", "/c/ is ignored: the value");
             run("quota remove /c/").requireSuccess();
             awaitPrints("status", "1 quota definition is invalid");
+        }
+    }
+
+    @Test
+    void oneOfTwoRacingOperatorsWins() throws IOException {
+        try (ProcessMember member = ProcessMember.kvd(folder).start();
+                var other = new EmbeddedKvsh()) {
+            endpoint = member.clientUrl();
+            for (int round = 0; round < 20; round++) {
+                String line = "quota set --keys 1 /" + round + "/";
+                var nested = CompletableFuture.supplyAsync(() -> run(other, line + "nested/"));
+                assertEquals(1, run(line).exitCode() + nested.join().exitCode(), line);
+            }
         }
     }
 
