@@ -16,6 +16,7 @@ import kv.bench.pods.PodsCommand;
 import kv.bench.pods.SendCommand;
 import kv.bench.pods.SoakCommand;
 import kv.bench.production.ProductionCommand;
+import kv.bench.restart.RestartCommand;
 import kv.bench.secure.SecureCommand;
 import kv.bench.watch.WatchCommand;
 import picocli.CommandLine;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         subcommands = {
             PodsCommand.class, SendCommand.class, GrowthCommand.class, SoakCommand.class,
-            ProductionCommand.class, ReportCommand.class, ColdCommand.class,
+            ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
             MixedSoakCommand.class, LocksCommand.class, IndexCommand.class})

@@ -79,6 +79,16 @@ public final class Contest {
         }
     }
 
+    /// The defaults of a command that repeats its measurement within one turn of each server.
+    public static final class Once implements IDefaultValueProvider {
+
+        @Override
+        public String defaultValue(ArgSpec argument) {
+            return argument instanceof OptionSpec option && option.longestName().equals("--rounds")
+                    ? "0" : null;
+        }
+    }
+
     /// The defaults of a long command, which runs each server once.
     public static final class OnceOnDisk extends OnDisk {
 

@@ -41,6 +41,7 @@ public final class ServerProcess implements AutoCloseable {
     private String peer = "http://127.0.0.1:" + LoopbackPorts.findFree();
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
+    private List<String> commandPrefix = List.of();
     private Process process;
 
     /// @param binary the program that starts the server
@@ -84,6 +85,13 @@ public final class ServerProcess implements AutoCloseable {
         flags.addAll(List.of(more));
     }
 
+    /// Limits the server to these CPU cores from its next start on.
+    ///
+    /// @param cores a list in the format of `taskset`
+    public void launchOnCores(String cores) {
+        commandPrefix = List.of("taskset", "--cpu-list", cores);
+    }
+
     /// Starts the server and waits until `/health` reports that it is healthy.
     ///
     /// @return seconds since the start of the process
@@ -113,6 +121,7 @@ public final class ServerProcess implements AutoCloseable {
                 "--initial-advertise-peer-urls", peer,
                 "--initial-cluster", initialCluster,
                 "--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
+        command.addAll(0, commandPrefix);
         command.addAll(flags);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().merge("KVD_JVM_OPTS",

@@ -1,0 +1,2 @@
+/// Measures how fast a member serves in the first seconds after its restart.
+package kv.bench.restart;
