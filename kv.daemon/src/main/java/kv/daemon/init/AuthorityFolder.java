@@ -49,6 +49,18 @@ final class AuthorityFolder {
         }
     }
 
+    /// Whether [#create] has made both authorities, and the operator has supplied neither. Their
+    /// names tell, also after an interrupted command.
+    boolean areMadeByInit(int generation) throws IOException {
+        for (String name : CertificateRole.AUTHORITIES) {
+            X500Principal subject = read(file(name, generation, ".pem")).getSubjectX500Principal();
+            if (!subject.getName().matches("CN=" + name + " \\p{XDigit}{16},O=kvd")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     Path file(String name, int generation, String suffix) {
         return folder.resolve(name + (generation == 1 ? "" : "-" + generation) + suffix);
     }

@@ -21,7 +21,12 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         var start = new FirstStart(cluster.peers(), "", false);
         cluster.members().replaceAll(member -> member.with(start));
         issuer.createAuthorities();
-        return steps.founding();
+        // The operator's own authority may have signed certificates that BoringSSL refuses.
+        if (!issuer.authorities().areMadeByInit(cluster.issued().signingGeneration())) {
+            return steps.founding();
+        }
+        cluster.settings().put("tls-provider", "boringssl");
+        return steps.founding() + steps.boringSslNotice();
     }
 
     String member(MemberEntry member, Optional<String> replaced)

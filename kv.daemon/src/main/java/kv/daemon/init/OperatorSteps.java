@@ -35,6 +35,14 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
                         path("admin/ca.pem"));
     }
 
+    String boringSslNotice() {
+        return """
+
+                The members use BoringSSL (tls-provider: boringssl), which accepts every certificate
+                from kvd init. If you sign other certificates, such as with Ed25519 keys, first run:
+                \s\s""" + init("set tls-provider=auto");
+    }
+
     private String installing(MemberEntry member) {
         return """
                 Copy %1$s to %2$s on %3$s. With the Debian package, run there as root:

@@ -15,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import javax.security.auth.x500.X500Principal;
+import kv.transport.tls.file.CertificateAuthority;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,46 @@ class InitCommandTest {
 
     private X509Certificate certificate(String file) throws IOException {
         return AuthorityFolder.read(root.resolve(file));
+    }
+
+    private boolean hasBoringSsl(String member) throws IOException {
+        return files().get("members/" + member + "/kvd.yml")
+                .contains("tls-provider: \"boringssl\"");
+    }
+
+    @Test
+    void choosesBoringSslOnlyForANewCluster() throws IOException {
+        assertTrue(init(0, "m1=10.0.0.1").contains("set tls-provider=auto"));
+        init(0, "member m2=10.0.0.2");
+        assertTrue(hasBoringSsl("m1") && hasBoringSsl("m2"));
+
+        init(0, "set tls-provider="); // like a folder of an earlier release
+        init(0, "member m3=10.0.0.3");
+        init(0, "authority trust");
+        assertFalse(hasBoringSsl("m1") || hasBoringSsl("m3"));
+    }
+
+    @Test
+    void choosesBoringSslWithTheAuthoritiesOfAnInterruptedRun() throws IOException {
+        new InitRunner(root, Instant.now()).interruptAt("cluster.json", "m1=10.0.0.1");
+        assertTrue(Files.exists(root.resolve("authorities/ca.key")));
+        init(0, "m1=10.0.0.1");
+        assertTrue(hasBoringSsl("m1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ca", "peer-ca"})
+    void keepsTheDefaultProviderWithASuppliedAuthority(String name)
+            throws IOException, GeneralSecurityException {
+        var supplied = CertificateAuthority.create(
+                new X500Principal("CN=company"), Instant.now().plusSeconds(86_400));
+        Path folder = Files.createDirectory(root.resolve("authorities"));
+        Files.writeString(folder.resolve(name + ".pem"),
+                CertificateAuthority.pem(supplied.certificate()));
+        Files.writeString(folder.resolve(name + ".key"), CertificateAuthority.pem(supplied.key()));
+
+        assertFalse(init(0, "m1=10.0.0.1").contains("BoringSSL"));
+        assertFalse(hasBoringSsl("m1"));
     }
 
     @Test

@@ -57,6 +57,7 @@ class ReleasedInitIT {
         List<String> settings = Files.readAllLines(cluster.resolve("members/m1/kvd.yml"));
         assertTrue(settings.containsAll(List.of("auto-compaction-mode: \"space\"",
                 "quota-backend-bytes: 123456789", "max-txn-ops: 200")), settings::toString);
+        assertTrue(settings.stream().noneMatch(line -> line.startsWith("tls-provider")));
 
         try (ReservedPorts ports = new ReservedPorts();
                 RunningProcess member = start(cluster, ports)) {
