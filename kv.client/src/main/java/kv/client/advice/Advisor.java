@@ -36,6 +36,7 @@ public final class Advisor {
             StorageRules::unusedSpace,
             SecurityRules::openToAll,
             SecurityRules::readableTraffic,
+            SecurityRules::unusedBoringSsl,
             ClusterRules::slowWatchers,
             ClusterRules::openFiles);
 

@@ -92,6 +92,26 @@ final class SecurityRules {
                 "Set --cert-file and --key-file, and use https:// URLs.", ""));
     }
 
+    static Stream<Advice> unusedBoringSsl(Evidence evidence) {
+        Set<String> names = new TreeSet<>();
+        for (MemberView member : evidence.view().members()) {
+            Scrape metrics = evidence.metrics().get(member.id());
+            if (metrics != null && metrics.value("kvd_tls_boringssl_recommended").orElse(0) > 0) {
+                names.add(member.shownName());
+            }
+        }
+        if (names.isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.of(Advice.of(Level.TIP, "Clients with certificates get Java's TLS at "
+                + String.join(", ", names) + ", which is slower than BoringSSL after a restart.",
+                "Set --tls-provider=boringssl if every client and peer certificate has an RSA,"
+                        + " P-256 or P-384 key, and the key usage digitalSignature or no key usage."
+                        + " Certificates from kvd init and kubeadm do. BoringSSL refuses all"
+                        + " others, and clients that offer only the key exchange X448. To keep"
+                        + " Java's TLS and hide this tip, set --tls-provider=auto.", ""));
+    }
+
     private static String names(Evidence evidence, String scheme) {
         return evidence.view().members().stream()
                 .filter(member -> isPublic(member, scheme))

@@ -73,6 +73,14 @@ class AdvisorTest {
     }
 
     @Test
+    void recommendsBoringSslOnceForTheMembersThatCouldUseIt() {
+        String metric = "kvd_tls_boringssl_recommended ";
+        assertAdvice(Level.TIP, "Java's TLS at m1, m3,", evidence(
+                List.of(voter(1, LOCAL), voter(2, LOCAL), voter(3, LOCAL)), Optional.empty(),
+                metric + "1\n", metric + "0\n", metric + "1\n"));
+    }
+
+    @Test
     void countsVoters() {
         assertAdvice(Level.TIP, "2 voting members", evidence(
                 List.of(voter(1, LOCAL), voter(2, LOCAL)), Optional.empty()));

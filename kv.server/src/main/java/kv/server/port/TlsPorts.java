@@ -100,16 +100,27 @@ public final class TlsPorts implements AutoCloseable {
         return config.member().dataDirectory().resolve("fixtures").resolve(kind);
     }
 
-    /// Registers when the certificates of the ports expire.
+    /// Registers when the certificates of the ports expire, and whether BoringSSL would help.
     public void bind(MetricRegistry metrics) {
         client.ifPresent(context -> bind(metrics, "client", context));
         peer.ifPresent(context -> bind(metrics, "peer", context));
+        if (client.isPresent()) {
+            metrics.gauge("kvd_tls_boringssl_recommended", "1 if --tls-provider is not set, so that"
+                    + " clients with certificates get Java's TLS although BoringSSL is available.",
+                    Map.of(), () -> recommendsBoringSsl() ? 1 : 0);
+        }
     }
 
     private static void bind(MetricRegistry metrics, String port, TlsContext context) {
         metrics.gauge("kvd_tls_certificate_expiry_timestamp_seconds", "When the certificate of a"
                 + " port expires, in seconds since 1970.", Map.of("port", port),
                 () -> context.expiry().map(Instant::getEpochSecond).orElse(0L));
+    }
+
+    /// An operator who has set the flag, even to `auto`, has decided already. Any thread.
+    private boolean recommendsBoringSsl() {
+        return config.security().provider().isEmpty() && provider(config) == TlsProvider.AUTO
+                && clients.asksCallers() && client.orElseThrow().canUseBoringSsl();
     }
 
     /// Loads the certificate of the console. Without one of its own, the console has that of the

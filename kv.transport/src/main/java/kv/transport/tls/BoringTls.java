@@ -84,12 +84,17 @@ final class BoringTls {
             Optional<TlsIdentity> identity, TrustManager trust, TlsProtocols protocols) {
         boolean usable = protocols.versions().contains(TLS_VERSION)
                 && identity.stream().allMatch(BoringTls::supportsIdentity)
-                && "BoringSSL".equals(OpenSsl.versionString());
+                && isAvailable();
         return usable ? Optional.of(new BoringTls(identity, trust)) : Optional.empty();
     }
 
+    /// Whether this process has the native library. The first call loads it.
+    static boolean isAvailable() {
+        return "BoringSSL".equals(OpenSsl.versionString());
+    }
+
     /// Whether BoringSSL can both present this certificate and verify its signatures.
-    private static boolean supportsIdentity(TlsIdentity identity) {
+    static boolean supportsIdentity(TlsIdentity identity) {
         X509Certificate own = identity.chain().getFirst();
         boolean[] usage = own.getKeyUsage();
         boolean key = identity.key() instanceof RSAPrivateCrtKey

@@ -3,6 +3,7 @@ package kv.transport.tls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
@@ -84,7 +85,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
     /// Logs and counts a refusal.
     void refuse(ChannelHandlerContext ctx, Throwable cause) {
         String address = address(ctx.channel());
-        String reason = TlsFailures.text(cause);
+        String reason = TlsFailures.text(cause) + providerHint(ctx, cause);
         if (cause instanceof ClosedChannelException) {
             LOG.log(System.Logger.Level.DEBUG, line(address, reason));
             return;
@@ -93,6 +94,29 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         if (context.refusals().isNew(line(RefusalLog.host(address), reason))) {
             LOG.log(System.Logger.Level.WARNING, line(address, reason));
         }
+    }
+
+    /// Names the flag if Java's TLS might have admitted the client. The server cannot be certain: a
+    /// client whose kind of key BoringSSL does not list just sends no certificate.
+    private String providerHint(ChannelHandlerContext ctx, Throwable cause) {
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        if (tls == null || !(tls.engine() instanceof ReferenceCountedOpenSslEngine)
+                || !TlsFailures.refused(cause) || TlsFailures.refusedCertificate(cause)) {
+            return "";
+        }
+        String reason = TlsFailures.text(cause);
+        if (reason.endsWith("no shared group")) {
+            return "; a client that offers only X448 or finite-field key exchanges needs"
+                    + " --tls-provider=java";
+        }
+        boolean clientDistrustsServer = reason.matches("remote error: .*certificate.*");
+        if (clientDistrustsServer || context.provider() != TlsProvider.BORINGSSL
+                || !tls.engine().getNeedClientAuth()) {
+            return "";
+        }
+        return "; if the client has a certificate with an Ed25519 or P-521 key, or without the key"
+                + " usage digitalSignature, --tls-provider=boringssl refuses it: replace the"
+                + " certificate, or set --tls-provider=auto";
     }
 
     private String line(String client, String reason) {

@@ -39,6 +39,7 @@ public final class TlsContext {
     private final TlsFiles files;
     private final Optional<RevocationWatch> revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
+    private final JavaFallbackWarning fallbackWarning = new JavaFallbackWarning();
     /// The number of the reading that is in use.
     private long seen;
     private TlsContent content;
@@ -114,9 +115,8 @@ public final class TlsContext {
         boring.ifPresent(BoringTls::close);
         boring = provider == TlsProvider.JAVA || server && content.identity().isEmpty()
                 ? Optional.empty() : BoringTls.of(content.identity(), judge, settings.protocols());
-        if (boring.isEmpty() && provider == TlsProvider.BORINGSSL) {
-            LOG.log(System.Logger.Level.WARNING, "Java's TLS is used, because BoringSSL is missing"
-                    + " or needs TLS 1.3, or lacks the kind of key in " + settings.files());
+        if (provider == TlsProvider.BORINGSSL) {
+            fallbackWarning.onLoad(settings, boring.isEmpty());
         }
         try {
             context = SSLContext.getInstance("TLS");
@@ -151,6 +151,21 @@ public final class TlsContext {
             LOG.log(System.Logger.Level.WARNING, "failed to reload certificates; the previous"
                     + " ones stay in use: " + failure);
         }
+    }
+
+    TlsProvider provider() {
+        return provider;
+    }
+
+    /// Whether BoringSSL is loaded and works with this context's certificate and TLS versions.
+    public synchronized boolean canUseBoringSsl() {
+        return boring.isPresent();
+    }
+
+    /// Whether BoringSSL on the other side would refuse this side's certificate, whoever has
+    /// signed it. False without a certificate. Does not load the native library.
+    public boolean isRefusedByBoringSsl() {
+        return !content().identity().stream().allMatch(BoringTls::supportsIdentity);
     }
 
     /// The log of all ports with this context.

@@ -105,9 +105,10 @@ final class OperationFlags {
                     + " of this member's files in the background; 0s for none."),
             served("root-password-file", TEXT, "",
                     "File with root's password. A new cluster then begins with authentication."),
-            served("tls-provider", TEXT, "", "auto (if empty), java, or boringssl: the post-quantum"
-                    + " key exchange also for clients with certificates, but none with a key of"
-                    + " Ed25519 or P-521 or a key usage without digitalSignature."),
+            served("tls-provider", TEXT, "", "auto (if empty), java, or boringssl, which gives"
+                    + " clients with certificates lower latency after a start and the post-quantum"
+                    + " key exchange, but refuses Ed25519 and P-521 keys, and a key usage without"
+                    + " digitalSignature."),
             served("plugin-dir", TEXT, "", "Directory with plugins: jars, or directories of jars; "
                     + "the directory plugins/ of the installation if empty."),
             served("plugin-option", WORDS, "", "Settings of plugins: NAME.KEY=VALUE, separated by "

@@ -87,6 +87,14 @@ public final class TestAuthority {
         return certificate;
     }
 
+    /// Creates a valid certificate for a given key.
+    public void issue(String file, KeyPair own) throws IOException {
+        Instant now = Instant.now();
+        write(file, sign(new NewCertificate(
+                new X500Principal("CN=" + file), List.of(), now.minus(DAY), now.plus(DAY)), own));
+        writeKey(file, own.getPrivate());
+    }
+
     X509Certificate sign(NewCertificate request, KeyPair subject) throws IOException {
         try {
             return request.sign(subject.getPublic(), name, keys.getPrivate());

@@ -105,11 +105,21 @@ record HandshakeDiagnosis(Optional<TlsContext> tls) implements ClientInterceptor
     }
 
     private String ownCertificate() {
-        boolean expired =
-                tls.flatMap(TlsContext::expiry).filter(Instant.now()::isAfter).isPresent();
         return tls.flatMap(TlsContext::describeCertificate)
-                .map(own -> "this client has " + own + (expired ? ", which has expired: renew it"
-                        : ": the server's log says whether it is revoked or of another authority"))
+                .map(own -> "this client has " + own + likelyCause(tls.orElseThrow()))
                 .orElse("this client has no certificate: give one with --cert and --key");
+    }
+
+    private static String likelyCause(TlsContext own) {
+        if (own.expiry().filter(Instant.now()::isAfter).isPresent()) {
+            return ", which has expired: renew it";
+        }
+        String seeLog = "the server's log says whether it is revoked or of another authority";
+        if (own.isRefusedByBoringSsl()) {
+            return ", which a server with --tls-provider=boringssl refuses: use a certificate with"
+                    + " an RSA, P-256 or P-384 key and the key usage digitalSignature, or give the"
+                    + " server --tls-provider=auto. Otherwise, " + seeLog;
+        }
+        return ": " + seeLog;
     }
 }
