@@ -125,6 +125,9 @@ final class ServerAssembler {
                 assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threadCount()));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         tls.bind(metrics.registry());
+        if (!embedded) { // the warm-up needs the JVM options of bin/kvd
+            tls.warmUpCipher();
+        }
         binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         LOG.info("configuring peer listeners", "listen-peer-urls", config.listen().peer());
         EventLoops peerLoop = assembly.add(Part.EVENT_LOOPS, EventLoops.openOne("kvd-peer"));

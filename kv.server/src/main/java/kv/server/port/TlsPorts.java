@@ -119,8 +119,23 @@ public final class TlsPorts implements AutoCloseable {
 
     /// An operator who has set the flag, even to `auto`, has decided already. Any thread.
     private boolean recommendsBoringSsl() {
-        return config.security().provider().isEmpty() && provider(config) == TlsProvider.AUTO
-                && clients.asksCallers() && client.orElseThrow().canUseBoringSsl();
+        return config.security().provider().isEmpty() && clientsGetJavaTls()
+                && client.orElseThrow().canUseBoringSsl();
+    }
+
+    /// Starts the [CipherWarmUp] if clients will need Java's cipher. Does not wait for it.
+    public void warmUpCipher() {
+        if (clientsGetJavaTls()) {
+            CipherWarmUp.start();
+        }
+    }
+
+    private boolean clientsGetJavaTls() {
+        if (client.isEmpty()) {
+            return false;
+        }
+        return !client.get().canUseBoringSsl()
+                || clients.asksCallers() && provider(config) != TlsProvider.BORINGSSL;
     }
 
     /// Loads the certificate of the console. Without one of its own, the console has that of the
