@@ -106,8 +106,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         }
         String reason = TlsFailures.text(cause);
         if (reason.endsWith("no shared group")) {
-            return "; a client that offers only X448 or finite-field key exchanges needs"
-                    + " --tls-provider=java";
+            return "; a client that offers only the key exchange X448 needs --tls-provider=java";
         }
         boolean clientDistrustsServer = reason.matches("remote error: .*certificate.*");
         if (clientDistrustsServer || context.provider() != TlsProvider.BORINGSSL

@@ -2,25 +2,17 @@ package kv.transport.tls;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Warns that Java's TLS serves although BoringSSL was chosen. A reload of the certificates does
-/// not repeat the warning. Its [TlsContext] calls it under its lock.
+/// Warns that Java's TLS serves although BoringSSL was chosen. Any thread.
 final class JavaFallbackWarning {
 
     private static final System.Logger LOG = System.getLogger(JavaFallbackWarning.class.getName());
     /// A missing library affects all ports of the process, so they share one warning.
     private static final AtomicBoolean WARNED_OF_MISSING_LIBRARY = new AtomicBoolean();
 
-    private boolean wasFallingBack;
-
-    /// Called whenever the context has loaded its certificates.
-    void onLoad(TlsSettings settings, boolean fallsBack) {
-        if (fallsBack && !wasFallingBack) {
-            warn(settings);
-        }
-        wasFallingBack = fallsBack;
+    private JavaFallbackWarning() {
     }
 
-    private static void warn(TlsSettings settings) {
+    static void warn(TlsSettings settings) {
         if (BoringTls.isAvailable()) {
             log("BoringSSL needs TLS 1.3 and a certificate with an RSA, P-256 or P-384 key that"
                     + " may sign. Check --tls-max-version and " + settings.files());

@@ -39,7 +39,6 @@ public final class TlsContext {
     private final TlsFiles files;
     private final Optional<RevocationWatch> revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
-    private final JavaFallbackWarning fallbackWarning = new JavaFallbackWarning();
     /// The number of the reading that is in use.
     private long seen;
     private TlsContent content;
@@ -112,11 +111,12 @@ public final class TlsContext {
     private void endSessions() {
         trust = new CheckedTrust(settings, content, clock);
         TrustManager judge = settings.trustsAnybody() ? new TrustAll() : trust;
+        boolean hadFallenBack = context != null && boring.isEmpty();
         boring.ifPresent(BoringTls::close);
         boring = provider == TlsProvider.JAVA || server && content.identity().isEmpty()
                 ? Optional.empty() : BoringTls.of(content.identity(), judge, settings.protocols());
-        if (provider == TlsProvider.BORINGSSL) {
-            fallbackWarning.onLoad(settings, boring.isEmpty());
+        if (boring.isEmpty() && provider == TlsProvider.BORINGSSL && !hadFallenBack) {
+            JavaFallbackWarning.warn(settings);
         }
         try {
             context = SSLContext.getInstance("TLS");
