@@ -573,6 +573,41 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 70x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="b", resource="watchers"}', values: 31x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="b", resource="watchers"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="c", resource="watchers"}', values: 0x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="c", resource="watchers"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="streams"}', values: 90x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="a", resource="streams"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="b", resource="streams"}', values: 10x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="b", resource="streams"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="small", instance="a", resource="watchers"}', values: 30x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="small", instance="a", resource="watchers"}', values: 100x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="small", instance="b", resource="watchers"}', values: 0x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="small", instance="b", resource="watchers"}', values: 20x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="sole", instance="a", resource="streams"}', values: 110x60}
+      - {series: 'kvd_client_capacity_limit{job="kvd", namespace="sole", instance="a", resource="streams"}', values: 100x60}
+    alert_rule_test:
+      - alertname: KvdNoRoomForFailover
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, namespace: pair, instance: a, resource: watchers, severity: warning}
+            exp_annotations:
+              summary: This member has no room for the clients of a member that stops. Run kvsh status.
+              runbook: docs/alerts.md#kvdnoroomforfailover
+          - exp_labels: {job: kvd, namespace: pair, instance: b, resource: watchers, severity: warning}
+            exp_annotations:
+              summary: This member has no room for the clients of a member that stops. Run kvsh status.
+              runbook: docs/alerts.md#kvdnoroomforfailover
+          - exp_labels: {job: kvd, namespace: small, instance: b, resource: watchers, severity: warning}
+            exp_annotations:
+              summary: This member has no room for the clients of a member that stops. Run kvsh status.
+              runbook: docs/alerts.md#kvdnoroomforfailover
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="bad"}', values: 60x60}
       - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="good"}', values: 9000x60}
       - {series: 'kvd_tls_certificate_expiry_timestamp_seconds{job="kvd", instance="none"}', values: 0x60}

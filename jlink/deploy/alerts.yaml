@@ -102,6 +102,24 @@ groups:
           summary: A port has no room for new connections. Find the client that holds them.
           runbook: docs/alerts.md#kvdportfull
 
+      # Adds the clients of the busiest other member to each member's own. The second comparison
+      # keeps the busiest member from being added to itself.
+      - alert: KvdNoRoomForFailover
+        expr: |
+          kvd_client_capacity_limit{job=~"kvd|.*etcd.*"} - kvd_client_capacity_used
+            < on (job, namespace, resource) group_left ()
+              max by (job, namespace, resource) (kvd_client_capacity_used)
+          and kvd_client_capacity_limit < on (job, namespace, resource) group_left ()
+            sum by (job, namespace, resource) (
+              topk by (job, namespace, resource) (2, kvd_client_capacity_used))
+          and on (job, namespace, resource)
+            count by (job, namespace, resource) (kvd_client_capacity_used) > 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: This member has no room for the clients of a member that stops. Run kvsh status.
+          runbook: docs/alerts.md#kvdnoroomforfailover
+
       - alert: KvdJoinStuck
         expr: kvd_server_learner_state{job=~"kvd|.*etcd.*", state="stuck"} == 1
         for: 5m

@@ -132,7 +132,10 @@ size_server() {
     if [ -z "$heap$percent" ] && [ -n "$minimum" ] \
             && [ "${memory:-0}" -gt 0 ] && [ "$memory" -lt 320 ]; then
         heap=$((memory * 44 / 100))
-        most=-Xmx${heap}m
+        # The server's own objects use up the headroom of so small a heap, so connections need
+        # some spare heap that the memory plan does not divide.
+        spare=$((memory / 32))
+        most="-Xmx$((heap + spare))m -Dkvd.heap.spare.megabytes=$spare"
     fi
     [ "$limited" = 0 ] || limit_heap
     percent=${percent:-50}

@@ -111,7 +111,7 @@ final class ServerProcess implements Host {
 
     private static void warnOfLargeHeap(ServerConfig config) {
         MemoryPlan plan = MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        long heapBytes = MemoryPlan.plannableHeapBytes();
         if (heapBytes > plan.heapBytes()) {
             LOG.warn("Java's heap may grow beyond what fits into the memory limit",
                     "heap", SizeText.binary(heapBytes),

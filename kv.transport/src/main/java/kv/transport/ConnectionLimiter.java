@@ -14,10 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.IdleMark;
 
-/// Keeps the connections of a listener within its own limit and the [DescriptorBudget]. A full
-/// listener stops accepting, so new clients wait in the kernel's queue.
+/// Keeps the connections of a listener within its own limit, the [ConnectionMemory] and the
+/// [DescriptorBudget]. A full listener stops accepting, so new clients wait in the kernel's queue.
 ///
 /// A listener with many connections is checked once a second. If it is full, it closes those that
 /// have not begun a protocol or have had an [IdleMark] for some seconds, so that they keep nobody
@@ -29,8 +30,18 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
     /// The checks that a connection may be silent for.
     static final int SILENT_CHECKS = 5;
+    /// The connections that a listener may have even if other listeners have used up the memory,
+    /// so that an operator still gets in at a local address.
+    private static final int GUARANTEED_CONNECTIONS = 16;
+    /// The estimated heap of an idle gRPC connection with two streams. BoringSSL needs as much
+    /// as Java's TLS, but a part of that is outside the heap.
+    private static final int PLAIN_CONNECTION_BYTES = 8 << 10;
+    private static final int TLS_CONNECTION_BYTES = 14 << 10;
+    private static final int MUTUAL_TLS_CONNECTION_BYTES = 20 << 10;
 
     private final int limit;
+    private final ConnectionMemory memory;
+    private final int connectionBytes;
     private final DescriptorBudget budget;
     private final Executor inASecond;
     private final ListenerReporter report;
@@ -44,17 +55,40 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private record Accepted(Channel channel, long number, long checks) {
     }
 
-    ConnectionLimiter(ListenerConfig config, MetricRegistry metrics) {
-        this(config, metrics, DescriptorBudget.PROCESS,
+    ConnectionLimiter(ListenerConfig config, MetricRegistry metrics, ConnectionMemory memory) {
+        this(config, metrics, memory, DescriptorBudget.PROCESS,
                 check -> GlobalEventExecutor.INSTANCE.schedule(check, 1, TimeUnit.SECONDS));
     }
 
-    ConnectionLimiter(ListenerConfig config, MetricRegistry metrics, DescriptorBudget budget,
-            Executor inASecond) {
+    ConnectionLimiter(ListenerConfig config, MetricRegistry metrics, ConnectionMemory memory,
+            DescriptorBudget budget, Executor inASecond) {
         this.limit = config.limits().maxConnections();
+        this.memory = memory;
+        this.connectionBytes = connectionBytes(config);
         this.budget = budget;
         this.inASecond = inASecond;
         this.report = new ListenerReporter(config, metrics, budget.files().limit());
+    }
+
+    private static int connectionBytes(ListenerConfig config) {
+        if (config.tls().isEmpty()) {
+            return PLAIN_CONNECTION_BYTES;
+        }
+        return config.tls().orElseThrow().asksClients()
+                ? MUTUAL_TLS_CONNECTION_BYTES : TLS_CONNECTION_BYTES;
+    }
+
+    /// The number of further connections that fit within all limits now.
+    long freeCount() {
+        if (!checking.get()) {
+            budget.measureOtherDescriptors();
+        }
+        return Math.max(0, Math.min(freeCountInMemory(), budget.headroomCount()));
+    }
+
+    private long freeCountInMemory() {
+        return Math.min(limit - open.size(), Math.max(GUARANTEED_CONNECTIONS - open.size(),
+                memory.freeConnectionBytes() / connectionBytes));
     }
 
     @Override
@@ -63,10 +97,14 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         Channel child = (Channel) message;
         report.onAccept();
         budget.onConnectionOpen();
-        open.put(child, new Accepted(child, accepted++, checks.get()));
-        if (hasMany() && checking.compareAndSet(false, true)) {
+        var connection = new Accepted(child, accepted++, checks.get());
+        open.put(child, connection);
+        memory.add(child, connectionBytes, () -> {
+            report.onEvictionForMemory();
+            close(connection);
+        });
+        if (hasMany() && !checking.get()) {
             budget.measureOtherDescriptors();
-            inASecond.execute(() -> check(server));
         }
         adjust(server);
         child.closeFuture().addListener(future -> leave(server, child));
@@ -85,20 +123,24 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isFull() {
-        return open.size() >= limit || hasMany() && !budget.hasHeadroom();
+        return freeCountInMemory() <= 0 || hasMany() && !budget.hasHeadroom();
     }
 
     /// Pauses or resumes accepting. Another thread may do the opposite at the same time, so the
-    /// last to act must see that its reason still holds.
+    /// last to act must see that its reason still holds. Also schedules the next check, which a
+    /// paused listener needs to notice that memory or descriptors have become free.
     private void adjust(Channel server) {
         while (server.isOpen()) {
             boolean full = isFull();
             if (full && server.config().isAutoRead()) {
-                report.onAcceptPaused(open.size(), open.size() >= limit);
+                report.onAcceptPaused(open.size(), freeCountInMemory() <= 0);
             }
             server.config().setAutoRead(!full);
             report.setFull(full);
             if (full == isFull()) {
+                if ((full || hasMany()) && checking.compareAndSet(false, true)) {
+                    inASecond.execute(() -> check(server));
+                }
                 return;
             }
         }
@@ -111,11 +153,8 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
             report.onFullForASecond();
             makeRoom();
         }
-        adjust(server);
         checking.set(false);
-        if (server.isOpen() && hasMany() && checking.compareAndSet(false, true)) {
-            inASecond.execute(() -> check(server));
-        }
+        adjust(server);
     }
 
     private void makeRoom() {

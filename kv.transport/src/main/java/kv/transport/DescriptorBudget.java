@@ -52,7 +52,12 @@ final class DescriptorBudget {
     }
 
     boolean hasHeadroom() {
-        return freeCount() > files.reservedCount();
+        return headroomCount() > 0;
+    }
+
+    /// The number of connections that can be opened before the reserve is reached.
+    long headroomCount() {
+        return freeCount() - files.reservedCount();
     }
 
     /// The number of connections to close, because the process has used up half of the reserve.

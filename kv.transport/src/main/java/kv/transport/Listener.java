@@ -22,6 +22,7 @@ import java.util.List;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ConnectionProtocol;
 import kv.api.spi.transport.Endpoint;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
@@ -71,6 +72,13 @@ public final class Listener implements AutoCloseable {
     ///         requires TLS and there are no certificates
     public static Listener bind(ListenerConfig config, EventLoops loops, MetricRegistry metrics)
             throws IOException {
+        return bind(config, loops, metrics, new ConnectionMemory());
+    }
+
+    /// Like [#bind(ListenerConfig, EventLoops, MetricRegistry)], for a listener that also keeps its
+    /// connections within `memory`, which other listeners may share.
+    public static Listener bind(ListenerConfig config, EventLoops loops, MetricRegistry metrics,
+            ConnectionMemory memory) throws IOException {
         Endpoint endpoint = config.transport().endpoint(config.url());
         if (endpoint.secure() && config.tls().isEmpty()) {
             throw new IllegalArgumentException("no certificate for " + config.url());
@@ -82,7 +90,7 @@ public final class Listener implements AutoCloseable {
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(
                         config.limits().unsentBytes() / 2, config.limits().unsentBytes()))
-                .handler(new ConnectionLimiter(config, metrics))
+                .handler(new ConnectionLimiter(config, metrics, memory))
                 .childHandler(new Intake(connections, detectors, config));
         config.transport().configure(bootstrap, loops);
         if (config.sharesPort() && endpoint.address() instanceof InetSocketAddress) {
@@ -119,6 +127,12 @@ public final class Listener implements AutoCloseable {
     /// The number of open connections.
     public int connections() {
         return connections.size();
+    }
+
+    /// The number of further connections for which there are memory and file descriptors now.
+    public long freeConnections() {
+        ConnectionLimiter limiter = server.pipeline().get(ConnectionLimiter.class);
+        return limiter == null ? 0 : limiter.freeCount(); // a closed socket has no handlers
     }
 
     /// Closes each new connection until [#serve] is called. Otherwise their clients wait.

@@ -77,6 +77,13 @@ final class ListenerReporter {
         }
     }
 
+    void onEvictionForMemory() {
+        evictedCounter.increment();
+        warn(listenerLabel + " has closed connections", ", because the stored data has grown and"
+                + " needs their memory. Next: delete keys and compact, or give the process more"
+                + " memory");
+    }
+
     private void warn(String kind, String details) {
         if (refusalLog.isNew(kind)) {
             LOG.log(System.Logger.Level.WARNING, kind + details);

@@ -8,6 +8,7 @@ import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.URI;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.TcpTransport;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class ConnectionLimiterTest {
     private static ConnectionLimiter two() {
         return new ConnectionLimiter(new ListenerConfig("client", URI.create("http://127.0.0.1:0"),
                 new TcpTransport(), ConnectionLimits.standard().withMaxConnections(2)),
-                MetricRegistry.none());
+                MetricRegistry.none(), new ConnectionMemory());
     }
 
     /// A server channel for which the first connection closes on another event loop just before

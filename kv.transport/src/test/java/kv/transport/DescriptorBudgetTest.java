@@ -19,6 +19,7 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
 import kv.transport.http.HttpProtocol;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.TcpTransport;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ class DescriptorBudgetTest {
             URI.create("http://127.0.0.1:0"), new TcpTransport(), ConnectionLimits.standard());
     private final List<Channel> connections = new ArrayList<>();
     private final Queue<Runnable> checks = new ArrayDeque<>();
+    private final ConnectionMemory memory = new ConnectionMemory();
     private int otherFileCount = 50;
     private final DescriptorBudget budget = new DescriptorBudget(
             new OpenFileLimit(400), () -> otherFileCount + openConnectionCount());
@@ -40,7 +42,7 @@ class DescriptorBudgetTest {
 
     private EmbeddedChannel listener() {
         return new EmbeddedChannel(
-                new ConnectionLimiter(config, MetricRegistry.none(), budget, checks::add));
+                new ConnectionLimiter(config, MetricRegistry.none(), memory, budget, checks::add));
     }
 
     /// Opens connections until the listener stops accepting, and returns their number.
@@ -125,5 +127,47 @@ class DescriptorBudgetTest {
         passSeconds(1);
         assertFalse(connections.getFirst().isOpen());
         assertEquals(1, fill(listener));
+    }
+
+    private void leaveMemoryFor(int plainConnections) {
+        memory.resize(plainConnections * 8192L, 0);
+    }
+
+    @Test
+    void listenersShareTheMemoryButEachAdmitsAFewConnections() {
+        leaveMemoryFor(100);
+        assertEquals(100, fill(listener()));
+        assertEquals(16, fill(listener()));
+    }
+
+    @Test
+    void aListenerWithFewConnectionsAcceptsAgainWhenMemoryIsFreed() {
+        leaveMemoryFor(17);
+        EmbeddedChannel listener = listener();
+        assertEquals(17, fill(listener));
+        passSeconds(2);
+        leaveMemoryFor(30);
+        passSeconds(1);
+        assertEquals(13, fill(listener));
+    }
+
+    @Test
+    void closesTheNewestWhenTheMemoryShrinksClearly() {
+        leaveMemoryFor(100);
+        fill(listener());
+        leaveMemoryFor(95);
+        assertEquals(100, openConnectionCount());
+        leaveMemoryFor(80);
+        assertEquals(connections.subList(0, 80),
+                connections.stream().filter(Channel::isOpen).toList());
+        assertEquals(0, memory.freeConnectionBytes());
+    }
+
+    @Test
+    void theFreeCountFollowsTheScarcerOfDescriptorsAndMemory() {
+        ConnectionLimiter limiter = listener().pipeline().get(ConnectionLimiter.class);
+        assertEquals(250, limiter.freeCount());
+        leaveMemoryFor(100);
+        assertEquals(100, limiter.freeCount());
     }
 }

@@ -15,6 +15,7 @@ public final class Advisor {
             SecurityRules::callerCertificate,
             SecurityRules::unusedRootPassword,
             ClusterRules::fullPorts,
+            FailoverRules::roomForClients,
             StorageRules::dataMemory,
             StorageRules::neverCompacted,
             QuotaRules::notEnforced,

@@ -72,6 +72,36 @@ class AdvisorTest {
                 "process_open_fds 50\nprocess_max_fds 1024\nprocess_start_time_seconds 999000\n")));
     }
 
+    private static String capacity(String resource, int used, int limit) {
+        String labels = "{resource=\"" + resource + "\"} ";
+        return "kvd_client_capacity_used" + labels + used
+                + "\nkvd_client_capacity_limit" + labels + limit + "\n";
+    }
+
+    private static Evidence ofThreeMembers(String... metrics) {
+        return evidence(List.of(voter(1, LOCAL), voter(2, LOCAL), voter(3, LOCAL)),
+                Optional.empty(), metrics);
+    }
+
+    @Test
+    void warnsIfAMemberHasNoRoomForTheClientsOfAnother() {
+        for (String resource : List.of("connections", "streams", "watchers")) {
+            Evidence crowded = ofThreeMembers(capacity(resource, 70, 100),
+                    capacity(resource, 31, 100), capacity(resource, 0, 100));
+            assertAdvice(Level.WARNING, "101 % of its room for " + resource, crowded);
+            assertEquals(1, ClusterHealth.of(crowded).warnings().size());
+        }
+        assertAdvice(Level.WARNING, "If m1 stops and its clients move to m2, m2 needs 150 %",
+                ofThreeMembers(capacity("watchers", 30, 100), capacity("watchers", 0, 20),
+                        capacity("watchers", 0, 25)));
+    }
+
+    @Test
+    void doesNotWarnOfClientsThatFitOrOfMembersWithoutAKnownLimit() {
+        assertEquals(List.of(), Advisor.advise(ofThreeMembers(capacity("watchers", 90, 100),
+                capacity("watchers", 10, 100), capacity("streams", 110, 100))));
+    }
+
     @Test
     void recommendsBoringSslOnceForTheMembersThatCouldUseIt() {
         String metric = "kvd_tls_boringssl_recommended ";

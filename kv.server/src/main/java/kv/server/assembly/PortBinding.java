@@ -28,8 +28,8 @@ record PortBinding(ServerConfig config, TlsPorts tls, PortAssembler assembler) {
 
     /// Returns a binding whose connections belong to other event loops.
     PortBinding on(EventLoops loops) {
-        return new PortBinding(config, tls, new PortAssembler(
-                assembler.plugins(), loops, assembler.metrics(), assembler.owner()));
+        return new PortBinding(config, tls, new PortAssembler(assembler.plugins(), loops,
+                assembler.metrics(), assembler.owner(), assembler.clientConnections()));
     }
 
     private static Part part(Port port, PortAssembler.PartKind piece) {

@@ -44,6 +44,7 @@ import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
 import kv.server.port.BoundPorts;
+import kv.server.port.ClientCapacity;
 import kv.server.port.NettyNetwork;
 import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
@@ -258,6 +259,9 @@ final class ServerAssembler {
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
+        new ClientCapacity(memory, binding.assembler().clientConnections(),
+                Stream.concat(clients.stream(), http.stream()).toList())
+                .start(registry(), binding.assembler().loops().group());
     }
 
     /// A member without a log asks the others before it serves them. Members that start together
@@ -353,7 +357,8 @@ final class ServerAssembler {
     }
 
     static MemoryPlan memoryPlan(ServerConfig config) {
-        return MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
+        return MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes())
+                .withWatcherPercent(config.limits().watcherMemoryPercent());
     }
 
     private StorageOptions engineOptions() {

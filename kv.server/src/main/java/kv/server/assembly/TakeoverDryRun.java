@@ -214,7 +214,7 @@ public final class TakeoverDryRun {
     }
 
     private void checkMemory(TakeoverPreview preview) {
-        MemoryPlan plan = MemoryPlan.ofProcess().limitedTo(config.limits().memoryBytes());
+        MemoryPlan plan = ServerAssembler.memoryPlan(config);
         String sizes = "the keys need up to " + megabytes(preview.keyIndexBytes())
                 + " of a heap of " + megabytes(plan.heapBytes());
         if (preview.keyIndexBytes() <= plan.bytes(MemoryShare.DATA)) {

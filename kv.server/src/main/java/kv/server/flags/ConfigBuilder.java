@@ -42,6 +42,7 @@ import kv.server.flags.text.BadValue;
 import kv.server.flags.text.CompactionRetention;
 import kv.server.flags.text.InitialCluster;
 import kv.server.flags.text.UrlText;
+import kv.store.memory.MemoryPlan;
 import kv.store.password.Bcrypt;
 
 /// Creates the configuration records from verified flags. Derives missing values from other flags,
@@ -241,6 +242,7 @@ final class ConfigBuilder {
         return new LimitConfig(
                 quota == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : quota,
                 memoryLimit(),
+                watcherMemoryPercent(),
                 (int) request,
                 (int) Math.min(Integer.MAX_VALUE, values.number("max-txn-ops")),
                 values.number("max-concurrent-streams"),
@@ -257,6 +259,17 @@ final class ConfigBuilder {
                     + " is not a size of at least 128m; use a value such as 512m or 4g");
         }
         return bytes;
+    }
+
+    private int watcherMemoryPercent() {
+        long percent = values.number("watcher-memory-percent");
+        if (percent < MemoryPlan.DEFAULT_WATCHER_PERCENT
+                || percent > MemoryPlan.MAX_WATCHER_PERCENT) {
+            throw RefusedStart.because(BadValue.REFUSAL, "--watcher-memory-percent " + percent
+                    + " is out of range; use a number from " + MemoryPlan.DEFAULT_WATCHER_PERCENT
+                    + " to " + MemoryPlan.MAX_WATCHER_PERCENT);
+        }
+        return (int) percent;
     }
 
     /// Reads `--max-learners`.

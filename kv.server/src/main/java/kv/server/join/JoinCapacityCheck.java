@@ -16,7 +16,9 @@ import kv.store.schema.MemberRow;
 /// @param dataBytes this member's memory for data
 /// @param quotaBytes this member's quota; negative for none
 /// @param replica whether this member runs with `--replica`
-record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, boolean replica) {
+/// @param watcherPercent this member's `--watcher-memory-percent`
+record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, boolean replica,
+        int watcherPercent) {
 
     private static final Log LOG = Log.of(JoinCapacityCheck.class);
     /// Memory limits that differ by at most 1/32 count as equal, because machines of the same
@@ -122,8 +124,8 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         return bytes + bytes / 3;
     }
 
-    private static String memoryAdvice(long shareBytes) {
-        long heapMb = MemoryPlan.heapBytesForData(shareBytes) / MB;
+    private String memoryAdvice(long shareBytes) {
+        long heapMb = MemoryPlan.heapBytesForData(shareBytes, watcherPercent) / MB;
         return "give it " + Math.max(MIN_ADVISED_MB, 2 * heapMb) + " MiB of memory (a heap of "
                 + heapMb + " MiB); see docs/memory.md";
     }

@@ -58,7 +58,8 @@ public final class JoinCoordinator implements AutoCloseable {
                 DataDirectory.joinIntent(config.member().dataDirectory()));
         peers = new PeerPortClient(network, 1_000 + config.timing().electionMs());
         limits = new JoinCapacityCheck(
-                peers, dataBytes, config.limits().quotaBytes(), config.cluster().replica());
+                peers, dataBytes, config.limits().quotaBytes(), config.cluster().replica(),
+                config.limits().watcherMemoryPercent());
         Duration timeout = Duration.ofMillis(config.timing().requestTimeoutMs());
         Map<String, MemberApi> endpoints = new HashMap<>();
         if (config.cluster().discovery() instanceof Discovery.Join flags) {

@@ -19,6 +19,7 @@ import kv.transport.ConnectionLimits;
 import kv.transport.Listener;
 import kv.transport.ListenerConfig;
 import kv.transport.http.HttpProtocol;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.TcpTransport;
 import kv.transport.tls.TlsPort;
@@ -28,16 +29,23 @@ import kv.transport.tls.TlsPort;
 /// protocols can answer.
 ///
 /// @param owner receives the parts of each port, and closes them at shutdown
-public record PortAssembler(
-        PluginCatalog plugins, EventLoops loops, MetricRegistry metrics, Owner owner) {
+/// @param clientConnections the memory that all client ports share
+public record PortAssembler(PluginCatalog plugins, EventLoops loops, MetricRegistry metrics,
+        Owner owner, ConnectionMemory clientConnections) {
 
     private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(2);
-    /// The heap budgeted per client connection. An idle client takes up to 8 KB, so idle clients
-    /// together take at most a quarter of the heap.
+    /// The heap budgeted per client connection in a process without data. In a member,
+    /// [ClientCapacity] lowers the limit as the data grows.
     private static final long CLIENT_CONNECTION_HEAP_BYTES = 32 << 10;
     /// The heap budgeted per connection on the other ports, where partly received requests are not
     /// counted in any share of the memory plan.
     private static final long OTHER_CONNECTION_HEAP_BYTES = 256 << 10;
+
+    /// Creates an assembler with new memory for client connections.
+    public PortAssembler(
+            PluginCatalog plugins, EventLoops loops, MetricRegistry metrics, Owner owner) {
+        this(plugins, loops, metrics, owner, new ConnectionMemory());
+    }
 
     /// The parts of a port, in the order in which they must be closed.
     public enum PartKind {
@@ -76,7 +84,8 @@ public record PortAssembler(
         ConnectionLimits limits =
                 ConnectionLimits.standard().withMaxConnections(maxConnections(port));
         Listener listener = Listener.bind(new ListenerConfig(port.name().toLowerCase(Locale.ROOT),
-                url, plugins.transport(url), limits, tls, shared), loopsOf(port), metrics);
+                url, plugins.transport(url), limits, tls, shared), loopsOf(port), metrics,
+                port == Port.CLIENT ? clientConnections : new ConnectionMemory());
         owner.add(port, PartKind.CONNECTIONS, () -> listener.close(CLOSE_GRACE_PERIOD));
         owner.add(port, PartKind.ADDRESS, listener::stopAccepting);
         return listener;

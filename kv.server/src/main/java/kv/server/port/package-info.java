@@ -4,6 +4,7 @@
 /// - Addresses: [AdvertisedHost] adds the machine's address, [BoundPorts] fills in the ports that
 ///   the system assigned, and [PortHolder] names the process that occupies one.
 /// - [TlsPorts] has the TLS settings of each port, and [DescriptorLimit] checks the open files.
+/// - [ClientCapacity] limits connections, streams and watchers to the heap that the data leaves.
 /// - [NettyNetwork] connects the member with the others.
 /// - The first watch of a new process takes tens of times longer than later ones, because the JVM
 ///   loads, links and interprets code when it first runs. Before the client port opens, [WarmUp]

@@ -340,6 +340,14 @@ class FlagsTest {
     }
 
     @Test
+    void watchersGetFromTwoToTwentyFivePercent() {
+        assertEquals(2, config().limits().watcherMemoryPercent());
+        assertEquals(25, config("--watcher-memory-percent=25").limits().watcherMemoryPercent());
+        refusal("--watcher-memory-percent=1");
+        refusal("--watcher-memory-percent=26");
+    }
+
+    @Test
     void theMemoryLimitIsASize() {
         for (String size : List.of("512m", "512Mi", "512MB", "512MiB", "524288k", "536870912")) {
             assertEquals(512L << 20, config("--memory-limit=" + size).limits().memoryBytes());

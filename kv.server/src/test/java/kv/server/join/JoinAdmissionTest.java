@@ -55,7 +55,8 @@ class JoinAdmissionTest {
     }
 
     private JoinCapacityCheck limits() {
-        return new JoinCapacityCheck(cluster.peers(), dataBytes, quotaBytes, replica);
+        return new JoinCapacityCheck(cluster.peers(), dataBytes, quotaBytes, replica,
+                MemoryPlan.DEFAULT_WATCHER_PERCENT);
     }
 
     private void reportCapacity(long voter, long neededMb, long limitMb) {

@@ -57,6 +57,11 @@ public final class MemberMemory {
         return budget(share).limitBytes();
     }
 
+    /// How much more heap the stored data may take; negative if it has outgrown its share.
+    public long freeDataBytes() {
+        return Math.min(plannedBytes(MemoryShare.DATA), tenant.roomBytes()) - tenant.measure();
+    }
+
     /// The budget of a share, which all consumers of that share use together.
     public MemoryBudget budget(MemoryShare share) {
         return budgets.get(share);

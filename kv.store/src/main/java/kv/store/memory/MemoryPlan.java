@@ -9,10 +9,19 @@ import kv.api.spi.storage.StorageOptions;
 /// The shares of the heap add up to the heap. Shares for work in progress are capped at a size
 /// beyond which they add no speed; stored data gets the rest.
 ///
+/// Connections and streams have no share. They borrow what the data has not used. Beyond that they
+/// get a fixed allowance, which relies on the shares for work in progress not all being full.
+///
 /// @param totalBytes the memory that the member may use, including its heap
 /// @param heapBytes the member's part of the Java heap
 /// @param processors the number of processors that the member may use
-public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
+/// @param watcherPercent the percentage of the heap for watchers
+public record MemoryPlan(long totalBytes, long heapBytes, int processors, int watcherPercent) {
+
+    /// The default and the least of `watcherPercent`.
+    public static final int DEFAULT_WATCHER_PERCENT = 2;
+    /// The most of `watcherPercent`, which leaves the data more than half of its default share.
+    public static final int MAX_WATCHER_PERCENT = 25;
 
     private static final long MB = 1 << 20;
     /// The smallest heap that runs with G1. A smaller heap has the serial collector, which compacts
@@ -23,15 +32,27 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
     private static final long BYTES_PER_THREAD = 128 * MB;
     /// The system property in which `bin/kvd` passes the memory that it has found for the process.
     private static final String MEGABYTES_PROPERTY = "kvd.memory.megabytes";
+    /// The system property with the heap that `bin/kvd` has added for connections.
+    private static final String SPARE_MEGABYTES_PROPERTY = "kvd.heap.spare.megabytes";
+
+    /// Creates a plan with the default share for watchers.
+    public MemoryPlan(long totalBytes, long heapBytes, int processors) {
+        this(totalBytes, heapBytes, processors, DEFAULT_WATCHER_PERCENT);
+    }
 
     /// The plan for a member that has this JVM to itself. Without the launcher, it takes as much
     /// memory outside the heap as inside. It never takes more than the machine has.
     public static MemoryPlan ofProcess() {
         Runtime runtime = Runtime.getRuntime();
-        long heap = runtime.maxMemory();
+        long heap = plannableHeapBytes();
         long total = Long.getLong(MEGABYTES_PROPERTY, 2 * heap / MB) * MB;
         return withHeapCapped(Math.min(total, MachineMemory.TOTAL_BYTES), heap,
                 runtime.availableProcessors());
+    }
+
+    /// Java's maximum heap, without the spare part that belongs to no share.
+    public static long plannableHeapBytes() {
+        return Runtime.getRuntime().maxMemory() - Long.getLong(SPARE_MEGABYTES_PROPERTY, 0) * MB;
     }
 
     /// Creates a plan whose heap is at most three quarters of the total, because Java's maximum
@@ -47,7 +68,28 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
             return this;
         }
         return new MemoryPlan(limitBytes,
-                heapBytes <= limitBytes / 4 * 3 ? heapBytes : limitBytes / 2, processors);
+                heapBytes <= limitBytes / 4 * 3 ? heapBytes : limitBytes / 2, processors,
+                watcherPercent);
+    }
+
+    /// Returns the plan with another share for watchers, at the expense of the data.
+    public MemoryPlan withWatcherPercent(int percent) {
+        return new MemoryPlan(totalBytes, heapBytes, processors, percent);
+    }
+
+    /// How much the share for watchers has taken from the default share for data.
+    public long extraWatcherBytes() {
+        return percentOfHeap(watcherPercent - DEFAULT_WATCHER_PERCENT, Long.MAX_VALUE);
+    }
+
+    /// The heap for the connections of clients while this much of the share for data is free.
+    public long connectionBytes(long freeDataBytes) {
+        return percentOfHeap(10, Long.MAX_VALUE) + Math.max(0, freeDataBytes) / 4 * 3;
+    }
+
+    /// The heap for the streams of clients while this much of the share for data is free.
+    public long streamBytes(long freeDataBytes) {
+        return percentOfHeap(2, Long.MAX_VALUE) + Math.max(0, freeDataBytes) / 4;
     }
 
     /// The options of the storage engine.
@@ -65,7 +107,7 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
             case DATA -> heapBytes - Arrays.stream(MemoryShare.values())
                     .filter(other -> other.inHeap() && other != MemoryShare.DATA)
                     .mapToLong(this::bytes).sum();
-            case WATCHERS -> percentOfHeap(2, Long.MAX_VALUE);
+            case WATCHERS -> percentOfHeap(watcherPercent, Long.MAX_VALUE);
             case BATCHES -> percentOfHeap(4, 64 * MB);
             case LOG -> percentOfHeap(3, 256 * MB);
             case PROPOSALS -> percentOfHeap(4, 256 * MB);
@@ -85,10 +127,10 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors) {
     }
 
     /// The heap size, rounded up, at which the share for data has at least `dataBytes`.
-    public static long heapBytesForData(long dataBytes) {
+    public static long heapBytesForData(long dataBytes, int watcherPercent) {
         long heap = 64 * MB;
-        while (heap < Long.MAX_VALUE / 4
-                && new MemoryPlan(2 * heap, heap, 1).bytes(MemoryShare.DATA) < dataBytes) {
+        while (heap < Long.MAX_VALUE / 4 && new MemoryPlan(2 * heap, heap, 1, watcherPercent)
+                .bytes(MemoryShare.DATA) < dataBytes) {
             heap += Long.highestOneBit(heap) / 4;
         }
         return heap;

@@ -69,7 +69,8 @@ public final class SharedHeap {
             return Math.max(1, roomBytes); // a limit of 0 would be read as unknown
         }
 
-        private long measure() {
+        /// The heap that this member's data needs now.
+        long measure() {
             try {
                 measuredBytes = dataBytes.getAsLong();
             } catch (IllegalStateException | StorageException closedOrBroken) {

@@ -76,7 +76,8 @@ public final class WatchStream {
                 WATCHER_BYTES + WatchedKeys.sizeBytes(options.interval()))) {
             refuse("kvd: too many watchers: they and their keys fill this member's "
                     + (limits.watchers().limitBytes() >> 10) + " KiB for them; cancel some, watch"
-                    + " on another member, or give this one more memory");
+                    + " on another member, or give this one more memory or a higher"
+                    + " --watcher-memory-percent");
         } else {
             add(wantedId == 0 ? freeId() : wantedId, options);
         }

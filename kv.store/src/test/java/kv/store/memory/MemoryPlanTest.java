@@ -68,4 +68,15 @@ class MemoryPlanTest {
         assertEquals(all + 7, one.usedBytes(MemoryShare.RESPONSES));
         assertEquals(0, new MemberMemory(one.plan()).usedBytes(MemoryShare.RESPONSES));
     }
+
+    @Test
+    void watchersGainWhatTheDataLoses() {
+        var standard = new MemoryPlan(2_000_000_000, 1_000_000_000, 1);
+        MemoryPlan changed = standard.withWatcherPercent(12).limitedTo(1_900_000_000);
+        assertEquals(120_000_000, changed.bytes(MemoryShare.WATCHERS));
+        assertEquals(standard.bytes(MemoryShare.DATA) - 100_000_000,
+                changed.bytes(MemoryShare.DATA));
+        assertEquals(1024L << 20, MemoryPlan.heapBytesForData(500L << 20, 2));
+        assertEquals(1280L << 20, MemoryPlan.heapBytesForData(500L << 20, 12));
+    }
 }

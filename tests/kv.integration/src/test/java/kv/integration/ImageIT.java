@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
+import kv.harness.ProcessMember;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,15 @@ class ImageIT {
         // Later versions of Java deprecate this option.
         assertTrue(output.stream().anyMatch(line -> line.startsWith("jvm_args:")
                 && !line.contains("MaxRAM=")), output::toString);
+    }
+
+    @Test
+    void aSmallMemoryGetsSpareHeapThatNoShareTakes() throws Exception {
+        try (var member = ProcessMember.kvd(directory.resolve("m")).start("--memory-limit=256m")) {
+            assertEquals(59, (long) member.metric("kvd_data_limit_bytes") >> 20);
+            assertTrue(member.log().matches("(?s).*\"max-heap-bytes\":12\\d{7}.*"), member::log);
+            assertFalse(member.log().contains("heap may grow beyond"), member::log);
+        }
     }
 
     @ParameterizedTest

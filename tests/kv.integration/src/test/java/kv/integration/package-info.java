@@ -30,6 +30,7 @@
 /// - `LostDisksIT`: the manual's commands and the chart both mend that disaster, with TLS, users
 ///   and encryption.
 /// - `SpaceBoundsIT`: the files stay within the manual's bounds for drawn kinds of data.
+/// - `AllLimitsIT`: a member survives its limits of data, clients and requests at once.
 /// - `MemoryIT`: no request and no replay ends a full member, or takes more than nine tenths of its
 ///   memory.
 /// - `PeerPortIT`: invalid requests at the peer port are refused and counted, and change no data.

@@ -41,6 +41,7 @@ public final class DataCapacity {
 
     private final long selfId;
     private final long localLimitBytes;
+    private final int watcherPercent;
     private final LongSupplier neededBytesSource;
     private final SharedHeap.Tenant tenant;
     private final Map<Long, Limit> limits = new HashMap<>();
@@ -68,6 +69,7 @@ public final class DataCapacity {
         tenant = memory.tenant();
         tenant.measureDataBy(neededBytesSource);
         localLimitBytes = memory.plan().bytes(MemoryShare.DATA);
+        watcherPercent = memory.plan().watcherPercent();
         smallestLimit = new Limit(name, localLimitBytes, 0);
         limits.put(selfId, smallestLimit);
         logFillLevelChange();
@@ -144,11 +146,14 @@ public final class DataCapacity {
                     + " Next: delete keys and compact, or give the JVM a larger heap";
         }
         long thereBytes = neededBytes + limit.extraBytes;
-        long heapMb = MemoryPlan.heapBytesForData(thereBytes / WARNING_PERCENT * 100) / MB;
+        long heapMb = MemoryPlan.heapBytesForData(
+                thereBytes / WARNING_PERCENT * 100, watcherPercent) / MB;
         return "the stored data needs " + Math.ceilDiv(thereBytes, MB) + " MiB of heap, and member "
                 + limit.member + " has " + limit.plannedBytes / MB + " MiB for it. Next: delete"
                 + " keys and compact, or restart that member with " + 2 * heapMb
-                + " MiB of memory (a heap of " + heapMb + " MiB)";
+                + " MiB of memory (a heap of " + heapMb + " MiB)"
+                + (watcherPercent > MemoryPlan.DEFAULT_WATCHER_PERCENT
+                        ? " or a lower --watcher-memory-percent" : "");
     }
 
     private void logFillLevelChange() {

@@ -97,6 +97,8 @@ final class OperationFlags {
                     "Settings of the storage engine: name=value, separated by commas."),
             served("memory-limit", TEXT, "", "Memory that the member may use, such as 512m or 4g;"
                     + " that of the machine or container if empty."),
+            served("watcher-memory-percent", UINT32, "2", "Percentage of the heap for watchers,"
+                    + " from 2 to 25. The memory for data shrinks by what the watchers gain."),
             served("leader-priority", UINT32, "", "A leader hands over to a healthy voter with a"
                     + " higher number; 0 is the lowest. Members without the flag take no part."),
             served("watch-progress-notify-all", BOOL, "false", "At compactions and at a clean stop,"

@@ -89,6 +89,18 @@ final class StoreFiller {
         return Status.OK;
     }
 
+    /// Fills the room that [#fillUntilRefused] leaves, because the member counts its large and
+    /// concurrent writes generously.
+    ///
+    /// @return the member's refusal
+    Status fillRemainder() {
+        Status end = Status.OK;
+        while (end.isOk()) {
+            end = trySend(puts(i -> put("random/", 512)));
+        }
+        return end;
+    }
+
     private Message next(long lease) {
         int firstHot = random.nextInt(HOT_KEY_COUNT);
         return switch (random.nextInt(16)) {

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.LingeringClose;
 import kv.transport.netty.TcpTransport;
 import kv.transport.netty.UnsentBytes;
@@ -102,7 +103,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
         TcpTransport.limitUnsent(ctx.channel(), Limits.SOCKET_AHEAD_BYTES);
         outbound = new Outbound(this, ctx, new QueuedBytes(port.limits().memory().responses()));
-        inbound = new Inbound(this, outbound, port);
+        inbound = new Inbound(this, outbound, port, ConnectionMemory.accountOf(ctx.channel()));
         reader = new FrameReader(ctx.alloc(), new FrameDecoder(inbound));
         watchdog = new Watchdog(port.limits());
         deadlines = new Deadlines(loop(), inbound);

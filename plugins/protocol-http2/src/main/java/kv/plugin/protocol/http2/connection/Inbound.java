@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
+import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.Tally;
 
 /// Handles the client's frames (RFC 9113 §5 and §6): keeps the table of streams and the receive
@@ -37,13 +38,14 @@ final class Inbound {
     private int receiveWindow = Limits.RECEIVE_WINDOW_BYTES;
     private int takenBytes;
 
-    Inbound(Connection connection, Outbound outbound, Connection.Port port) {
+    Inbound(Connection connection, Outbound outbound, Connection.Port port,
+            ConnectionMemory.Account account) {
         Limits limits = port.limits();
         this.connection = connection;
         this.outbound = outbound;
         abuse = new Abuse(limits);
         unread = new Tally(limits.memory().unread());
-        quota = new StreamQuota(limits, port.openStreams());
+        quota = new StreamQuota(limits, port.openStreams(), account);
     }
 
     /// The last stream that is or was processed, for a GOAWAY frame.

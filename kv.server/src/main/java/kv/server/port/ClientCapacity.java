@@ -1,0 +1,84 @@
+package kv.server.port;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.metrics.MetricRegistry;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.MemoryShare;
+import kv.transport.Listener;
+import kv.transport.netty.ConnectionMemory;
+
+/// Keeps a member's connections, streams and watchers within the heap that its data leaves, and
+/// shows their usage and limits in metrics. One thread adjusts the limits; any may read them.
+///
+/// The data comes first. A member must store whatever the cluster commits, while a client can go to
+/// another member.
+public final class ClientCapacity {
+
+    private final MemberMemory memory;
+    private final MemoryBudget watchers;
+    private final ConnectionMemory connections;
+    private final List<Listener> listeners;
+    /// The part of the watchers' share that the data occupies.
+    private volatile long withheldWatcherBytes;
+
+    /// @param listeners all listeners that count their connections in `connections`
+    public ClientCapacity(
+            MemberMemory memory, ConnectionMemory connections, List<Listener> listeners) {
+        this.memory = memory;
+        this.watchers = memory.budget(MemoryShare.WATCHERS);
+        this.connections = connections;
+        this.listeners = List.copyOf(listeners);
+    }
+
+    /// Registers the metrics, and adjusts the limits now and every second until `timer` ends.
+    public void start(MetricRegistry metrics, ScheduledExecutorService timer) {
+        adjustLimits();
+        timer.scheduleWithFixedDelay(this::adjustLimits, 1, 1, TimeUnit.SECONDS);
+        register(metrics, "connections", this::connectionCount, this::connectionLimit);
+        register(metrics, "streams", connections::streamCount, connections::streamPoolSize);
+        register(metrics, "watchers", () -> watchers.usedBytes() - withheldWatcherBytes,
+                () -> watchers.limitBytes() - withheldWatcherBytes);
+    }
+
+    void adjustLimits() {
+        MemoryPlan plan = memory.plan();
+        long freeDataBytes = memory.freeDataBytes();
+        connections.resize(plan.connectionBytes(freeDataBytes), plan.streamBytes(freeDataBytes));
+
+        // The data may have been stored before the watchers were given a part of its share.
+        long withheldBytes = Math.clamp(-freeDataBytes, 0, plan.extraWatcherBytes());
+        if (withheldBytes > withheldWatcherBytes) {
+            watchers.take(withheldBytes - withheldWatcherBytes);
+        } else {
+            watchers.release(withheldWatcherBytes - withheldBytes);
+        }
+        withheldWatcherBytes = withheldBytes;
+    }
+
+    private long connectionCount() {
+        return listeners.stream().mapToLong(Listener::connections).sum();
+    }
+
+    /// Assumes that further clients come to the listener with the least room.
+    private long connectionLimit() {
+        return connectionCount()
+                + listeners.stream().mapToLong(Listener::freeConnections).min().orElse(0);
+    }
+
+    private static void register(
+            MetricRegistry metrics, String resource, DoubleSupplier used, DoubleSupplier limit) {
+        Map<String, String> labels = Map.of("resource", resource);
+        metrics.gauge("kvd_client_capacity_used",
+                "The connections, the streams, or the bytes of watchers that clients have here.",
+                labels, used);
+        metrics.gauge("kvd_client_capacity_limit",
+                "The connections, the streams, or the bytes of watchers that fit here now.",
+                labels, limit);
+    }
+}

@@ -1,0 +1,53 @@
+package kv.server.port;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import kv.api.spi.memory.MemoryBudget;
+import kv.store.memory.MemberMemory;
+import kv.store.memory.MemoryPlan;
+import kv.store.memory.MemoryShare;
+import kv.transport.netty.ConnectionMemory;
+import org.junit.jupiter.api.Test;
+
+/// A member with a heap of 100 MB, of which the watchers have 12 and the data 45.
+class ClientCapacityTest {
+
+    private static final long MB = 1_000_000;
+
+    private final MemberMemory memory = new MemberMemory(new MemoryPlan(256 * MB, 100 * MB, 1, 12));
+    private final ConnectionMemory connections = new ConnectionMemory();
+    private final ClientCapacity capacity = new ClientCapacity(memory, connections, List.of());
+
+    private void store(long dataBytes) {
+        memory.tenant().measureDataBy(() -> dataBytes);
+        capacity.adjustLimits();
+    }
+
+    private long freeWatcherBytes() {
+        MemoryBudget watchers = memory.budget(MemoryShare.WATCHERS);
+        return watchers.limitBytes() - watchers.usedBytes();
+    }
+
+    @Test
+    void connectionsAndStreamsBorrowWhatTheDataLeaves() {
+        store(0);
+        assertEquals(43_750_000, connections.freeConnectionBytes());
+        assertEquals(5750, connections.streamPoolSize());
+        for (long dataBytes : List.of(45 * MB, 60 * MB)) {
+            store(dataBytes);
+            assertEquals(10 * MB, connections.freeConnectionBytes());
+            assertEquals(868, connections.streamPoolSize());
+        }
+    }
+
+    @Test
+    void watchersGetALargerShareOnlyAsTheDataLeavesIt() {
+        store(60 * MB);
+        assertEquals(2 * MB, freeWatcherBytes());
+        store(50 * MB);
+        assertEquals(7 * MB, freeWatcherBytes());
+        store(0);
+        assertEquals(12 * MB, freeWatcherBytes());
+    }
+}

@@ -1,0 +1,153 @@
+package kv.transport.netty;
+
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The heap for the connections of several listeners, and for their streams. Any thread.
+///
+/// Connections and streams have separate limits, so that idle clients cannot take the streams of
+/// busy clients, and leaked streams keep no client from connecting. There are no limits before the
+/// first [#resize].
+public final class ConnectionMemory {
+
+    /// The heap of an idle watch stream without its watchers.
+    private static final int STREAM_BYTES = 1536;
+    /// Usage may exceed a limit by the limit divided by this number before connections are closed,
+    /// so that a limit that varies a little closes nothing.
+    private static final int TOLERANCE_DIVISOR = 16;
+    private static final AttributeKey<Account> ACCOUNT =
+            AttributeKey.valueOf(ConnectionMemory.class, "account");
+
+    private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
+    private final AtomicLong nextAccountNumber = new AtomicLong();
+    private final AtomicLong connectionBytes = new AtomicLong();
+    private final AtomicLong streamCount = new AtomicLong();
+    private volatile long maxConnectionBytes = Long.MAX_VALUE;
+    private volatile long maxStreamCount = Integer.MAX_VALUE;
+
+    /// Creates memory without limits.
+    public ConnectionMemory() {
+    }
+
+    /// Counts a connection until its channel closes.
+    ///
+    /// @param evict closes the connection when its memory is needed; runs in [#resize]
+    public void add(Channel channel, long bytes, Runnable evict) {
+        var account = new Account(bytes, evict);
+        channel.attr(ACCOUNT).set(account);
+        accounts.add(account);
+        connectionBytes.addAndGet(bytes);
+        channel.closeFuture().addListener(closed -> {
+            accounts.remove(account);
+            connectionBytes.addAndGet(-bytes);
+        });
+    }
+
+    /// The account of a connection; without limits if the channel was never [added][#add].
+    public static Account accountOf(Channel channel) {
+        Account account = channel.attr(ACCOUNT).get();
+        return account == null ? new ConnectionMemory().new Account(0, channel::close) : account;
+    }
+
+    /// The heap that is left for further connections; negative above the limit.
+    public long freeConnectionBytes() {
+        return maxConnectionBytes - connectionBytes.get();
+    }
+
+    /// The streams that are counted in all accounts.
+    public long streamCount() {
+        return streamCount.get();
+    }
+
+    /// The streams that any connection may draw from. Half as many again fit into the memory, as a
+    /// reserve for connections with few streams.
+    public long streamPoolSize() {
+        return maxStreamCount * 2 / 3;
+    }
+
+    /// Sets the limits. If the usage is clearly above a limit, evicts connections down to that
+    /// limit.
+    public void resize(long connectionLimitBytes, long streamLimitBytes) {
+        maxConnectionBytes = connectionLimitBytes;
+        maxStreamCount = streamLimitBytes / STREAM_BYTES;
+        long excessBytes = -freeConnectionBytes();
+        long excessStreams = streamCount() - maxStreamCount;
+        // One kind at a time, because an evicted connection also frees its streams.
+        if (excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR) {
+            evictNewest(excessBytes);
+        } else if (excessStreams > maxStreamCount / TOLERANCE_DIVISOR) {
+            evictThoseWithMostStreams(excessStreams);
+        }
+    }
+
+    private void evictNewest(long excessBytes) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (Account account : accounts) {
+            candidates.add(new Candidate(account, account.number, account.bytes));
+        }
+        evict(candidates, excessBytes);
+    }
+
+    private void evictThoseWithMostStreams(long excessStreams) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (Account account : accounts) {
+            int streams = account.streams;
+            if (streams > 0) {
+                candidates.add(new Candidate(account, streams, streams));
+            }
+        }
+        evict(candidates, excessStreams);
+    }
+
+    private static void evict(List<Candidate> candidates, long excess) {
+        candidates.sort(Comparator.comparingLong(Candidate::rank).reversed());
+        long freed = 0;
+        for (Candidate candidate : candidates) {
+            if (freed >= excess) {
+                return;
+            }
+            freed += candidate.usage();
+            candidate.account().evict.run();
+        }
+    }
+
+    /// A copy of an account's numbers, which must not change during the sort.
+    ///
+    /// @param rank the highest is evicted first
+    private record Candidate(Account account, long rank, long usage) {
+    }
+
+    /// One connection's use of the memory. Confined to the connection's event loop.
+    public final class Account {
+
+        private final long number = nextAccountNumber.getAndIncrement();
+        private final long bytes;
+        private final Runnable evict;
+        private volatile int streams;
+
+        private Account(long bytes, Runnable evict) {
+            this.bytes = bytes;
+            this.evict = evict;
+        }
+
+        /// The memory that this connection shares with the others.
+        public ConnectionMemory memory() {
+            return ConnectionMemory.this;
+        }
+
+        /// Sets the number of streams that the connection's own bytes do not cover. The protocol
+        /// must set 0 when the connection ends.
+        public void setStreamCount(int count) {
+            if (count != streams) {
+                streamCount.addAndGet(count - streams);
+                streams = count;
+            }
+        }
+    }
+}
