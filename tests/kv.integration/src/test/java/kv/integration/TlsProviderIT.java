@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the messages about `--tls-provider`, and the warm-up of Java's cipher.
 @EnabledOnOs(OS.LINUX)
@@ -30,10 +32,12 @@ class TlsProviderIT {
     @TempDir
     private Path folder;
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"ed25519", "ec -pkeyopt ec_paramgen_curve:P-521"})
     @Tag("long")
-    void theTipAndTheRefusalNameTheFlag() throws IOException {
+    void theTipAndTheRefusalNameTheFlag(String keyKind) throws IOException {
         try (ProcessMember member = member()) {
+            issueClientCertificate(keyKind);
             assertTrue(kvsh(member.start()).succeed("advice").contains(BORINGSSL));
             member.stop();
 
@@ -53,6 +57,7 @@ class TlsProviderIT {
     void aMemberWithoutTheLibraryServesAndWarnsOnce() throws IOException {
         try (ProcessMember member = member().launchedBy(command ->
                 command.withEnv("KVD_JVM_OPTS", "-Dio.netty.handler.ssl.noOpenSsl=true"))) {
+            issueClientCertificate("ed25519");
             assertFalse(kvsh(member.start()).succeed("advice").contains(BORINGSSL));
             member.stop();
 
@@ -92,16 +97,18 @@ class TlsProviderIT {
 
     private ProcessMember member() throws IOException {
         var ca = PemCertificate.authority(folder.resolve("ca.pem"), PemCertificate.Algorithm.EC);
-        ExternalCommand.script("""
-                openssl req -newkey ed25519 -nodes -subj /CN=app -keyout app.key |
-                    openssl x509 -req -CA ca.pem -CAkey ca.key -set_serial 7 -out app.pem
-                """).inDirectory(folder).succeed();
         return ProcessMember.kvd(folder.resolve("data"))
                 .withTls(ca.issue("own.pem", "/CN=own", "IP:127.0.0.1"))
                 .with("--client-cert-auth", "--trusted-ca-file", ca.file());
     }
 
-    /// A shell whose certificate has an Ed25519 key.
+    private void issueClientCertificate(String keyKind) throws IOException {
+        ExternalCommand.script("""
+                openssl req -newkey %s -nodes -subj /CN=app -keyout app.key |
+                    openssl x509 -req -CA ca.pem -CAkey ca.key -set_serial 7 -out app.pem
+                """.formatted(keyKind)).inDirectory(folder).succeed();
+    }
+
     private ExternalCommand kvsh(ProcessMember member) {
         return LinkedImage.BUILT.kvsh().inDirectory(folder).with("--endpoints", member.clientUrl(),
                 "--cacert=ca.pem", "--cert=app.pem", "--key=app.key", "--dial-timeout=30s",

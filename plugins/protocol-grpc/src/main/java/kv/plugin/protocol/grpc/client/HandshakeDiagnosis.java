@@ -71,7 +71,10 @@ record HandshakeDiagnosis(Optional<TlsContext> tls) implements ClientInterceptor
         return serverRefusal(seen, status.getCause()).map(reason -> "handshake failed: " + reason);
     }
 
-    private static String nextStepAfterOwnRefusal(String seen) {
+    private String nextStepAfterOwnRefusal(String seen) {
+        if (seen.contains("No supported CertificateVerify signature")) {
+            return "; " + ownCertificate(); // the server takes no signature of this client's key
+        }
         if (seen.contains("does not speak TLS")) {
             return ": use http://, or a port with TLS";
         }
