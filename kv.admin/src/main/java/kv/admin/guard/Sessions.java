@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /// The sessions of all browsers, in memory only. A session ends when it is not used for half an
@@ -19,9 +20,11 @@ public final class Sessions {
     private static final int MOST = 1000;
 
     private final LongSupplier clockNs;
+    private final Executor inAMinute;
     private final Secrets secrets = new Secrets();
     /// In the order of their last use.
     private final Map<String, Entry> sessions = new LinkedHashMap<>(16, 0.75f, true);
+    private boolean sweepScheduled;
 
     private record Entry(Session session, long startedNs, long usedNs) {
 
@@ -31,8 +34,10 @@ public final class Sessions {
     }
 
     /// @param clockNs a clock like [System#nanoTime()]
-    public Sessions(LongSupplier clockNs) {
+    /// @param inAMinute runs a task after a minute
+    public Sessions(LongSupplier clockNs, Executor inAMinute) {
         this.clockNs = clockNs;
+        this.inAMinute = inAMinute;
     }
 
     /// Starts a session.
@@ -46,7 +51,23 @@ public final class Sessions {
                     .min(Comparator.comparing(old -> !old.token().isEmpty())).orElseThrow());
         }
         sessions.put(session.id(), new Entry(session, nowNs, nowNs));
+        scheduleSweep();
         return session;
+    }
+
+    private void scheduleSweep() {
+        if (!sweepScheduled && !sessions.isEmpty()) {
+            sweepScheduled = true;
+            inAMinute.execute(this::sweep);
+        }
+    }
+
+    /// Sessions hold passwords, so they must go even if no browser ever comes back.
+    private synchronized void sweep() {
+        long nowNs = clockNs.getAsLong();
+        sessions.values().removeIf(entry -> entry.isOver(nowNs));
+        sweepScheduled = false;
+        scheduleSweep();
     }
 
     /// Finds the session of a cookie and prolongs it.
@@ -54,9 +75,8 @@ public final class Sessions {
     /// @param id the value of the cookie; may be null
     public synchronized Optional<Session> find(String id) {
         long nowNs = clockNs.getAsLong();
-        sessions.values().removeIf(old -> old.isOver(nowNs)); // all, since they hold passwords
         Entry entry = sessions.get(id);
-        if (entry == null) {
+        if (entry == null || entry.isOver(nowNs)) {
             return Optional.empty();
         }
         sessions.put(id, new Entry(entry.session(), entry.startedNs(), nowNs));

@@ -4,6 +4,8 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import kv.admin.frame.Refusal;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -31,7 +33,8 @@ public final class Users {
 
     private final Caller cluster;
     private final AccessReader access;
-    private final Sessions sessions = new Sessions(System::nanoTime);
+    private final Sessions sessions =
+            new Sessions(System::nanoTime, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
     private final LockOut lockOut = new LockOut(System::nanoTime);
     private final boolean loopback;
     private final boolean unprotected;

@@ -3,8 +3,10 @@ package kv.admin.guard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,8 @@ class TimeLimitsTest {
 
     private long nowNs;
     private final LockOut lockOut = new LockOut(() -> nowNs);
-    private final Sessions sessions = new Sessions(() -> nowNs);
+    private final Queue<Runnable> timerTasks = new ArrayDeque<>();
+    private final Sessions sessions = new Sessions(() -> nowNs, timerTasks::add);
 
     private void pass(long seconds) {
         nowNs += TimeUnit.SECONDS.toNanos(seconds);
@@ -52,6 +55,19 @@ class TimeLimitsTest {
         pass(86_401);
         assertEquals(0, lockOut.attempt("another", "here"));
         assertEquals(0, lockOut.attempt("another", "here"));
+    }
+
+    @Test
+    void anIdleSessionIsDroppedWithItsPasswordWithoutAnyRequest() {
+        String id = sessions.start("a", new Login("token", "secret")).id();
+        sessions.start("b", new Login("token", "secret"));
+        for (int minute = 0; minute < 31; minute++) {
+            pass(60);
+            timerTasks.remove().run();
+        }
+        assertTrue(timerTasks.isEmpty());
+        nowNs = 0; // a session that was still stored would be valid again
+        assertEquals(Optional.empty(), sessions.find(id));
     }
 
     @Test
