@@ -128,7 +128,7 @@ public class TrackedCall implements CallContext, ClientLimits.LimitedCall {
     /// Whether the availability check, the limits and the traffic counts apply to this call. They
     /// do not apply to the member's internal calls, nor a second time to those that a lock or an
     /// election makes for a client.
-    public final boolean isExternal() {
+    final boolean isExternal() {
         return (origin == CallOrigin.CLIENT || origin == CallOrigin.PROCESS) && !context.internal();
     }
 

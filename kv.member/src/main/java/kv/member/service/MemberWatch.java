@@ -74,8 +74,7 @@ public final class MemberWatch implements WatchService {
             closed.run();
             stream.close();
         });
-        // The watchers of locks, elections and the member itself never resume after a restart.
-        return new Requests(tracked, stream, context, reportsToAll && tracked.isExternal());
+        return new Requests(tracked, stream, context, reportsToAll);
     }
 
     private String user(CallContext call) {
