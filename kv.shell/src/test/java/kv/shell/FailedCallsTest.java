@@ -47,6 +47,14 @@ class FailedCallsTest {
     }
 
     @Test
+    void aRefusalByKvdIsNotCalledALostConnection() {
+        String refusal = "kvd: the cluster has no version yet";
+        shell.failure = new KvException(StatusCode.UNAVAILABLE, refusal);
+        assertEquals(1, shell.run("user add app:secret"));
+        shell.assertPrinted("Error: " + refusal);
+    }
+
+    @Test
     void everyCommandSaysWhatToDoIfNoServerResponds() {
         shell.failure = KvException.neverSent("connection error: connection refused");
         assertEquals(1, shell.run("watch a; log a; du --history"));

@@ -453,6 +453,7 @@ public final class Connection implements AutoCloseable {
     /// the port serves another protocol. Otherwise the connection has failed.
     private static boolean isAnswer(KvException refusal) {
         return refusal.code().isPresent() || refusal.getMessage().startsWith("etcdserver: ")
+                || refusal.getMessage().startsWith("kvd: ")
                 || refusal.getMessage().startsWith("tls: ")
                 || refusal.getMessage().startsWith("this port ");
     }
