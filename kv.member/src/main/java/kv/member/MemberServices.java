@@ -396,8 +396,9 @@ public final class MemberServices {
     private ReplicatedKv kv() {
         LimitConfig limits = config.limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
-                limits.maxRequestBytes(), quota,
-                new PrefixQuotaCheck(context, state.store().quotas()), state.meters()));
+                limits.maxRequestBytes(), quota, new PrefixQuotaCheck(context,
+                        state.store().quotas(), state.proposalRegistry().budget()),
+                state.meters()));
     }
 
     private MemberWatch watch() {

@@ -1,6 +1,8 @@
 package kv.member.service;
 
 import java.util.List;
+import java.util.function.Consumer;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -9,6 +11,7 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.report.QuotaDefinition;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
+import kv.member.consensus.command.ProposalBudget;
 import kv.store.mvcc.ReadView;
 import kv.store.quota.PrefixQuota;
 import kv.store.quota.QuotaCounter;
@@ -24,11 +27,13 @@ import kv.store.quota.WriteGrowth.Growth;
 public final class PrefixQuotaCheck {
     private final ServiceContext context;
     private final QuotaCounter counter;
+    private final ProposalBudget budget;
     private final UpdateAllowance allowance = new UpdateAllowance();
 
-    public PrefixQuotaCheck(ServiceContext context, QuotaCounter counter) {
+    public PrefixQuotaCheck(ServiceContext context, QuotaCounter counter, ProposalBudget budget) {
         this.context = context;
         this.counter = counter;
+        this.budget = budget;
     }
 
     /// Runs `propose` on the call's event loop, or fails the reply.
@@ -45,15 +50,33 @@ public final class PrefixQuotaCheck {
     void admit(CallContext call, TxnRequest request, Reply<?> reply, Runnable propose) {
         if (counter.table().quotas().isEmpty() || putsFit(request)) {
             propose.run();
-            return;
+        } else {
+            admitAfterCatchUp(call, request, reply, propose);
         }
+    }
+
+    private void admitAfterCatchUp(
+            CallContext call, TxnRequest request, Reply<?> reply, Runnable propose) {
+        // The protocol stops counting a request when its client leaves, but the request waits on.
+        int requestBytes = request.getSerializedSize();
+        if (!budget.admit(requestBytes)) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
+        Consumer<KvException> fail = refusal -> {
+            budget.release(requestBytes);
+            reply.fail(refusal);
+        };
+        Runnable proceed = () -> {
+            budget.release(requestBytes);
+            runOrFail(propose, reply);
+        };
         Runnable checkAgain = () -> {
             requireRoom(call, request);
-            call.loop().execute(() -> runOrFail(propose, reply));
+            call.loop().execute(proceed);
         };
         ReadLane lane = deletesRanges(request) ? ReadLane.HUGE : ReadLane.SHORT;
         context.reads().linearizable(
-                call, () -> context.pool().run(call, lane, checkAgain, reply::fail), reply::fail);
+                call, () -> context.pool().run(call, lane, checkAgain, fail), fail);
     }
 
     private boolean putsFit(TxnRequest request) {

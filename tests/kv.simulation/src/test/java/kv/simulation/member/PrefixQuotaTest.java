@@ -137,6 +137,22 @@ class PrefixQuotaTest {
         assertQuotaError(send(users.logIn("ann"), put("k/c", 1)));
     }
 
+    @Test
+    void waitingWritesHaveBoundedMemoryAlsoAfterTheirClientsHaveLeft() throws Exception {
+        PutRequest large = put("k/c", 1_000_000).getRequestPut();
+        String lastRefusal = null;
+        for (int i = 0; i < 300 && lastRefusal == null; i++) {
+            var call = new ServedCall(world, "");
+            users.start("etcdserverpb.KV/Put", large, call);
+            lastRefusal = call.refusal();
+            call.leave();
+        }
+        assertEquals(ErrorCode.TOO_MANY_REQUESTS.text(), lastRefusal);
+
+        assertAdmitted(put("k/a", VALUE_BYTES + 1));
+        assertEquals(0, world.member().state().proposalRegistry().budget().usedBytes());
+    }
+
     private void define(String json) throws Exception {
         assertEquals("", users.call("etcdserverpb.KV/Put", PutRequest.newBuilder()
                 .setKey(utf8("_kvd/quotas/k/")).setValue(utf8(json)).build(), ""));
