@@ -40,8 +40,8 @@ public record ClusterQuotas(List<QuotasReport> reports, List<MissingAnswer> miss
     public List<String> warnings() {
         List<String> sentences = new ArrayList<>();
         for (MissingAnswer missing : missingAnswers) {
-            sentences.add((missing.isUnsupported()
-                    ? "Quotas are not enforced by " : "No report from ") + missing + ".");
+            sentences.add((missing.isUnsupported() ? "Quotas are not enforced by the member "
+                    : "No report from ") + missing + ".");
         }
         return sentences;
     }

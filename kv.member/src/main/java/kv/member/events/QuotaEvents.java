@@ -56,7 +56,7 @@ final class QuotaEvents implements QuotaCounter.Listener {
             text.add(SizeText.binary(definition.bytes()));
         }
         if (definition.keys() != null) {
-            text.add(definition.keys() + " keys");
+            text.add(definition.keys() + (definition.keys() == 1 ? " key" : " keys"));
         }
         if (definition.warnOnly()) {
             text.add("only as a warning");

@@ -1,5 +1,6 @@
 package kv.shell.command;
 
+import com.google.gson.JsonNull;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
@@ -124,8 +125,12 @@ final class QuotaCommand {
         return cell(isForPeople() ? bytes.map(SizeText::binary) : bytes);
     }
 
-    private static Object cell(Optional<?> value) {
-        return value.isPresent() ? value.get() : NO_VALUE;
+    private Object cell(Optional<?> value) {
+        if (value.isPresent()) {
+            return value.get();
+        }
+        // Text in a numeric field misleads scripts: for jq, any text is greater than any number.
+        return kvsh.formatName().startsWith("json") ? JsonNull.INSTANCE : NO_VALUE;
     }
 
     /// The warnings of `status` if the metrics do not cover quotas, as after a downgrade of all

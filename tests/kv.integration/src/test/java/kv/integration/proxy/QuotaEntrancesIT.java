@@ -72,7 +72,7 @@ class QuotaEntrancesIT {
                 LinkedImage.BUILT.kvsh().with("--endpoints", member.clientUrl(), "events");
         Await.until("the removal is an event", () -> events.succeed().contains("was removed"));
         String text = events.succeed();
-        for (String event : List.of("A quota was set for a/: 1 keys",
+        for (String event : List.of("A quota was set for a/: 1 key.",
                 "An invalid quota was ignored for b/", "The quota of a/ was removed")) {
             assertEquals(1, text.lines().filter(line -> line.contains(event)).count(), text);
         }

@@ -64,6 +64,8 @@ class QuotaCommandIT {
             assertRefused("quota set /a --keys 1", "overlaps the quota of /a/");
             assertRefused("quota remove /a", "no quota for exactly");
             awaitPrints("quota list -w jsonl", "\"bytes\":0,\"max_bytes\":2147483648");
+            assertTrue(run("quota list -w json").out().contains("\"max_keys\":null"));
+            assertFalse(run("quota list -w jsonl").out().contains("\"-\""));
 
             member.rpc().put("_kvd/quotas//a/b/", "{\"keys\":1}");
             member.rpc().put("_kvd/quotas//c/", "2GiB");
@@ -109,7 +111,7 @@ class QuotaCommandIT {
         try (var cluster = new ProcessCluster(folder)) {
             cluster.add(1, ServerProgram.KVD).add(1, ServerProgram.etcd()).start().awaitLeader();
             endpoint = cluster.member(1).clientUrl();
-            awaitPrints("quota set /a/ --keys 1", "not enforced by m2");
+            awaitPrints("quota set /a/ --keys 1", "not enforced by the member m2");
             awaitPrints("quota list", "partly enforced");
             awaitPrints("status", "Quotas are not enforced by m2.");
         }
