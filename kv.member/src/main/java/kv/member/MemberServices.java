@@ -109,6 +109,7 @@ import kv.member.storage.snapshot.SnapshotStreams;
 import kv.net.FileThreads;
 import kv.store.auth.AuthState;
 import kv.store.file.DataDirectory;
+import kv.store.memory.MemoryShare;
 import kv.store.mvcc.MvccStore;
 import kv.transport.peer.PeerLinks;
 
@@ -209,7 +210,8 @@ public final class MemberServices {
                 world.clock(), callers, new Proposer.Limits(
                         loops::backlog, config.limits().maxRequestBytes(), timeoutNs, check));
         return new ServiceContext(proposer, callers,
-                new Reads(loops.raft(), loops.apply(), world.clock(), timeoutNs), pool,
+                new Reads(loops.raft(), loops.apply(), world.clock(), timeoutNs,
+                        world.memory().plannedBytes(MemoryShare.REQUESTS)), pool,
                 state.store()::view, state.cluster(), state.headers());
     }
 

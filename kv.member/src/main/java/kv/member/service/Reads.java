@@ -1,10 +1,13 @@
 package kv.member.service;
 
+import com.google.protobuf.MessageLite;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.service.CallContext;
+import kv.api.spi.memory.MemoryBudget;
 import kv.member.call.CallAuthorizer;
 import kv.member.call.InternalCall;
 import kv.member.call.TrackedCall;
@@ -22,18 +25,49 @@ public final class Reads implements CallAuthorizer.Linearizer {
     private final ApplyLoop apply;
     private final Clock clock;
     private final long timeoutNs;
+    private final MemoryBudget waitingRequests;
 
     /// @param timeoutNs time limit for a read in nanoseconds
-    public Reads(RaftLoop raft, ApplyLoop apply, Clock clock, long timeoutNs) {
+    /// @param maxRequestsBytes the memory that the protocols have for all requests
+    public Reads(
+            RaftLoop raft, ApplyLoop apply, Clock clock, long timeoutNs, long maxRequestsBytes) {
         this.raft = raft;
         this.apply = apply;
         this.clock = clock;
         this.timeoutNs = timeoutNs;
+        this.waitingRequests = new MemoryBudget(maxRequestsBytes);
     }
 
     /// Runs `read` on the call's event loop when the view is recent enough.
     @Override
     public void linearizable(CallContext call, Runnable read, Consumer<KvException> refuse) {
+        MessageLite request = TrackedCall.of(call).request();
+        linearizable(call, request == null ? 0 : request.getSerializedSize(), read, refuse);
+    }
+
+    /// The same for a stream, whose call does not know its request.
+    ///
+    /// A protocol stops counting a request when its client leaves, but the read waits on. So large
+    /// requests are counted here again. Only those of departed clients can exceed the limit.
+    void linearizable(
+            CallContext call, int requestBytes, Runnable read, Consumer<KvException> refuse) {
+        if (requestBytes <= MemoryBudget.FREE_BYTES) {
+            await(call, read, refuse);
+        } else if (waitingRequests.overdrawn()) {
+            refuse.accept(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+        } else {
+            waitingRequests.take(requestBytes);
+            await(call, () -> {
+                waitingRequests.release(requestBytes);
+                read.run();
+            }, refusal -> {
+                waitingRequests.release(requestBytes);
+                refuse.accept(refusal);
+            });
+        }
+    }
+
+    private void await(CallContext call, Runnable read, Consumer<KvException> refuse) {
         long nowNs = clock.nowNs();
         TrackedCall.of(call).stages().enter(CallStage.CONSENSUS, nowNs);
         Waiting waiting = new Waiting(call, nowNs + timeoutNs, read, refuse);

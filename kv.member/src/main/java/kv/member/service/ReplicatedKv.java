@@ -163,7 +163,7 @@ public final class ReplicatedKv implements KvService {
         if (request.getSerializable()) {
             stream.run();
         } else {
-            context.reads().linearizable(call, stream, reply::fail);
+            context.reads().linearizable(call, request.getSerializedSize(), stream, reply::fail);
         }
     }
 

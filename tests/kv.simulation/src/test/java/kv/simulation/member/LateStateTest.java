@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
@@ -35,6 +36,29 @@ class LateStateTest {
         world.start();
         users.connect();
         users.add();
+    }
+
+    @Test
+    void waitingReadsHaveBoundedMemoryAlsoAfterTheirClientsHaveLeft() throws Exception {
+        String root = users.logIn("root");
+        RangeRequest large =
+                RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1_000_000])).build();
+        for (String method : List.of("etcdserverpb.KV/Range", "etcdserverpb.KV/RangeStream")) {
+            users.start("etcdserverpb.KV/Put", PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k")).build(), new ServedCall(world, root));
+            commitNext();
+            String lastRefusal = null;
+            for (int i = 0; i < 300 && lastRefusal == null; i++) {
+                var call = new ServedCall(world, root);
+                users.start(method, large, call);
+                lastRefusal = call.refusal();
+                call.leave();
+            }
+            assertEquals(ErrorCode.TOO_MANY_REQUESTS.text(), lastRefusal, method);
+
+            users.logIn("root"); // a small read, which passes and waits for the others
+            assertEquals("", users.call("etcdserverpb.KV/Range", large, root));
+        }
     }
 
     private long appliedIndex() {
