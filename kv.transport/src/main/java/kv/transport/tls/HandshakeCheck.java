@@ -108,6 +108,9 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
         if (reason.endsWith("no shared group")) {
             return "; a client that offers only the key exchange X448 needs --tls-provider=java";
         }
+        if (reason.endsWith("bad packet length")) { // OpenSSL 3.0 does not encrypt that alert
+            return "; the client may not trust this member's CA";
+        }
         boolean clientDistrustsServer = reason.matches("remote error: .*certificate.*");
         if (clientDistrustsServer || context.provider() != TlsProvider.BORINGSSL
                 || !tls.engine().getNeedClientAuth()) {

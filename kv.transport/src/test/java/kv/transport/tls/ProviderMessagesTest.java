@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -97,6 +98,16 @@ class ProviderMessagesTest {
         assertRefusedWithoutHint(client().connect("store", 1), TlsProvider.BORINGSSL);
     }
 
+    /// curl with OpenSSL 3.0 sends this alert if `--cacert` is missing.
+    @Test
+    void doesNotBlameTheFlagForAnUnencryptedAlert() throws IOException {
+        var client = new EmbeddedChannel(client().connect("store", 1), new IgnoreErrors());
+        byte[] unknownCaAlert = {21, 3, 3, 0, 2, 2, 48};
+        client.outboundMessages().add(Unpooled.wrappedBuffer(unknownCaAlert));
+        String refusal = handshake(client, TlsProvider.BORINGSSL);
+        assertTrue(refusal.endsWith("may not trust this member's CA"), refusal);
+    }
+
     @Test
     void aReloadDoesNotRepeatTheWarningOfAFallback() throws IOException, GeneralSecurityException {
         issue("server", "EdDSA", 255);
@@ -136,7 +147,10 @@ class ProviderMessagesTest {
 
     /// Returns [#ADMITTED], or what the server has logged.
     private String handshake(SslHandler caller, TlsProvider provider) throws IOException {
-        var client = new EmbeddedChannel(caller, new IgnoreErrors());
+        return handshake(new EmbeddedChannel(caller, new IgnoreErrors()), provider);
+    }
+
+    private String handshake(EmbeddedChannel client, TlsProvider provider) throws IOException {
         var server = new EmbeddedChannel();
         var context = TlsContext.forServer(authority.settings("server"), provider);
         new TlsPort(context, true, false, false).secure(server, List.of(), () -> { });
