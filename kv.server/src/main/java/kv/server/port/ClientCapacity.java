@@ -41,7 +41,7 @@ public final class ClientCapacity {
         adjustLimits();
         timer.scheduleWithFixedDelay(this::adjustLimits, 1, 1, TimeUnit.SECONDS);
         register(metrics, "connections", this::connectionCount, this::connectionLimit);
-        register(metrics, "streams", connections::streamCount, connections::streamPoolSize);
+        register(metrics, "streams", connections::streamCount, this::streamLimit);
         register(metrics, "watchers", () -> watchers.usedBytes() - withheldWatcherBytes,
                 () -> watchers.limitBytes() - withheldWatcherBytes);
     }
@@ -59,6 +59,11 @@ public final class ClientCapacity {
             watchers.release(withheldWatcherBytes - withheldBytes);
         }
         withheldWatcherBytes = withheldBytes;
+    }
+
+    /// Assumes that one connection opens all streams, and that gets only half of the pool.
+    long streamLimit() {
+        return connections.streamPoolSize() / 2;
     }
 
     private long connectionCount() {

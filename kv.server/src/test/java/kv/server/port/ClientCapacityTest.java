@@ -38,6 +38,7 @@ class ClientCapacityTest {
             store(dataBytes);
             assertEquals(10 * MB, connections.freeConnectionBytes());
             assertEquals(868, connections.streamPoolSize());
+            assertEquals(434, capacity.streamLimit());
         }
     }
 
