@@ -24,9 +24,6 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
     /// Memory limits that differ by at most 1/32 count as equal, because machines of the same
     /// nominal size vary slightly.
     private static final int TOLERANCE_DIVISOR = 32;
-    /// The least memory to advise. Below it, the launcher gives the heap less than half of the
-    /// memory.
-    private static final long MIN_ADVISED_MB = 320;
     private static final long MB = 1 << 20;
 
     /// Checks a member that has no data yet.
@@ -126,7 +123,7 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
 
     private String memoryAdvice(long shareBytes) {
         long heapMb = MemoryPlan.heapBytesForData(shareBytes, watcherPercent) / MB;
-        return "give it " + Math.max(MIN_ADVISED_MB, 2 * heapMb) + " MiB of memory (a heap of "
+        return "give it " + MemoryPlan.memoryMbForHeap(heapMb) + " MiB of memory (a heap of "
                 + heapMb + " MiB); see docs/memory.md";
     }
 

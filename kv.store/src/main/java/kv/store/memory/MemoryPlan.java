@@ -30,6 +30,8 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
     /// Each thread of a pool has buffers, a stack and a malloc arena, so a pool gets at most one
     /// thread for this much memory.
     private static final long BYTES_PER_THREAD = 128 * MB;
+    /// Below this memory, the launcher gives the heap less than half of the memory.
+    private static final long MIN_ADVISED_MB = 320;
     /// The system property in which `bin/kvd` passes the memory that it has found for the process.
     private static final String MEGABYTES_PROPERTY = "kvd.memory.megabytes";
     /// The system property with the heap that `bin/kvd` has added for connections.
@@ -124,6 +126,11 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
             case ENGINE_WRITES -> percentOfOffHeap(25, 32 * MB);
             case RUNTIME -> 76 * MB + heapBytes / 20 + threadCount() * 2 * MB;
         };
+    }
+
+    /// The memory to advise, so that the launcher gives a member at least this heap.
+    public static long memoryMbForHeap(long heapMb) {
+        return Math.max(MIN_ADVISED_MB, 2 * heapMb);
     }
 
     /// The heap size, rounded up, at which the share for data has at least `dataBytes`.

@@ -150,8 +150,9 @@ public final class DataCapacity {
                 thereBytes / WARNING_PERCENT * 100, watcherPercent) / MB;
         return "the stored data needs " + Math.ceilDiv(thereBytes, MB) + " MiB of heap, and member "
                 + limit.member + " has " + limit.plannedBytes / MB + " MiB for it. Next: delete"
-                + " keys and compact, or restart that member with " + 2 * heapMb
-                + " MiB of memory (a heap of " + heapMb + " MiB)"
+                + " keys and compact, or restart that member with "
+                + MemoryPlan.memoryMbForHeap(heapMb) + " MiB of memory (a heap of " + heapMb
+                + " MiB)"
                 + (watcherPercent > MemoryPlan.DEFAULT_WATCHER_PERCENT
                         ? " or a lower --watcher-memory-percent" : "");
     }

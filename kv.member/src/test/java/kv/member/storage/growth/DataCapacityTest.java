@@ -90,6 +90,14 @@ class DataCapacityTest {
         assertFalse(capacity.isOverfull());
     }
 
+    /// A member of 256 MB has this limit, because its heap is less than half of its memory.
+    @Test
+    void aSmallMemberIsAdvisedMoreMemoryThanItHas() {
+        report(59 * MB, 0);
+        String text = capacity.refusal(45 * MB);
+        assertTrue(text.contains("restart that member with 320 MiB of memory"), text);
+    }
+
     @Test
     void rolesAndHashesCountWithTheirLength() {
         neededBytes = OWN_LIMIT - MB;
