@@ -70,7 +70,10 @@ class TlsProviderIT {
     @Test
     @Tag("long")
     void theCipherIsOptimizedBeforeTheFirstClient() throws IOException {
-        String options = "-XX:TieredStopAtLevel=4 -Xlog:jit+compilation=debug:file="
+        // The image for tests is trained with the first compiler only, and a replay would keep that
+        // choice. On a busy machine, the warm-up could also end before a background compilation.
+        String options = "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions"
+                + " -XX:-AOTReplayTraining -Xbatch -Xlog:jit+compilation=debug:file="
                 + folder.resolve("compiled");
         try (ProcessMember member = member()
                 .launchedBy(command -> command.withEnv("KVD_JVM_OPTS", options)).start()) {
