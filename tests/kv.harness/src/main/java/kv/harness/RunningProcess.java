@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -122,7 +123,7 @@ public final class RunningProcess implements AutoCloseable {
     /// As [#awaitExit()], with another time limit. The process is killed if it exceeds the limit.
     public int awaitExit(Duration limit) {
         try {
-            return process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join()
+            return onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join()
                     .exitValue();
         } catch (CompletionException late) {
             kill();
@@ -138,7 +139,13 @@ public final class RunningProcess implements AutoCloseable {
 
     /// Sends SIGKILL and waits for the end.
     public void kill() {
-        process.destroyForcibly().onExit().join();
+        process.destroyForcibly();
+        onExit().join();
+    }
+
+    /// Java would wait for whichever process has the pid now, and a long test outlasts its reuse.
+    private CompletableFuture<Process> onExit() {
+        return process.isAlive() ? process.onExit() : CompletableFuture.completedFuture(process);
     }
 
     /// Kills the process.
