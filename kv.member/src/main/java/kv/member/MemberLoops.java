@@ -142,7 +142,7 @@ public final class MemberLoops {
                 recoveredLog.memberId(), state.cluster()::membership, links, electionNs);
         cutOff = () -> config.cluster().replica()
                 && state.cluster().membership().isLearner(state.id())
-                && world.clock().nowNs() - raft.state().contact().latest().atNs() > 2 * electionNs;
+                && raft.state().contact().hasLapsed(world.clock().nowNs(), 2 * electionNs);
     }
 
     private static StrangerFilter strangers(

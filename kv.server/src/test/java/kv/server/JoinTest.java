@@ -196,6 +196,16 @@ class JoinTest {
     }
 
     @Test
+    void aReplicaReportsItsLeaderBeforeItsFirstTick() throws IOException {
+        start("a");
+        TestServer replica = start("b", JOIN, "--replica",
+                "--heartbeat-interval=10000", "--election-timeout=50000");
+
+        assertEquals(1,
+                TestServer.metricSum(replica.ask("/metrics", ""), "etcd_server_has_leader"));
+    }
+
+    @Test
     void aMemberThatWouldStopTheWritesIsNotAdded() throws IOException {
         TestServer first = start("a", "--memory-limit=512m", "--quota-backend-bytes=4000000000");
         String put = "{'key':'YQ==','value':'" + "A".repeat(1 << 20) + "'}";

@@ -34,6 +34,13 @@ public final class LeaderContact {
         return latest;
     }
 
+    /// Whether the last contact is more than `timeoutNs` ago. False before the first contact is
+    /// recorded, which happens only at the tick after a leader has become known.
+    public boolean hasLapsed(long nowNs, long timeoutNs) {
+        LastHeard heard = latest;
+        return heard.periodNumber() > 0 && nowNs - heard.atNs() > timeoutNs;
+    }
+
     /// The Raft view at the last contact with a leader, if this member was a follower then and no
     /// election timeout has passed since.
     public Optional<RaftView> recentlyFollowed() {
