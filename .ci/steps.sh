@@ -117,6 +117,15 @@ run_tests() {
 
 attribute() { [[ $1 =~ \ $2=\"([^\"]*) ]] && echo "${BASH_REMATCH[1]}"; }
 
+# failures_in REPORT CLASS: prints the first failures of a test class, with the lines of that class.
+# The summary needs them, because often only the end of the output is kept.
+failures_in() {
+    awk -v frame="$2" '/<testcase / { test = $2 }
+        /<(failure|error)[ >]/ { inside = 1; print "  " test, substr($0, 1, 500) }
+        inside && (/^Caused by/ || index($0, frame)) { print substr($0, 1, 300) }
+        /<\/(failure|error|testcase)>/ { inside = 0 }' "$1" | sed -n 1,15p
+}
+
 # Adds to $total, $failed and $skipped, and notes the time of each class.
 count_reports() {
     local report suite name broken left_out
@@ -129,7 +138,7 @@ count_reports() {
         failed=$(( failed + broken ))
         skipped=$(( skipped + left_out ))
         echo "$(attribute "$suite" time) $name" >>"$work/classes"
-        [ "$broken" -eq 0 ] || problem "failed: $name"
+        [ "$broken" -eq 0 ] || problem "failed: $name"$'\n'"$(failures_in "$report" "$name")"
         [ "$left_out" -eq 0 ] || problem "skipped, although its programs are installed: $name"
     done < <(find . -path '*/target/*-reports/TEST-*.xml' | sort)
 }
