@@ -58,6 +58,16 @@ public final class ConsoleClient {
         return json(post(call, json, headers));
     }
 
+    /// Makes a call that needs a confirmation, and must succeed.
+    public JsonObject changeConfirmed(String call, String json) {
+        return change(call, json, "Confirmation", token(call, json));
+    }
+
+    /// The current revision of the cluster.
+    public long revision() {
+        return json(get("keys/revision")).get("revision").getAsLong();
+    }
+
     /// Returns the one-time token for a change.
     String token(String call, String json) {
         return change("confirmations", "{'call':'" + call + "','request':" + json + "}")

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -18,7 +19,9 @@ import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.harness.ProcessMember;
 import kv.harness.ReservedPorts;
+import kv.integration.console.ConsoleClient;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +85,44 @@ class AllLimitsIT {
             }
             member.process().await("all streams are released", () -> used("streams") == 0);
         }
+    }
+
+    /// kvsh cannot connect to a full port, so the manual sends the operator to the console.
+    @Test
+    void theConsoleFreesAFullMemberWhoseClientPortIsFull()
+            throws IOException, GeneralSecurityException {
+        var certificates = new ClientCertificates();
+        try (var ports = new ReservedPorts(); var kvd = ProcessMember.kvd(folder.resolve("m"));
+                var http = HttpClient.newHttpClient()) {
+            URI tlsUrl = URI.create("https://" + ports.reserveUrl().getAuthority());
+            URI consoleUrl = ports.reserveUrl();
+            metricsUrl = ports.reserveUrl();
+            member = kvd.start(certificates.writeMemberFiles(folder), "--memory-limit", "256m",
+                    "--listen-client-urls", kvd.clientUrl() + "," + tlsUrl,
+                    "--listen-metrics-urls", metricsUrl, "--listen-admin-urls", consoleUrl);
+            try (var idle = new IdleClients(tlsUrl, certificates)) {
+                var data = new StoreFiller(member.rpc(), 1, MAX_KEY_BYTES, Long.MAX_VALUE);
+                fillStoreAndPort(data, idle);
+
+                var console = new ConsoleClient(http, consoleUrl, "");
+                console.changeConfirmed("keys/delete-all",
+                        "{'prefix':'random/','revision':" + console.revision() + "}");
+                console.changeConfirmed("maintenance/reclaim", "{}");
+
+                member.process().await("the ports have room",
+                        () -> metric("kvd_network_listener_full{") == 0);
+                idle.connect();
+            }
+        }
+    }
+
+    private void fillStoreAndPort(StoreFiller data, IdleClients idle)
+            throws IOException, GeneralSecurityException {
+        for (int i = 0; i < IDLE_CLIENTS_PER_MEGABYTE * 256; i++) {
+            idle.connect();
+        }
+        data.fillRemainder();
+        member.process().await("the port is full", () -> metric("kvd_network_listener_full{") > 0);
     }
 
     private void reachAllLimits(IdleClients idle, long memoryBytes)
