@@ -57,7 +57,7 @@ public final class ElectionHistory {
 
     /// Records an election if the view shows the leader of a new term.
     ///
-    /// @param heardNs when a leader was last heard
+    /// @param heardNs when a leader was last heard; 0 if no tick has recorded that yet
     void onLeaderKnown(RaftView view, long heardNs, long nowNs) {
         if (!view.hasLeader()) {
             return;
@@ -69,12 +69,18 @@ public final class ElectionHistory {
             }
             all.add(new Election(
                     nowNs, view.term(), view.leader(), lastLeaderView.leader(), cause(view),
-                    lastLeaderView.hasLeader()
-                            ? nowNs - (leaderExited ? leaderExitNs : heardNs) : 0));
+                    lastLeaderView.hasLeader() ? nowNs - leaderLostNs(heardNs) : 0));
             latest = List.copyOf(all);
         }
         lastLeaderView = view;
         leaderExited = false;
+    }
+
+    private long leaderLostNs(long heardNs) {
+        if (leaderExited) {
+            return leaderExitNs;
+        }
+        return heardNs == 0 ? latest.getLast().atNs() : heardNs;
     }
 
     /// Determines the cause of an election. It is unknown to a member that has skipped a term, and

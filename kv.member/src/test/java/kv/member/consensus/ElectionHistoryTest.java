@@ -67,6 +67,14 @@ class ElectionHistoryTest {
     }
 
     @Test
+    void aLeaderThatIsReplacedBeforeTheFirstTickWasLastHeardAtItsElection() {
+        elections.onLeaderKnown(view(2, 1), 0, 1_000);
+        elections.onLeaderKnown(view(3, 2), 0, 1_005);
+
+        assertEquals(5, elections.latest().getLast().leaderlessNs());
+    }
+
+    @Test
     void keepsOnlyTheLatestElections() {
         LongStream.rangeClosed(1, 20).forEach(term -> elect(term, 1));
         assertEquals(13, elections.latest().getFirst().term());

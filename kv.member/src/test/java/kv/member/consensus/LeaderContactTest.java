@@ -1,6 +1,8 @@
 package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,14 @@ class LeaderContactTest {
         assertEquals(new LastHeard(2, 9, 1), contact.latest());
         assertEquals(new LastHeard(16, 9, 2), hear(16, 1, 9));
         assertEquals(new LastHeard(17, 9, 3), hear(17, 2, 9));
+    }
+
+    @Test
+    void onlyARecordedContactLapses() {
+        assertFalse(contact.hasLapsed(100, SILENCE_NS));
+        hear(100, 1, 0);
+        assertFalse(contact.hasLapsed(110, SILENCE_NS));
+        assertTrue(contact.hasLapsed(111, SILENCE_NS));
     }
 
     @Test
