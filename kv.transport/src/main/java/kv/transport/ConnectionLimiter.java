@@ -4,9 +4,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +22,10 @@ import kv.transport.netty.IdleMark;
 /// Keeps the connections of a listener within its own limit, the [ConnectionMemory] and the
 /// [DescriptorBudget]. A full listener stops accepting, so new clients wait in the kernel's queue.
 ///
+/// If only the memory is used up, an operator must still get in to delete data. So the listener has
+/// a reserve for connections from this machine, which include those of the member's console. While
+/// the reserve has room, the listener keeps accepting, and closes other connections at once.
+///
 /// A listener with many connections is checked once a second. If it is full, it closes those that
 /// have not begun a protocol or have had an [IdleMark] for some seconds, so that they keep nobody
 /// waiting. If the process needs descriptors back, it also closes the newest.
@@ -30,9 +36,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
     /// The checks that a connection may be silent for.
     static final int SILENT_CHECKS = 5;
-    /// The connections that a listener may have even if other listeners have used up the memory,
-    /// so that an operator still gets in at a local address.
-    private static final int GUARANTEED_CONNECTIONS = 16;
+    private static final int RESERVE_CONNECTIONS = 16;
     /// The estimated heap of an idle gRPC connection with two streams. BoringSSL needs as much
     /// as Java's TLS, but a part of that is outside the heap.
     private static final int PLAIN_CONNECTION_BYTES = 8 << 10;
@@ -46,6 +50,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final Executor inASecond;
     private final ListenerReporter report;
     private final Map<Channel, Accepted> open = new ConcurrentHashMap<>();
+    private final Set<Channel> inReserve = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicLong checks = new AtomicLong();
     private long accepted;
@@ -87,19 +92,40 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private long freeCountInMemory() {
-        return Math.min(limit - open.size(), Math.max(GUARANTEED_CONNECTIONS - open.size(),
-                memory.freeConnectionBytes() / connectionBytes));
+        return Math.min(limit - open.size(), memory.freeConnectionBytes() / connectionBytes);
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        Channel server = ctx.channel();
         Channel child = (Channel) message;
+        if (memory.freeConnectionBytes() >= connectionBytes) {
+            admit(ctx, child, connectionBytes);
+        } else if (isFromThisMachine(child)) {
+            inReserve.add(child);
+            admit(ctx, child, 0);
+        } else {
+            report.onRefusalForMemory();
+            child.unsafe().closeForcibly(); // the channel has no event loop yet
+            adjust(ctx.channel());
+        }
+    }
+
+    private static boolean isFromThisMachine(Channel child) {
+        if (child.remoteAddress() instanceof InetSocketAddress remote && !remote.isUnresolved()
+                && child.localAddress() instanceof InetSocketAddress local) {
+            return remote.getAddress().isLoopbackAddress()
+                    || remote.getAddress().equals(local.getAddress());
+        }
+        return true;
+    }
+
+    private void admit(ChannelHandlerContext ctx, Channel child, int countedBytes) {
+        Channel server = ctx.channel();
         report.onAccept();
         budget.onConnectionOpen();
         var connection = new Accepted(child, accepted++, checks.get());
         open.put(child, connection);
-        memory.add(child, connectionBytes, () -> {
+        memory.add(child, countedBytes, () -> {
             report.onEvictionForMemory();
             close(connection);
         });
@@ -108,13 +134,14 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         }
         adjust(server);
         child.closeFuture().addListener(future -> leave(server, child));
-        ctx.fireChannelRead(message);
+        ctx.fireChannelRead(child);
     }
 
     private void leave(Channel server, Channel child) {
         report.onClose();
         budget.onConnectionClose();
         open.remove(child);
+        inReserve.remove(child);
         adjust(server);
     }
 
@@ -123,7 +150,16 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isFull() {
-        return freeCountInMemory() <= 0 || hasMany() && !budget.hasHeadroom();
+        return freeCountInMemory() <= 0 || lacksDescriptors();
+    }
+
+    private boolean lacksDescriptors() {
+        return hasMany() && !budget.hasHeadroom();
+    }
+
+    private boolean mustPause() {
+        return open.size() >= limit || lacksDescriptors()
+                || isFull() && inReserve.size() >= RESERVE_CONNECTIONS;
     }
 
     /// Pauses or resumes accepting. Another thread may do the opposite at the same time, so the
@@ -132,13 +168,14 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private void adjust(Channel server) {
         while (server.isOpen()) {
             boolean full = isFull();
-            if (full && server.config().isAutoRead()) {
+            boolean paused = mustPause();
+            if (paused && server.config().isAutoRead()) {
                 report.onAcceptPaused(open.size(), freeCountInMemory() <= 0);
             }
-            server.config().setAutoRead(!full);
+            server.config().setAutoRead(!paused);
             report.setFull(full);
-            if (full == isFull()) {
-                if ((full || hasMany()) && checking.compareAndSet(false, true)) {
+            if (full == isFull() && paused == mustPause()) {
+                if ((full || paused || hasMany()) && checking.compareAndSet(false, true)) {
                     inASecond.execute(() -> check(server));
                 }
                 return;

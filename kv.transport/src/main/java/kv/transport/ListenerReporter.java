@@ -84,6 +84,13 @@ final class ListenerReporter {
                 + " memory");
     }
 
+    void onRefusalForMemory() {
+        evictedCounter.increment();
+        warn(listenerLabel + " admits only connections from this machine", ", because the memory"
+                + " is full. Next: stop clients, give the process more memory, or delete keys and"
+                + " compact with the console or with kvsh on this machine");
+    }
+
     private void warn(String kind, String details) {
         if (refusalLog.isNew(kind)) {
             LOG.log(System.Logger.Level.WARNING, kind + details);

@@ -8,6 +8,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -136,17 +138,17 @@ class DescriptorBudgetTest {
     @Test
     void listenersShareTheMemoryButEachAdmitsAFewConnections() {
         leaveMemoryFor(100);
-        assertEquals(100, fill(listener()));
+        assertEquals(100 + 16, fill(listener()));
         assertEquals(16, fill(listener()));
     }
 
     @Test
     void aListenerWithFewConnectionsAcceptsAgainWhenMemoryIsFreed() {
-        leaveMemoryFor(17);
+        leaveMemoryFor(1);
         EmbeddedChannel listener = listener();
         assertEquals(17, fill(listener));
         passSeconds(2);
-        leaveMemoryFor(30);
+        leaveMemoryFor(14);
         passSeconds(1);
         assertEquals(13, fill(listener));
     }
@@ -156,11 +158,44 @@ class DescriptorBudgetTest {
         leaveMemoryFor(100);
         fill(listener());
         leaveMemoryFor(95);
-        assertEquals(100, openConnectionCount());
+        assertEquals(100 + 16, openConnectionCount());
         leaveMemoryFor(80);
-        assertEquals(connections.subList(0, 80),
-                connections.stream().filter(Channel::isOpen).toList());
+        assertEquals(connections.subList(80, 100),
+                connections.stream().filter(connection -> !connection.isOpen()).toList());
         assertEquals(0, memory.freeConnectionBytes());
+    }
+
+    /// Whether the listener at 192.0.2.1 passes on a connection from an address.
+    private static boolean admits(EmbeddedChannel listener, String address) {
+        var connection = new EmbeddedChannel() {
+            @Override
+            public SocketAddress remoteAddress() {
+                return new InetSocketAddress(address, 40_000);
+            }
+
+            @Override
+            public SocketAddress localAddress() {
+                return new InetSocketAddress("192.0.2.1", 2379);
+            }
+        };
+        assertTrue(listener.config().isAutoRead());
+        listener.writeInbound(connection);
+        boolean admitted = listener.readInbound() != null;
+        assertEquals(admitted, connection.isOpen());
+        return admitted;
+    }
+
+    @Test
+    void onlyThisMachineGetsTheReserveOfAFullMemory() {
+        leaveMemoryFor(1);
+        EmbeddedChannel listener = listener();
+        assertTrue(admits(listener, "192.0.2.2"));
+        assertFalse(admits(listener, "192.0.2.2"));
+        assertTrue(admits(listener, "192.0.2.1"));
+        assertTrue(admits(listener, "127.0.0.1"));
+        assertEquals(14, fill(listener));
+        connections.getLast().close();
+        assertEquals(1, fill(listener));
     }
 
     @Test

@@ -89,7 +89,9 @@ public final class ConnectionMemory {
     private void evictNewest(long excessBytes) {
         List<Candidate> candidates = new ArrayList<>();
         for (Account account : accounts) {
-            candidates.add(new Candidate(account, account.number, account.bytes));
+            if (account.bytes > 0) {
+                candidates.add(new Candidate(account, account.number, account.bytes));
+            }
         }
         evict(candidates, excessBytes);
     }

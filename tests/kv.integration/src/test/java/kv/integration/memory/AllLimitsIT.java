@@ -87,7 +87,7 @@ class AllLimitsIT {
         }
     }
 
-    /// kvsh cannot connect to a full port, so the manual sends the operator to the console.
+    /// The console connects to the client port, so it needs the reserve for this machine.
     @Test
     void theConsoleFreesAFullMemberWhoseClientPortIsFull()
             throws IOException, GeneralSecurityException {
