@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,23 +36,57 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         if (replaced.isEmpty() && former.isPresent()) {
             return changeHosts(former.get(), member);
         }
+        boolean replica = member.isReplica()
+                || replaced.flatMap(cluster::member).filter(MemberEntry::isReplica).isPresent();
         String removal = replaced.isEmpty() ? "" : removeMember(replaced.get());
-        cluster.add(member.with(new FirstStart("", cluster.endpoints(), former.isPresent())));
+        cluster.add(member.asReplica(replica)
+                .with(new FirstStart("", cluster.endpoints(), former.isPresent())));
+        if (replica) {
+            makeRoomForLearner();
+        }
         for (CertificateRole role : CertificateRole.OF_MEMBERS) {
             issuer.issueNewKey(member.name(), role);
         }
         return removal + steps.joining(member);
     }
 
+    /// Replicas are learners, and a voter that joins is a learner at first too.
+    private void makeRoomForLearner() {
+        int needed = cluster.replicas().size() + 1;
+        String limit = cluster.settings().getOrDefault("max-learners", "1");
+        if (!limit.matches("\\d{1,18}") || Long.parseLong(limit) < needed) {
+            cluster.settings().put("max-learners", Integer.toString(needed));
+        }
+    }
+
+    /// Leaves the survivor as the only member. Its configuration joins, so that a start without
+    /// the recovered data founds no empty cluster.
+    String recover(String name) throws IOException, GeneralSecurityException {
+        MemberEntry survivor = cluster.member(name).orElseThrow(() -> new InitRefusal(name
+                + " is no member. If kvd init has removed it, first run: "
+                + steps.init("member " + name + "=HOST").strip()));
+        List<MemberEntry> others = new ArrayList<>(cluster.members());
+        others.remove(survivor);
+        cluster.members().clear();
+        cluster.add(survivor.asReplica(false)
+                .with(new FirstStart("", survivor.url(cluster.clientPort()), false)));
+        issuer.revoke(entry -> !entry.owner().equals(name) && entry.role() != CertificateRole.USER);
+        return steps.recovering(survivor, others);
+    }
+
     private String changeHosts(MemberEntry former, MemberEntry member)
             throws IOException, GeneralSecurityException {
+        if (member.isReplica() && !former.isReplica()) {
+            throw new InitRefusal(member.name() + " is a voter. To let it join again as a replica,"
+                    + " without its data, add --replaces " + member.name());
+        }
         if (former.hosts().equals(member.hosts())) {
             throw new InitRefusal(member.name() + " has these hosts already. If it has lost its"
                     + " data or has not joined in time, add --replaces " + member.name());
         }
         int place = cluster.members().indexOf(former);
         cluster.members().remove(place);
-        cluster.add(member.with(former.firstStart()));
+        cluster.add(member.asReplica(former.isReplica()).with(former.firstStart()));
         cluster.members().add(place, cluster.members().removeLast());
         // Members that have not started yet must find the new address.
         int peerPort = cluster.peerPort();
@@ -73,6 +108,10 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         if (cluster.members().size() == 1) {
             throw new InitRefusal(name + " is the only member. Add another one first; if its data"
                     + " is lost, see kvd init restore");
+        }
+        if (cluster.voters().equals(List.of(member))) {
+            throw new InitRefusal(name + " is the only voter. Add another voter first; if its data"
+                    + " is lost, run kvd init recover with the name of a replica");
         }
         cluster.members().remove(member);
         issuer.revoke(entry -> entry.owner().equals(name) && entry.role() != CertificateRole.USER);

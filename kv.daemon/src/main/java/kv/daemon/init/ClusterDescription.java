@@ -121,15 +121,33 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
         members.add(added);
     }
 
-    /// The client URLs of all members.
-    String endpoints() {
-        return members.stream().map(member -> member.url(clientPort))
-                .collect(Collectors.joining(","));
+    List<MemberEntry> voters() {
+        return members.stream().filter(member -> !member.isReplica()).toList();
     }
 
-    /// All members in the notation of `--initial-cluster`.
+    List<MemberEntry> replicas() {
+        return members.stream().filter(MemberEntry::isReplica).toList();
+    }
+
+    /// The client URLs of the voters.
+    String endpoints() {
+        return clientUrls(voters().stream());
+    }
+
+    /// The client URLs for a user's script `run`. A replica may be far away, so only root gets
+    /// the replicas, in order to see their state when the voters are gone.
+    String endpointsOf(String user) {
+        return user.equals(ROOT) ? clientUrls(Stream.concat(voters().stream(), replicas().stream()))
+                : endpoints();
+    }
+
+    private String clientUrls(Stream<MemberEntry> selected) {
+        return selected.map(member -> member.url(clientPort)).collect(Collectors.joining(","));
+    }
+
+    /// The voters in the notation of `--initial-cluster`.
     String peers() {
-        return members.stream().map(member -> member.name() + "=" + member.url(peerPort))
+        return voters().stream().map(member -> member.name() + "=" + member.url(peerPort))
                 .collect(Collectors.joining(","));
     }
 

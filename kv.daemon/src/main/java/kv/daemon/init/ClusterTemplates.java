@@ -47,7 +47,8 @@ record ClusterTemplates(ClusterDescription cluster, AuthorityFolder authorities)
         for (String user : cluster.users()) {
             String folder = ClusterDescription.userFolder(user) + "/";
             files.put(folder + "ca.pem", clientAuthority);
-            files.put(folder + "run", script("run").replace("@ENDPOINTS@", cluster.endpoints()));
+            files.put(folder + "run",
+                    script("run").replace("@ENDPOINTS@", cluster.endpointsOf(user)));
             addCertificate(files, user, CertificateRole.USER);
         }
         files.put("admin/enable-auth", script("enable-auth"));
@@ -149,7 +150,7 @@ record ClusterTemplates(ClusterDescription cluster, AuthorityFolder authorities)
                         file(member, "ca.pem"), quote(member.listenUrl(cluster.peerPort())),
                         quote(member.url(cluster.peerPort())), file(member, "peer.pem"),
                         file(member, "peer.key"), file(member, "peer-ca.pem"),
-                        lists + sharedSettings(),
+                        lists + (member.isReplica() ? "replica: true\n\n" : "") + sharedSettings(),
                         quote(member.listenUrl(cluster.consolePort())), server, key);
     }
 

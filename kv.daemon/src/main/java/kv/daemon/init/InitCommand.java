@@ -155,9 +155,11 @@ public final class InitCommand implements Callable<Integer> {
     @Command(name = "member", description = "Adds a member that joins, or changes its hosts.")
     void member(@Parameters(paramLabel = MEMBER) String text,
             @Option(names = "--replaces", paramLabel = "NAME", description = "the member to remove"
-                    + " first; after a lost disk, the member's own name") Optional<String> replaced)
+                    + " first; after a lost disk, the member's own name") Optional<String> replaced,
+            @Option(names = "--replica", description = "the member has all data, but does not"
+                    + " vote") boolean replica)
             throws IOException, GeneralSecurityException {
-        change(changes -> changes.member(MemberEntry.parse(text), replaced));
+        change(changes -> changes.member(MemberEntry.parse(text).asReplica(replica), replaced));
     }
 
     @Command(name = "remove", description = "Removes a member, and revokes its certificates.")
@@ -211,6 +213,13 @@ public final class InitCommand implements Callable<Integer> {
     void restore(@Mixin RestoreSourceOptions source) throws IOException {
         out.print(source.explanation()
                 + new OperatorSteps(root, folder().read()).restoring(source.command(now)));
+    }
+
+    @Command(name = "recover", description = "After a lost quorum, makes one surviving voter or"
+            + " replica the only member, and revokes the certificates of the other members.")
+    void recover(@Parameters(paramLabel = "NAME", description = "the survivor") String name)
+            throws IOException, GeneralSecurityException {
+        change(changes -> changes.recover(name));
     }
 
     @Command(name = "list", description = "Shows when the certificates expire.")

@@ -9,7 +9,8 @@ import kv.net.IpAddresses;
 /// A member in the description of a cluster. The command line names it as `NAME=HOST[,HOST...]`.
 ///
 /// @param hosts IP addresses and host names; the member advertises the first
-record MemberEntry(String name, List<String> hosts, FirstStart firstStart) {
+/// @param replica null for a voter, so that kvd 0.7.0 can read a description without replicas
+record MemberEntry(String name, List<String> hosts, FirstStart firstStart, Boolean replica) {
 
     private static final String DNS_LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final int MAX_HOST_CHARS = 253;
@@ -37,11 +38,19 @@ record MemberEntry(String name, List<String> hosts, FirstStart firstStart) {
         }
         return new MemberEntry(parts[0], Stream.of(parts[1].split(",", -1))
                 .map(host -> requireValidHost(host.replaceFirst("^\\[(.*:.*)]$", "$1"))).toList(),
-                new FirstStart("", "", false));
+                new FirstStart("", "", false), null);
     }
 
     MemberEntry with(FirstStart start) {
-        return new MemberEntry(name, hosts, start);
+        return new MemberEntry(name, hosts, start, replica);
+    }
+
+    MemberEntry asReplica(boolean isReplica) {
+        return new MemberEntry(name, hosts, firstStart, isReplica ? Boolean.TRUE : null);
+    }
+
+    boolean isReplica() {
+        return Boolean.TRUE.equals(replica);
     }
 
     private static String requireValidHost(String host) {

@@ -83,7 +83,7 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
     }
 
     String removing(String name) {
-        String alone = cluster.members().size() > 1 ? "" : "If it is a voter and is lost, the other"
+        String alone = cluster.voters().size() > 1 ? "" : "If it is a voter and is lost, the other"
                 + " has no quorum for that: see \"Lost quorum\" in docs/recovery.md.\n";
         return """
                 Revoked the former certificates of %1$s. If the cluster still lists it, first run:
@@ -166,7 +166,7 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
         String token = ClusterDescription.newToken();
         String words = command.stream().map(OperatorSteps::quote).collect(Collectors.joining(" "));
         var commands = new StringBuilder();
-        for (MemberEntry member : cluster.members()) {
+        for (MemberEntry member : cluster.voters()) {
             commands.append("""
                        On %s:
                          kvd %s --config-file %s --initial-cluster %s --initial-cluster-token %s
@@ -182,7 +182,27 @@ record OperatorSteps(Path root, ClusterDescription cluster) {
                    a command. If the first restore asks for another flag, give it to all members.
                 %s3. When all members are restored, start them, and wait until kvsh status says
                    Healthy.
-                """.formatted(commands);
+                """.formatted(commands) + cluster.replicas().stream().map(replica -> "Then: "
+                        + init(adding(replica) + " --replaces " + replica.name()))
+                        .collect(Collectors.joining());
+    }
+
+    String recovering(MemberEntry survivor, List<MemberEntry> others) {
+        return """
+                1. Shut off all other members, and keep their data directories.
+                2. Stop %1$s, and copy the files below.
+                3. On its machine, run as the owner of its files:
+                     mv -T %2$s %2$s.old
+                     kvd recover --from %2$s.old --config-file %3$s
+                4. Start %1$s. Then add the other members, each with an empty data directory:
+                """.formatted(survivor.name(), data(survivor.name()),
+                        installed(survivor, "kvd.yml")) + others.stream()
+                        .map(other -> "     " + init(adding(other))).collect(Collectors.joining());
+    }
+
+    private static String adding(MemberEntry member) {
+        return "member " + member.name() + "=" + String.join(",", member.hosts())
+                + (member.isReplica() ? " --replica" : "");
     }
 
     /// Says where the changed files go, and who must restart to use them.

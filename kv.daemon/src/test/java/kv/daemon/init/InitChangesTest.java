@@ -94,6 +94,36 @@ class InitChangesTest {
     }
 
     @Test
+    void aReplicaStaysAReplicaAndFoundsNothing() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        assertFalse(text("cluster.json").contains("replica"));
+        for (String line : List.of("member r=10.0.1.1 --replica", "renew", "revoke r", "user app",
+                "member r=10.0.1.2", "member r=10.0.1.2 --replaces r", "set pre-vote=true")) {
+            init.run(0, line);
+            assertHas(text("members/r/kvd.yml"), "\njoin: ", "replica: true", "max-learners: 2");
+            assertServerAccepts("members/r/kvd.yml");
+        }
+        assertHas(text("admin/run"), "10.0.1.2");
+        assertFalse(text("users/app/run").contains("10.0.1.2"));
+        assertFalse(init.run(0, "restore").contains("r=https"));
+        assertHas(init.run(1, "remove m1"), "only voter");
+        assertHas(init.run(1, "member m1=10.0.0.9 --replica"), "is a voter");
+    }
+
+    @Test
+    void aSurvivorBecomesTheOnlyVoterAndFoundsNothing() throws IOException {
+        init.run(0, "m1=10.0.0.1 m2=10.0.0.2");
+        init.run(0, "member r=10.0.1.1 --replica");
+        assertHas(init.run(0, "recover r"), "Shut off", "kvd recover --from", "member m2=10.0.0.2");
+        assertFalse(text("members/r/kvd.yml").matches("(?s).*(replica:|initial-cluster|10.0.0).*"));
+        assertServerAccepts("members/r/kvd.yml");
+        assertTrue(init.run(0, "list").matches("(?s).*revoked +\\S*m1/peer.pem.*"));
+        assertHas(init.run(1, "recover m1"), "member m1=HOST");
+        init.run(0, "member m1=10.0.0.1");
+        assertHas(text(CONFIG), "join: \"https://10.0.1.1:2379\"");
+    }
+
+    @Test
     void newKeysAreInstalledBeforeTheLists() {
         init.run(0, "m1=10.0.0.1");
         assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy the lists");
