@@ -62,6 +62,25 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_replica_lag_seconds{job="kvd", instance="bad"}', values: 1+60x4}
+      - {series: 'kvd_replica_lag_seconds{job="kvd", instance="unknown"}', values: Inf Inf Inf Inf Inf}
+      - {series: 'kvd_replica_lag_seconds{job="kvd", instance="restarted"}', values: 1 1 1 1 Inf}
+      - {series: 'kvd_replica_lag_seconds{job="kvd", instance="good"}', values: 1x4}
+    alert_rule_test:
+      - alertname: KvdReplicaBehind
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, severity: warning}
+            exp_annotations:
+              summary: A replica may lack more than 30 s of writes, which a failover to it would lose.
+              runbook: docs/alerts.md#kvdreplicabehind
+          - exp_labels: {job: kvd, instance: unknown, severity: warning}
+            exp_annotations:
+              summary: A replica may lack more than 30 s of writes, which a failover to it would lose.
+              runbook: docs/alerts.md#kvdreplicabehind
+
+  - interval: 1m
+    input_series:
       - {series: 'etcd_server_has_leader{job="kvd", instance="bad"}', values: 0x60}
       - {series: 'etcd_server_has_leader{job="kvd", instance="good"}', values: 1x19 0 1x40}
     alert_rule_test:

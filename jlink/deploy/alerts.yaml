@@ -136,6 +136,14 @@ groups:
           summary: A member that joins has not caught up. kvsh status and its log show its lag.
           runbook: docs/alerts.md#kvdjoinslow
 
+      - alert: KvdReplicaBehind
+        expr: kvd_replica_lag_seconds{job=~"kvd|.*etcd.*"} > 30
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: A replica may lack more than 30 s of writes, which a failover to it would lose.
+          runbook: docs/alerts.md#kvdreplicabehind
+
       - alert: KvdNoLeader
         expr: etcd_server_has_leader{job=~"kvd|.*etcd.*"} == 0
         for: 1m

@@ -166,6 +166,8 @@ class JoinTest {
         TestServer replica = start("b", JOIN, "--replica");
         await(replica, "/readyz", "", "200 OK");
         await(replica, "/kvd/join", "", "'state':'replica'");
+        await(replica, "/kvd/join", "", "'lagSeconds':0.");
+        assertFalse(first.ask("/kvd/join", "").contains("lagSeconds"));
         await(first, "/kvd/learners", "", "':0}");
         assertEquals(1, TestServer.metricSum(replica.ask("/metrics", ""),
                 "kvd_server_learner_state replica"));

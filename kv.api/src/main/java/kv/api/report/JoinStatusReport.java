@@ -7,5 +7,8 @@ package kv.api.report;
 /// @param nextStep what the operator should do if the error persists, or empty
 /// @param otherCluster the id of the cluster that `--join` names; null unless the member's data
 ///     belongs to another one
-public record JoinStatusReport(String state, String error, String nextStep, String otherCluster) {
+/// @param lagSeconds an upper bound for the age of every write that a replica lacks; -1 if the
+///     replica does not know, and null for other members
+public record JoinStatusReport(String state, String error, String nextStep, String otherCluster,
+        Double lagSeconds) {
 }

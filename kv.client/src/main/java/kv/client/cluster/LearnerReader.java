@@ -42,15 +42,16 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
     private Optional<LearnerState> askLearner(MemberView learner) {
         return ask(learner, "join", json -> ReportJson.read(json, JoinStatusReport.class))
                 .filter(join -> join.state() != null && !join.state().isEmpty())
-                .map(join -> new LearnerState(
-                        join.state(), join.error(), join.nextStep(), OptionalLong.empty()));
+                .map(join -> new LearnerState(join.state(), join.error(), join.nextStep(),
+                        OptionalLong.empty(), ReplicaLag.of(join)));
     }
 
     /// Asks the leader for a learner's lag, because a learner publishes its name and its URLs only
     /// when it has caught up.
     private Optional<LearnerState> askLeaderForLag(MemberView learner, MemberView leader) {
         return ask(leader, "learners", json -> !json.has(learner.hexId()) ? null : new LearnerState(
-                "joining", "", "", OptionalLong.of(json.get(learner.hexId()).getAsLong())));
+                "joining", "", "", OptionalLong.of(json.get(learner.hexId()).getAsLong()),
+                Optional.empty()));
     }
 
     private <T> Optional<T> ask(MemberView member, String name, Function<JsonObject, T> read) {

@@ -2,6 +2,7 @@ package kv.client.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,17 +36,24 @@ public record QuorumDiagnosis(List<Finding> findings) {
     ///
     /// @param member the member's name or endpoint
     /// @param text the state in words, with the reason if the state is unknown
-    public record Finding(String member, State state, String text) {
+    /// @param lag how far the member is behind, if it is a replica without a leader
+    public record Finding(String member, State state, String text, Optional<ReplicaLag> lag) {
+
+        Finding(String member, State state, String text) {
+            this(member, state, text, Optional.empty());
+        }
 
         /// Reads the state from the text of `/metrics`. Unlike `/health`, that page never waits for
         /// other members, and all versions of etcd say the same there.
         public static Finding of(String member, String metrics) {
-            OptionalDouble leader = Scrape.of(metrics).value(HAS_LEADER_METRIC);
+            Scrape scrape = Scrape.of(metrics);
+            OptionalDouble leader = scrape.value(HAS_LEADER_METRIC);
             if (leader.isEmpty()) {
                 return new Finding(member, State.UNKNOWN, "its metrics do not say who leads");
             }
             return leader.getAsDouble() > 0 ? new Finding(member, State.HAS_LEADER, "has a leader")
-                    : new Finding(member, State.NO_LEADER, "responds, but has no leader");
+                    : new Finding(member, State.NO_LEADER, "responds, but has no leader",
+                            ReplicaLag.of(scrape));
         }
     }
 
@@ -74,7 +82,7 @@ public record QuorumDiagnosis(List<Finding> findings) {
     /// Explains why a login or another call has got no response.
     public Verdict verdict() {
         String silent = names(State.UNKNOWN);
-        String others = silent.isEmpty() ? "" : " Not reachable: " + silent + ".";
+        String others = (silent.isEmpty() ? "" : " Not reachable: " + silent + ".") + lags();
         String alone = names(State.NO_LEADER);
         if (!names(State.HAS_LEADER).isEmpty()) {
             return new Verdict(Level.CONCERN, "The cluster has a leader."
@@ -89,6 +97,14 @@ public record QuorumDiagnosis(List<Finding> findings) {
                 "There is no leader: logins, reads and writes need a quorum, and fail." + others,
                 "Start the members that are down, until more than half of all run. " + Verdict.LOST,
                 List.of());
+    }
+
+    private String lags() {
+        var text = new StringBuilder();
+        for (Finding finding : findings) {
+            finding.lag().ifPresent(lag -> text.append(' ').append(lag.sentence(finding.member())));
+        }
+        return text.toString();
     }
 
     private String names(State state) {

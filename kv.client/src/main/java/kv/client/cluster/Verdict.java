@@ -65,6 +65,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             reads(view, faults);
             voterReads(view, faults);
             silentMembers(view, faults);
+            faults.addAll(ReplicaLag.concerns(view));
         }
         unchecked(view, faults);
         faults.addAll(stuckJoins(view));
@@ -115,7 +116,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (view.leaderId() == 0) {
             String silent = names(view.silentMembers());
             faults.add(new Verdict(Level.DEGRADED, "There is no leader: reads and writes fail."
-                    + (silent.isEmpty() ? "" : " Not reachable: " + silent + "."),
+                    + (silent.isEmpty() ? "" : " Not reachable: " + silent + ".")
+                    + ReplicaLag.sentences(view),
                     silent.isEmpty() ? "If this lasts, check that the members reach each other."
                             : "Start at least " + missingVoters(view) + " of them. Until then, kvsh"
                                     + " get, ls and export can read from a survivor with"
@@ -268,6 +270,6 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 ? "Healthy. One member (" + leader + "), no alarms."
                 : "Healthy. " + view.members().size() + " members, " + leader
                         + " leads, no alarms.";
-        return new Verdict(Level.HEALTHY, sentence, "");
+        return new Verdict(Level.HEALTHY, sentence + ReplicaLag.sentences(view), "");
     }
 }

@@ -94,6 +94,12 @@ public final class Scrape {
         return found && Double.isFinite(sum) ? OptionalDouble.of(sum) : OptionalDouble.empty();
     }
 
+    /// Whether a series of the metric is infinite, which [#value(String)] treats as missing.
+    public boolean isInfinite(String name) {
+        return byName.getOrDefault(name, List.of()).stream()
+                .anyMatch(series -> Double.isInfinite(series.value()));
+    }
+
     /// The values of a metric by one of its labels. Series that differ only in other labels are
     /// added.
     public Map<String, Double> by(

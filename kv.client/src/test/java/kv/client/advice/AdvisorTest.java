@@ -134,7 +134,8 @@ class AdvisorTest {
         MemberView late = member(0xac, true, LOCAL, STATUS.toBuilder().setRaftIndex(500).build());
         var replica = new MemberView(0xaa, "r", true, List.of(LOCAL), Optional.of(STATUS),
                 Optional.empty(),
-                Optional.of(new LearnerState("replica", "", "", OptionalLong.empty())));
+                Optional.of(new LearnerState(
+                        "replica", "", "", OptionalLong.empty(), Optional.empty())));
         Evidence evidence =
                 evidence(List.of(voter(1, LOCAL), replica, ready, late), Optional.empty());
         assertAdvice(Level.TIP, "The learner m171", evidence);

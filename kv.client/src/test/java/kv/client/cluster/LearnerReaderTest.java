@@ -22,6 +22,9 @@ class LearnerReaderTest implements ClientSession {
             "m1/kvd/members?member=1", "{members:[]}",
             "m2/kvd/join?member=2", "{state:'replica',error:'',nextStep:''}",
             "m3/kvd/join?member=3", "{state:'stuck',error:'m7 is down',nextStep:'start it'}",
+            "m12/kvd/join?member=c", "{state:'replica',lagSeconds:0.2}",
+            "m13/kvd/join?member=d", "{state:'replica',lagSeconds:30.5}",
+            "m14/kvd/join?member=e", "{state:'replica',lagSeconds:-1}",
             "m4/kvd/join?member=4", "{state:'',error:'',nextStep:''}");
 
     private static MemberView running(long id) {
@@ -72,6 +75,42 @@ class LearnerReaderTest implements ClientSession {
         assertEquals(List.of("leader", "replica", "stuck", "learner", "learner", "joining",
                 "not started"), view.members().stream().map(view::role).toList());
         assertEquals(OptionalLong.of(40), view.lag(view.member(0xa).orElseThrow()));
+    }
+
+    @Test
+    void theVerdictHasTheLagOfEachReplicaThatMeasuresIt() {
+        assertEquals("Healthy. 3 members, m1 leads, no alarms."
+                + " The replica (m12) is up to 1 s behind.",
+                Verdict.of(view(running(1), running(2), running(12))).sentence());
+    }
+
+    @Test
+    void aLongOrUnknownLagIsAConcern() {
+        List<Verdict> faults = Verdict.faults(view(running(1), running(13), running(14)));
+
+        assertEquals("The replica (m13) is up to 31 s behind.", faults.getFirst().sentence());
+        assertTrue(faults.getLast().sentence().contains("(m14) is behind by an unknown time"));
+    }
+
+    @Test
+    void theLagIsShownWithoutALeader() {
+        var view = new ClusterView(Optional.empty(), 7, 0, 13, 2, 3, view(running(13)).members(),
+                List.of(), new ClusterView.Read(Optional.empty(), 1));
+
+        assertTrue(Verdict.of(view).sentence().endsWith("(m13) is up to 31 s behind."));
+    }
+
+    @Test
+    void theLagIsShownWithoutALogin() {
+        assertTrue(diagnosis("95").endsWith("The replica (m) is up to 95 s behind."));
+        assertTrue(diagnosis("+Inf").contains("unknown time"));
+        assertTrue(diagnosis("0").endsWith("and fail."));
+    }
+
+    private static String diagnosis(String lag) {
+        return new QuorumDiagnosis(List.of(QuorumDiagnosis.Finding.of("m",
+                "etcd_server_has_leader 0\nkvd_replica_lag_seconds " + lag + "\n")))
+                .verdict().sentence();
     }
 
     @Test

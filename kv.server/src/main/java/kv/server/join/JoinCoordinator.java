@@ -43,6 +43,7 @@ public final class JoinCoordinator implements AutoCloseable {
     private final JoinClusterCheck clusterCheck;
     private final IncomingStreams streams = new IncomingStreams();
     private final JoinRetryLoop retryLoop = new JoinRetryLoop(Clock.SYSTEM);
+    private final ReplicaLagProbe lagProbe = new ReplicaLagProbe(Clock.SYSTEM);
     /// Whether the member had no data at this start, and so had to be admitted to the cluster.
     private volatile boolean startedWithoutData;
     private volatile boolean wantsVote;
@@ -178,11 +179,14 @@ public final class JoinCoordinator implements AutoCloseable {
     /// member has added itself. Called after the member has started.
     public void finish(RunningMember member, MetricRegistry metrics) {
         var report = new JoinReport(
-                Clock.SYSTEM, this::wantsVote, () -> limits.replica() && member.learner());
+                Clock.SYSTEM, this::wantsVote, () -> isReplica(member), lagProbe::lagSeconds);
         report.export(metrics);
         member.localCalls().add(LocalCall.forUsers(
                 "join", (request, user) -> report.status(clusterCheck.otherClusterId())));
         member.ready().thenRun(report::onServing);
+        if (limits.replica()) {
+            member.ready().thenRun(() -> startLagProbe(member));
+        }
         if (cluster.isPresent() && !startedWithoutData) {
             clusterCheck.start(member);
         }
@@ -192,6 +196,16 @@ public final class JoinCoordinator implements AutoCloseable {
             Thread.ofPlatform().name("kvd-join").daemon()
                     .start(() -> obtainPromotion(request, report));
         }
+    }
+
+    /// A replica that has not replayed its log may be missing from its own member list.
+    private boolean isReplica(RunningMember member) {
+        return limits.replica() && (member.learner()
+                || member.members().stream().noneMatch(row -> row.id() == member.memberId()));
+    }
+
+    private void startLagProbe(RunningMember member) {
+        lagProbe.run(() -> member.learner() && member.hasLeader(), () -> member.probe(false));
     }
 
     /// Checks the memory of a new member or a replica after its log replay. Only then does a new
@@ -244,6 +258,7 @@ public final class JoinCoordinator implements AutoCloseable {
     @Override
     public void close() {
         retryLoop.close();
+        lagProbe.close();
         clusterCheck.close();
         cluster.ifPresent(MemberApi::close);
     }

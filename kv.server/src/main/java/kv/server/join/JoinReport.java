@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import kv.api.report.JoinStatusReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.loop.Clock;
@@ -21,13 +22,16 @@ final class JoinReport {
     private final Clock clock;
     private final BooleanSupplier joining;
     private final BooleanSupplier replica;
+    private final DoubleSupplier lagSeconds;
     private volatile OptionalLong servesSinceNs = OptionalLong.empty();
     private volatile Optional<JoinObstacle> lastObstacle = Optional.empty();
 
-    JoinReport(Clock clock, BooleanSupplier joining, BooleanSupplier replica) {
+    JoinReport(Clock clock, BooleanSupplier joining, BooleanSupplier replica,
+            DoubleSupplier lagSeconds) {
         this.clock = clock;
         this.joining = joining;
         this.replica = replica;
+        this.lagSeconds = lagSeconds;
     }
 
     /// Called when the member has replayed the log, and serves clients.
@@ -54,10 +58,21 @@ final class JoinReport {
         Optional<JoinObstacle> shown = lastObstacle.filter(obstacle -> joining.getAsBoolean());
         return new JoinStatusReport(state(), shown.map(JoinObstacle::getMessage).orElse(""),
                 shown.map(JoinObstacle::nextStep).orElse(""),
-                otherCluster.map(Long::toHexString).orElse(null));
+                otherCluster.map(Long::toHexString).orElse(null), reportedLagSeconds());
+    }
+
+    private Double reportedLagSeconds() {
+        if (!replica.getAsBoolean()) {
+            return null;
+        }
+        double lag = lagSeconds.getAsDouble();
+        return Double.isInfinite(lag) ? -1 : lag; // JSON has no infinity
     }
 
     void export(MetricRegistry metrics) {
+        metrics.gauge("kvd_replica_lag_seconds", "An upper bound for the age of every write that"
+                + " this replica lacks; +Inf if unknown, 0 if this member is no replica.",
+                Map.of(), () -> replica.getAsBoolean() ? lagSeconds.getAsDouble() : 0);
         for (String state : List.of("joining", "stuck", "replica")) {
             metrics.gauge("kvd_server_learner_state",
                     "Whether this member is joining, stuck in its join, or a replica.",

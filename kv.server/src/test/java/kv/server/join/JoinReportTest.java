@@ -11,7 +11,7 @@ class JoinReportTest implements Clock {
 
     private long seconds;
     private boolean joins = true;
-    private final JoinReport report = new JoinReport(this, () -> joins, () -> false);
+    private final JoinReport report = new JoinReport(this, () -> joins, () -> false, () -> 0);
 
     @Override
     public long nowNs() {
