@@ -28,11 +28,13 @@ public final class EngineOptions {
             description = "settings of the storage engine, as for the server")
     private Map<String, String> settings = Map.of();
 
-    StorageProvider provider(String engine, Providers providers) {
+    /// Finds the plugin of the storage engine with this name.
+    public StorageProvider provider(String engine, Providers providers) {
         return providers.storage(engine, plugins());
     }
 
-    PluginConfig plugins() {
+    /// The settings with which plugins are loaded.
+    public PluginConfig plugins() {
         return PluginConfig.of(plugins,
                 PluginConfig.split(String.join(PluginConfig.SEPARATOR, pluginOptions)), disabled);
     }

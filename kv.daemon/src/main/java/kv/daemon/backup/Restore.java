@@ -16,6 +16,7 @@ import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ClusterBootstrap;
 import kv.store.bolt.BoltFile;
@@ -32,7 +33,8 @@ import kv.store.wal.WalDirectory;
 import kv.store.wal.WalSnapshot;
 import kv.store.wal.WalState;
 
-/// Creates the data directory of a member of a new cluster from a database file or a backup.
+/// Creates the data directory of a member of a new cluster from a database file, a backup or the
+/// state of a stopped member.
 ///
 /// All files are written and synced in `<data-dir>/restoring`; then `member` is moved to its place
 /// by one rename. After an earlier crash, neither a server nor another restore accepts the
@@ -126,6 +128,40 @@ public final class Restore {
             finish();
             return warnings;
         });
+    }
+
+    /// Creates the data directory from the state of a stopped member. The alarms are left out,
+    /// because they name members that the new cluster does not have.
+    ///
+    /// @param progress receives the size in bytes of each copied row
+    /// @return the revision of the state, before the bump
+    public long copyFrom(StorageReads state, LongConsumer progress) {
+        long revision = RestoredRows.revisionOf(state);
+        List<EngineLoader.Row> added = new ArrayList<>(RestoredRows.fullLeases(state));
+        added.addAll(RestoredRows.bumpedTo(Math.addExact(revision, plan.revisionBump())));
+        inUnusedDirectory(() -> {
+            List<String> warnings = Contents.check(state);
+            stage(engine -> copyRows(state, engine, contents(added), progress));
+            finish();
+            return warnings;
+        });
+        return revision;
+    }
+
+    private static void copyRows(StorageReads state, StorageEngine engine,
+            EngineLoader.Contents contents, LongConsumer progress) {
+        EngineLoader loader = new EngineLoader(engine);
+        for (Table table : EngineLoader.ORDER) {
+            if (table != Table.ALARM) {
+                state.scan(table, new byte[0], null, (key, value) -> {
+                    loader.row(table, key, value);
+                    progress.accept(key.length + value.length);
+                    return true;
+                });
+            }
+        }
+        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), contents.consistentIndex()));
+        EngineLoader.amend(engine, contents);
     }
 
     /// @throws SnapshotFailure if the engine keeps its data in memory

@@ -62,6 +62,17 @@ final class RestoredRows {
         return bumpedTo(Math.addExact(newest[0], amount));
     }
 
+    /// The revision of a state. A compaction may have deleted the rows of the newest revision.
+    static long revisionOf(StorageReads state) {
+        byte[] compacted = state.get(Table.META, MetaRows.key(MetaRows.SCHEDULED_COMPACT_REVISION));
+        long[] newest = {Math.max(1, MetaRows.revision(compacted, 1))};
+        state.scanSizes(Table.KEY, RevisionKey.of(newest[0], 0), (key, valueSize) -> {
+            newest[0] = RevisionKey.main(key);
+            return true;
+        });
+        return newest[0];
+    }
+
     /// The rows that raise the revision to this one.
     static List<Row> bumpedTo(long bumped) {
         return List.of(new Row(Table.KEY, RevisionKey.of(bumped, 0), new byte[0]),

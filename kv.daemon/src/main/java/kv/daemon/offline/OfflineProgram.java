@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import kv.daemon.backup.CommandErrors;
 import kv.daemon.backup.Providers;
+import kv.daemon.recover.RecoverCommand;
 import kv.store.file.BrokenStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ public final class OfflineProgram implements Runnable {
 
     /// The names of the commands.
     public static final Set<String> COMMANDS =
-            Set.of("inspect", "verify", "migrate", "defrag", "hashkv");
+            Set.of("inspect", "verify", "migrate", "defrag", "hashkv", "recover");
 
     private final PrintStream err;
     private final CommandLine line;
@@ -37,6 +38,7 @@ public final class OfflineProgram implements Runnable {
         line.addSubcommand(new MigrateCommand(providers, err));
         line.addSubcommand(new DefragCommand(providers, out));
         line.addSubcommand(new HashKvCommand(providers, out, err));
+        line.addSubcommand(new RecoverCommand(providers, out, err));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setOverwrittenOptionsAllowed(true);
         CommandErrors.explainOn(err, line);

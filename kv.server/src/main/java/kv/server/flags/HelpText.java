@@ -40,6 +40,10 @@ final class HelpText {
                 Show or check the continuous backup at a --backup-url, or create a new cluster
                 from any of its moments.
 
+              kvd recover --from DIR
+                Create a new cluster from the data of a stopped voter or replica, after the
+                quorum is lost for good.
+
               kvd inspect | verify
                 Show the ids, members and log positions of a stopped member of kvd or etcd, or
                 check every checksum of it or of a snapshot.

@@ -37,7 +37,8 @@ public record AmbiguousPath(Path lexical, Path physical) {
         return "has .. after a symbolic link, and can mean " + lexical + " or " + physical;
     }
 
-    private static Path followLinks(Path absolute) {
+    /// Resolves the symbolic links of an absolute path, which need not exist.
+    public static Path followLinks(Path absolute) {
         Path reached = absolute.getRoot();
         for (Path name : absolute) {
             try {

@@ -117,7 +117,8 @@ public final class DataDirectory implements AutoCloseable {
     private void refuseUnfinishedRestore() {
         if (files.exists(restoring(root).resolve("member"))) {
             throw new StoreRefusal(root, "contains an interrupted restore",
-                    "delete this directory and restore the snapshot again.");
+                    "after kvd recover, run that command again; after a restore, delete "
+                            + restoring(root) + " and restore again.");
         }
     }
 

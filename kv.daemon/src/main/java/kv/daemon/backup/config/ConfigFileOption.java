@@ -43,21 +43,44 @@ public final class ConfigFileOption {
         if (file.isEmpty()) {
             return Optional.empty();
         }
-        // The restore itself checks the schemes of the URLs that it uses.
-        ServerConfig config = ((Flags.Request.Run) Flags.read(
-                List.of("--config-file=" + file.get().toAbsolutePath()), Map.of(), (_, _) -> true))
-                .config();
+        ServerConfig config = read(file.get());
         if (createsMember) {
             requireNewCluster(config.cluster().token());
-            setIfOmitted("--name", config.member().name());
-            setIfOmitted("--data-dir", Optional.of(config.member().dataDirectory()));
-            setIfOmitted("--wal-dir", config.member().dedicatedWal());
-            setIfOmitted("--initial-advertise-peer-urls", config.cluster().advertisePeer().stream()
-                    .map(URI::toString).collect(Collectors.joining(",")));
+            applyMember(config);
         }
         applyEngine(config.storage());
         applyPlugins(config.storage().plugins());
         return config.storage().backup();
+    }
+
+    /// Sets the omitted flags of a command that chooses the members and the token itself.
+    ///
+    /// @return the instruction for starting the member
+    /// @throws RefusedStart if the file is invalid
+    public static String applyTo(CommandSpec command, Path file) {
+        var option = new ConfigFileOption();
+        option.mixin = command;
+        option.file = Optional.of(file);
+        ServerConfig config = read(file);
+        option.applyMember(config);
+        option.applyEngine(config.storage());
+        option.applyPlugins(config.storage().plugins());
+        return option.howToStart().orElseThrow();
+    }
+
+    private static ServerConfig read(Path file) {
+        // The restore itself checks the schemes of the URLs that it uses.
+        return ((Flags.Request.Run) Flags.read(
+                List.of("--config-file=" + file.toAbsolutePath()), Map.of(), (_, _) -> true))
+                .config();
+    }
+
+    private void applyMember(ServerConfig config) {
+        setIfOmitted("--name", config.member().name());
+        setIfOmitted("--data-dir", Optional.of(config.member().dataDirectory()));
+        setIfOmitted("--wal-dir", config.member().dedicatedWal());
+        setIfOmitted("--initial-advertise-peer-urls", config.cluster().advertisePeer().stream()
+                .map(URI::toString).collect(Collectors.joining(",")));
     }
 
     /// The file's members are those of the founding day. With its token, the new cluster could get

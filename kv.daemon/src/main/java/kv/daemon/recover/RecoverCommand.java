@@ -1,0 +1,196 @@
+package kv.daemon.recover;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import kv.daemon.backup.EngineOptions;
+import kv.daemon.backup.Providers;
+import kv.daemon.backup.Restore;
+import kv.daemon.backup.StoppedDirectory;
+import kv.daemon.backup.config.ConfigFileOption;
+import kv.daemon.backup.disk.RestoreSpace;
+import kv.daemon.backup.progress.ProgressLines;
+import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.RefusedStart;
+import kv.member.offline.StoppedMemberState;
+import kv.member.storage.ReadOnlyEngine;
+import kv.server.flags.Flags;
+import kv.store.file.DataDirectory;
+import kv.store.file.DirectoryLock;
+import kv.store.file.DiskFiles;
+import kv.store.file.FileAccess;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// The command `kvd recover`. It applies the survivor's whole log, because the last acknowledged
+/// writes may be beyond the commit index that the survivor has stored.
+@Command(name = "recover", description = "Creates a new cluster of one member from the data of a"
+        + " stopped voter or replica. Use it when the quorum is lost for good, and shut off all"
+        + " other members first. The revision is raised, so that watching clients read the data"
+        + " again.")
+public final class RecoverCommand implements Callable<Integer> {
+
+    private static final long MIN_DEFAULT_BUMP = 1_000_000_000;
+    private static final long MAX_BUMP = Long.MAX_VALUE / 2;
+
+    private final FileAccess files;
+    private final Providers providers;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--from", required = true, paramLabel = "DIR",
+            description = "the survivor's data directory, which stays unchanged")
+    private Path from;
+
+    @Option(names = "--from-wal-dir", paramLabel = "DIR",
+            description = "the survivor's log, if the survivor had a --wal-dir")
+    private Optional<Path> fromWal = Optional.empty();
+
+    @Option(names = "--config-file", paramLabel = "FILE", description = "take the new member's"
+            + " name, peer URLs, directories, engine and plugins from this configuration")
+    private Optional<Path> configFile = Optional.empty();
+
+    @Option(names = "--data-dir", paramLabel = "DIR", description = "directory to create")
+    private Optional<Path> dataDirectory = Optional.empty();
+
+    @Option(names = "--wal-dir", paramLabel = "DIR",
+            description = "directory of the new log (default: in the data directory)")
+    private Optional<Path> walDirectory = Optional.empty();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "the new member's name")
+    private String name = "";
+
+    @Option(names = "--initial-advertise-peer-urls", paramLabel = "URL,...",
+            description = "the new member's peer URLs")
+    private String peerUrls = "";
+
+    @Option(names = "--storage-engine", paramLabel = "NAME",
+            description = "the new member's storage engine (default: the survivor's)")
+    private String engine = "";
+
+    /// The default grows with time. With a constant, a second recovery from the same data would
+    /// issue the revisions of the first recovery again.
+    @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
+            + " revision (default: the Unix time in milliseconds)")
+    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, System.currentTimeMillis());
+
+    @Option(names = "--allow-damage",
+            description = "accept a survivor whose log is incomplete, or whose data may be wrong")
+    private boolean allowDamage;
+
+    @Mixin
+    private final EngineOptions settings = new EngineOptions();
+
+    /// @param out receives the result and the next steps
+    /// @param err receives progress and warnings
+    public RecoverCommand(Providers providers, PrintStream out, PrintStream err) {
+        this(DiskFiles.INSTANCE, providers, out, err);
+    }
+
+    RecoverCommand(FileAccess files, Providers providers, PrintStream out, PrintStream err) {
+        this.files = files;
+        this.providers = providers;
+        this.out = out;
+        this.err = err;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Optional<String> howToStart = configFile.map(file -> ConfigFileOption.applyTo(spec, file));
+        checkFlags();
+        ClusterBootstrap cluster = newCluster();
+        var target = new RecoveryTarget(
+                files, dataDirectory.orElseThrow().toAbsolutePath(), walDirectory);
+        target.requireApartFrom(from);
+        fromWal.ifPresent(target::requireApartFrom);
+        try (StoppedDirectory survivor = StoppedDirectory.open(from, fromWal);
+                ReadOnlyEngine stored = survivor.engine(settings, providers)) {
+            if (engine.isEmpty()) {
+                engine = survivor.directory().engine().orElseThrow();
+            }
+            err.println("reading " + from + ", and applying its log");
+            var state = StoppedMemberState.read(stored.engine(), survivor.log(), true);
+            new SurvivorCheck(from, allowDamage, err).check(state);
+            long revision = createMember(state, cluster, target);
+            out.println("recovered index " + state.appliedPosition().index() + ", revision "
+                    + revision + ", bumped to " + (revision + revisionBump));
+        }
+        printSteps(cluster, howToStart.orElse("start the member with its usual flags and"
+                + " --data-dir " + target.dataDirectory()
+                + walDirectory.map(log -> " --wal-dir " + log).orElse("")));
+        return 0;
+    }
+
+    private void checkFlags() {
+        if (dataDirectory.isEmpty() || name.isEmpty() || peerUrls.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "describe the new member with"
+                    + " --config-file, or with --data-dir, --name and"
+                    + " --initial-advertise-peer-urls");
+        }
+        if (revisionBump < 1 || revisionBump > MAX_BUMP) {
+            throw new ParameterException(
+                    spec.commandLine(), "--bump-revision must be from 1 to " + MAX_BUMP);
+        }
+    }
+
+    /// The token is random, because the old token and equal URLs would give the old ids.
+    private ClusterBootstrap newCluster() {
+        String members = name + "=" + peerUrls.replace(",", "," + name + "=");
+        return ClusterBootstrap.of(name, Flags.cluster(members, UUID.randomUUID().toString(),
+                peerUrls, scheme -> providers.hasScheme(scheme, settings.plugins())));
+    }
+
+    /// @return the survivor's revision
+    private long createMember(StoppedMemberState state, ClusterBootstrap cluster,
+            RecoveryTarget target) throws IOException {
+        var restore = new Restore(files, settings.provider(engine, providers), settings.options(),
+                new Restore.Plan(from, target.workDirectory(), target.outsideLog(), cluster, true,
+                        revisionBump));
+        files.createDurably(target.dataDirectory());
+        try (DirectoryLock _ = files.lock(target.dataDirectory())) {
+            target.begin(cluster.clusterId()); // frees the space of an interrupted recovery
+            requireSpace(state.rows().sizes().inUseBytes(), target.dataDirectory());
+            long revision = restore.copyFrom(state.rows(), new ProgressLines(err, "copied")::add);
+            Path limits = DataDirectory.clientLimits(from);
+            if (files.exists(limits)) {
+                files.replaceText(DataDirectory.clientLimits(target.workDirectory()),
+                        Files.readString(limits));
+            }
+            target.publish();
+            return revision;
+        }
+    }
+
+    private static void requireSpace(long neededBytes, Path directory) {
+        Optional<String> refusal = RestoreSpace.of(neededBytes, directory).refusal();
+        if (refusal.isPresent()) {
+            throw RefusedStart.because("cannot recover", refusal.get());
+        }
+    }
+
+    private void printSteps(ClusterBootstrap cluster, String howToStart) {
+        out.print("""
+                %s is the only member of the new cluster %x. Next:
+                1. Keep all members of the old cluster shut off, also after a reboot.
+                2. Remove replica, join and force-new-cluster from this member's settings.
+                   Then %s
+                3. Check the result with kvsh status. Repeat recent changes of users and rights.
+                4. Add the other members with --join and empty data directories. Move their old
+                   directories aside and keep them: they may have the only copy of the last writes.
+                5. Retire the unchanged original, %s: start no member on it again.
+                   Delete it once you have checked the data and the new cluster has a backup.
+                """.formatted(name, cluster.clusterId(), howToStart,
+                from + fromWal.map(log -> " with " + log).orElse("")));
+    }
+}
