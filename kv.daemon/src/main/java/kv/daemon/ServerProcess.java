@@ -150,7 +150,10 @@ final class ServerProcess implements Host {
         hook.disarm();
         if (failure instanceof RemovedMember) {
             LOG.warn("server error", "error", failure.getMessage());
-            LOG.warn("data-dir used by this member must be removed");
+            LOG.warn("this member cannot start with its data directory again", "next-step",
+                    "to join anew, move the directory aside. If another member was started with"
+                            + " --force-new-cluster, keep the directory: it may have the only copy"
+                            + " of the last writes");
             return;
         }
         if (failure instanceof RefusedStart) {

@@ -18,8 +18,8 @@ import kv.client.call.Handshakes;
 public record Verdict(Level level, String sentence, String advice, List<String> commands) {
 
     /// The last resort after the loss of the quorum.
-    static final String LOST = "Only if they are permanently lost, restart the survivor with"
-            + " --force-new-cluster, as docs/recovery.md describes.";
+    static final String LOST = "Only if they are permanently lost, stop the survivor and run"
+            + " kvd recover (etcd: --force-new-cluster), as docs/recovery.md describes.";
     /// The beginning of the error of a kvd member whose memory for data is full.
     private static final String NO_MEMORY = ErrorCode.NO_SPACE.text() + ": ";
 

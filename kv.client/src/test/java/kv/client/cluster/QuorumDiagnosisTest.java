@@ -44,7 +44,7 @@ class QuorumDiagnosisTest {
         assertEquals("connection refused", diagnosis.findings().getFirst().text());
         assertEquals(Level.DEGRADED, diagnosis.verdict().level());
         assertTrue(diagnosis.verdict().sentence().matches("There is no leader.*reachable: dead."));
-        assertTrue(diagnosis.verdict().advice().contains("--force-new-cluster"));
+        assertTrue(diagnosis.verdict().advice().contains("kvd recover"));
     }
 
     @Test

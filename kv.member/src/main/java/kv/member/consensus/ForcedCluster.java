@@ -44,6 +44,9 @@ final class ForcedCluster {
                 "local-member-id", Long.toHexString(found.memberId()),
                 "wal-commit-index", state.commit(), "commit-index", last + changes.size(),
                 "removed-members", changes.size());
+        LOG.warn("the revisions of lost writes will be issued again, so running watches can miss"
+                + " changes without an error", "next-step", "restart all clients that watch, such"
+                        + " as kube-apiserver; or stop this member and use kvd recover");
         entries.addAll(changes);
         WalState forced = new WalState(state.term(), state.vote(), last + changes.size());
         found.wal().append(changes, null);

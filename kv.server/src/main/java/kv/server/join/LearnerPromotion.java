@@ -39,7 +39,8 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         ClusterRoster roster = cluster.list();
         if (roster.clusterId() != self.clusterId() || roster.find(self.id()).isEmpty()) {
             throw new JoinObstacle("the cluster at --join does not have this member",
-                    "correct --join; if the member was removed, delete its data directory");
+                    "correct --join; if the member was removed, or the cluster was recovered, move"
+                            + " its data directory aside");
         }
         if (!roster.find(self.id()).orElseThrow().learner()) {
             return true;

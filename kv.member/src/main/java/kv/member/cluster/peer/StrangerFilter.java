@@ -79,8 +79,9 @@ public final class StrangerFilter {
         if (refusals.isNew("refused the raft messages of the unknown member " + sender)) {
             LOG.warn("refused the raft messages of a member that this sole voter has not added;"
                     + " another cluster has the same id", "remote-peer-id", sender, "next-step",
-                    "stop the members of the cluster whose data you do not want, and join them to"
-                            + " the other one with empty data directories");
+                    "stop the members of the cluster whose data you do not want, move their data"
+                            + " directories aside, and join them to the other cluster. Keep the"
+                            + " directories: they may have the only copy of some writes");
         }
     }
 }

@@ -86,7 +86,8 @@ final class OperationFlags {
 
     static final List<Flag> UNSAFE = List.of(
             served("force-new-cluster", BOOL, "false",
-                    "Start as a cluster of one, with all data in the log of this member."),
+                    "Start as a cluster of one, with all data in the log of this member. Clients"
+                            + " that watch must then be restarted; kvd recover avoids that."),
             served("unsafe-no-fsync", BOOL, "false",
                     "Do not call fsync; a power failure can destroy all data. For tests."));
 
