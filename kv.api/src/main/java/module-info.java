@@ -50,7 +50,7 @@ module kv.api {
     exports kv.api.spi.protocol;
     exports kv.api.spi.storage;
     exports kv.api.spi.transport;
-    exports kv.api.events to kv.client, kv.member;
+    exports kv.api.events to kv.client, kv.member, kv.server;
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
     exports kv.api.process to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
             kv.store, kv.transport, kv.plugin.backup.file, kv.plugin.proxy.tcp,

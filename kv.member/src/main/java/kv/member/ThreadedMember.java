@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.events.EventKind;
 import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.CallContext;
@@ -206,6 +207,11 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public LocalCallHandler localCalls() {
         return services.localCalls();
+    }
+
+    /// Records an event about this member. Called after [#start()], on any thread.
+    public void recordEvent(EventKind kind, String detail) {
+        events.ifPresent(recorder -> recorder.record(kind, detail));
     }
 
     /// The member's audit log, which has no sinks until the caller adds them.

@@ -44,6 +44,9 @@ public enum EventKind {
     QUOTA_SET("quota-set"),
     QUOTA_REMOVED("quota-removed"),
     QUOTA_INVALID("quota-invalid"),
+    REVOCATIONS_LOST("revocations-lost"),
+    REVOCATIONS_BACK("revocations-back"),
+    REVOCATION_LOSS_ACCEPTED("revocation-loss-accepted"),
     /// An event kind from a newer release, unknown to this one.
     OTHER("");
 

@@ -25,7 +25,7 @@ public record TrustReport(List<Port> ports, ConfigFile config,
     /// The name of the call, after `/kvd/`.
     public static final String CALL = "trust";
     /// The name of the call that accepts the lost revocations. Its response lists what was lost.
-    public static final String ACCEPT_CALL = "accept-revocations";
+    public static final String ACCEPT_CALL = "accept-lost-revocations";
     /// The name of the client and metrics ports.
     public static final String CLIENT = "client";
     /// The name of the peer ports.
@@ -95,6 +95,12 @@ public record TrustReport(List<Port> ports, ConfigFile config,
     /// @param port [#CLIENT] or [#PEER]
     /// @param lost its file is the port's present list
     public record LostRevocations(String port, Revocations lost) {
+
+        /// Names the number, the port and the file, for people.
+        public String describe() {
+            String file = lost.file().isEmpty() ? "no --" + port + "-crl-file in use" : lost.file();
+            return lost.count() + " at the " + port + " port (" + file + ")";
+        }
     }
 
     /// A configuration file. If its two digests differ, the member needs a restart.

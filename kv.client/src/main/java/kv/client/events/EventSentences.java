@@ -57,7 +57,7 @@ record EventSentences(Map<String, String> names, Map<String, Instant> removals) 
         return switch (one.kind()) {
             case CONTACT_LOST, NEVER_REACHED, CANNOT_CONNECT, NO_LEADER, FAILURE, PAUSED,
                     DISK_STALLED, ALARM, DATA_DIFFERS, DATA_DISPUTED, BACKUP_FAILS,
-                    BACKUP_GAP -> true;
+                    BACKUP_GAP, REVOCATIONS_LOST -> true;
             case START -> one.cause() == EventCause.CRASH || one.cause() == EventCause.FAILURE;
             case ELECTION -> !followsRemoval(one) && Set.of(
                     EventCause.SILENT, EventCause.GONE, EventCause.DISK).contains(one.cause());
@@ -110,6 +110,10 @@ record EventSentences(Map<String, String> names, Map<String, Instant> removals) 
             case QUOTA_SET -> "A quota was set for " + one.detail();
             case QUOTA_REMOVED -> "The quota of " + one.detail() + " was removed";
             case QUOTA_INVALID -> "An invalid quota was ignored for " + one.detail();
+            case REVOCATIONS_LOST -> who + " lost revocations: " + one.detail();
+            case REVOCATIONS_BACK -> who + " got its lost revocations back: " + one.detail();
+            case REVOCATION_LOSS_ACCEPTED ->
+                    "An operator accepted that " + who + " lost revocations: " + one.detail();
             case OTHER -> witnesses + " recorded the event " + one.kindName() + " about " + who;
         };
     }

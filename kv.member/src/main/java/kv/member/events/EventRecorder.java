@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import kv.api.events.EventCause;
@@ -158,6 +159,19 @@ public final class EventRecorder {
     private static String safeText(String given) {
         String text = SecretRedactor.redactUrls(given);
         return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
+    }
+
+    /// Records an event about this member that no poller can see. Does nothing after the stop.
+    public void record(EventKind kind, String detail) {
+        try {
+            thread.execute(loggingFailures(() -> {
+                if (stopNs.isEmpty()) { // the next start expects the stop as the last event
+                    add(clock.nowNs(), aboutSelf(kind).withDetail(detail));
+                }
+            }));
+        } catch (RejectedExecutionException stopped) {
+            LOG.debug("an event came after the stop", "kind", kind.text());
+        }
     }
 
     /// The calls `events` and `lost-members`.

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -28,6 +29,7 @@ import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
 import kv.server.port.TlsPorts;
+import kv.server.trust.PortTrust;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.TlsFile;
 
@@ -38,8 +40,9 @@ import kv.transport.tls.file.TlsFile;
 /// @param assembly closes them at shutdown
 /// @param plan records the console's addresses
 /// @param log begins to keep the log records that the console shows
+/// @param trust gets the description of the console's port, if the port has TLS
 record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
-        Supplier<RecentRecords> log) {
+        Supplier<RecentRecords> log, Consumer<PortTrust> trust) {
 
     private static final Log LOG = Log.of(ConsoleStart.class);
 
@@ -126,7 +129,8 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
                 assembly.add(Part.CONSOLE, connect(plugins.client(), config, clientUrl));
         Optional<Supplier<SSLEngine>> tls =
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
-                        ? Optional.of(TlsPorts.console(config, one -> assembly.add(Part.TLS, one)))
+                        ? Optional.of(TlsPorts.console(
+                                config, one -> assembly.add(Part.TLS, one), trust))
                         : Optional.empty();
         var own = new Self(assembly.add(Part.CONSOLE, log.get()),
                 new PluginSelection(plugins, config));

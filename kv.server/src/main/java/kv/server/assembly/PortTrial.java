@@ -58,7 +58,7 @@ final class PortTrial implements AutoCloseable {
 
     /// Starts the console, if it has an address.
     void startConsole(URI clientUrl) {
-        new ConsoleStart(plugins, opened, new AssemblyPlan(), RecentRecords::new)
+        new ConsoleStart(plugins, opened, new AssemblyPlan(), RecentRecords::new, port -> { })
                 .start(config, clientUrl, () -> "");
     }
 

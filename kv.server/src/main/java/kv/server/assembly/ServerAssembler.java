@@ -39,6 +39,7 @@ import kv.member.storage.DirectoryEngines;
 import kv.member.storage.UnsyncedFiles;
 import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
+import kv.server.flags.ConfigSource;
 import kv.server.join.JoinCoordinator;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
@@ -52,6 +53,7 @@ import kv.server.port.WarmUp;
 import kv.server.telemetry.MemoryReport;
 import kv.server.telemetry.ServerMetrics;
 import kv.server.telemetry.SpanExport;
+import kv.server.trust.TrustMonitor;
 import kv.store.file.DataDirectory;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
@@ -97,6 +99,7 @@ final class ServerAssembler {
     private JoinCoordinator join;
     private ThreadedMember member;
     private EtcdTakeover takeover;
+    private TrustMonitor trust;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
     private boolean converts;
     private volatile boolean serves;
@@ -149,10 +152,14 @@ final class ServerAssembler {
 
     /// Starts the member's loops, and creates the client protocols while the first election runs,
     /// because loading them takes about as long.
-    void startMember() {
+    void startMember(Optional<ConfigSource> source) {
         member.start();
         join.finish(member, registry());
         new PeerUrlCheck(config.cluster(), member.memberId()).watch(member);
+        trust = assembly.add(Part.MEMBER, new TrustMonitor(files, config.member().dataDirectory(),
+                source, binding.tls().trust(), member::recordEvent));
+        trust.start(registry());
+        trust.calls().forEach(member.localCalls()::add);
         if (protocols.isEmpty()) {
             makeClientProtocols();
         }
@@ -448,8 +455,9 @@ final class ServerAssembler {
                 .filter(protocol -> !apart || !(protocol instanceof HttpProtocol)).toList());
         serve(http, config.listen().clientHttp(),
                 protocols.stream().filter(HttpProtocol.class::isInstance).toList());
-        List<URI> consoles = new ConsoleStart(plugins, assembly, plan, Logging::keep)
-                .start(config, clientUrl(), metrics::text);
+        List<URI> consoles =
+                new ConsoleStart(plugins, assembly, plan, Logging::keep, trust::addConsole)
+                        .start(config, clientUrl(), metrics::text);
         plan.log(new PluginSelection(plugins, config).leftOutReasons());
         return consoles.stream().findFirst();
     }

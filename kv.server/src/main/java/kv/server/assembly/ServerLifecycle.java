@@ -106,7 +106,7 @@ public final class ServerLifecycle implements AutoCloseable {
         server.claimDirectory();
         server.servePeers();
         server.serveMetrics();
-        server.startMember();
+        server.startMember(run.source());
         runningMember = Optional.of(member);
         OwnThread.create("kvd-server", false, () -> supervise(server, member)).start();
     }

@@ -13,8 +13,9 @@ import kv.member.config.RefusedStart;
 /// @param values the values by flag name, in the notation of the command line
 /// @param lists the items of list values by flag name, because an item may contain commas
 /// @param places the place of each setting in the file, by flag name
+/// @param digest the SHA-256 of the bytes that were read
 record ConfigFile(String path, Map<String, String> values, Map<String, List<String>> lists,
-        Map<String, Place> places) {
+        Map<String, Place> places, String digest) {
 
     private static final int TELLING = 3;
 

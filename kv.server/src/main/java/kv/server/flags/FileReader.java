@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.process.ProcessUser;
+import kv.api.report.TrustReport;
 import kv.api.text.NameSuggestion;
 import kv.member.config.RefusedStart;
 import kv.server.flags.ConfigFile.Place;
@@ -50,12 +51,14 @@ final class FileReader {
     /// @throws RefusedStart if the file cannot be read or a value has the wrong type
     static ConfigFile read(String path, List<Notice> notices) {
         var reader = new FileReader(path, notices);
+        byte[] bytes = reader.bytes();
         try {
-            reader.add("", YamlFile.read(reader.bytes()));
+            reader.add("", YamlFile.read(bytes));
         } catch (BadYaml e) {
             throw reader.refused(e.line(), e.getMessage());
         }
-        return new ConfigFile(path, reader.values, reader.lists, reader.places);
+        return new ConfigFile(
+                path, reader.values, reader.lists, reader.places, TrustReport.digest(bytes));
     }
 
     private byte[] bytes() {

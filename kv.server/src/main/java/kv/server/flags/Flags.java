@@ -1,5 +1,6 @@
 package kv.server.flags;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,8 +39,10 @@ public final class Flags {
         /// @param config the member's configuration
         /// @param notices messages to write when the log is open
         /// @param ignoredDirectories the data directories that a configuration file has displaced
+        /// @param source the configuration file; empty for flags and variables
         record Run(ServerConfig config, List<Notice> notices,
-                List<IgnoredDirectory> ignoredDirectories) implements Request {
+                List<IgnoredDirectory> ignoredDirectories, Optional<ConfigSource> source)
+                implements Request {
         }
 
         /// Print text and exit: help, the version, or an error in the command line.
@@ -144,7 +147,8 @@ public final class Flags {
             ConfigFile settings = FileReader.read(file, notices);
             Request.Run run = runFromFile(settings, notices, schemes);
             return new Request.Run(run.config(), run.notices(),
-                    IgnoredDirectory.find(settings, given, environment));
+                    IgnoredDirectory.find(settings, given, environment),
+                    Optional.of(new ConfigSource(Path.of(file), settings.digest())));
         }
         Map<String, String> flags = new LinkedHashMap<>(given);
         flags.remove(FlagTable.CONFIG_FILE.name());
@@ -176,6 +180,6 @@ public final class Flags {
         var check = new SchemeCheck(scheme -> schemes.test(config, scheme));
         check.checkFlags(values, onCommandLine);
         check.checkInitialCluster(config.cluster());
-        return new Request.Run(config, List.copyOf(notices), List.of());
+        return new Request.Run(config, List.copyOf(notices), List.of(), Optional.empty());
     }
 }

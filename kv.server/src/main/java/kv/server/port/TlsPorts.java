@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +19,14 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import kv.api.process.ProcessUser;
 import kv.api.process.ResourceShortage;
+import kv.api.report.TrustReport;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.config.PortSecurity;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.net.Url;
+import kv.server.trust.PortTrust;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsPort;
 import kv.transport.tls.TlsProvider;
@@ -88,6 +91,14 @@ public final class TlsPorts implements AutoCloseable {
         return expiries;
     }
 
+    /// Describes the `client` and `peer` ports, for those that have TLS.
+    public List<PortTrust> trust() {
+        List<PortTrust> ports = new ArrayList<>();
+        client.ifPresent(context -> ports.add(new PortTrust(TrustReport.CLIENT, clients, context)));
+        peer.ifPresent(context -> ports.add(new PortTrust(TrustReport.PEER, peers, context)));
+        return ports;
+    }
+
     /// Whether loading the certificates may create a self-signed one in the data directory.
     public static boolean createsFiles(ServerConfig config) {
         return config.security().client().ownCertificate()
@@ -142,15 +153,18 @@ public final class TlsPorts implements AutoCloseable {
     /// client ports.
     ///
     /// @param atStop gets what must be closed when the console stops
+    /// @param trust gets the description of the console's port
     /// @return creates the server side of each connection
     /// @throws RefusedStart if a file cannot be used
-    public static Supplier<SSLEngine> console(ServerConfig config, Consumer<AutoCloseable> atStop) {
+    public static Supplier<SSLEngine> console(ServerConfig config, Consumer<AutoCloseable> atStop,
+            Consumer<PortTrust> trust) {
         PortSecurity security =
                 certified("client", config.security().console(), config.listen().admin(), config);
         TlsContext context = open(config, security, missing(config.listen().admin(), "TLS key/cert"
                 + " (--admin-cert-file, --admin-key-file) must be provided for the console's url"
                 + " %s").findFirst()).orElseThrow();
         atStop.accept(context::stopReloading);
+        trust.accept(new PortTrust(TrustReport.CONSOLE, security, context));
         return () -> context.engine(security.asksCallers(), List.of("http/1.1"));
     }
 

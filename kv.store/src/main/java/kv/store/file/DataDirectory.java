@@ -27,6 +27,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/verdict           that a majority contradicts the data, or it is trusted
 ///   <data-dir>/member/nospace.raised    that the member itself has raised the alarm NOSPACE
 ///   <data-dir>/member/limits.json       the limits of clients, if there are any
+///   <data-dir>/member/revocations       the revoked certificates, if there have been any
 ///   <data-dir>/member/join.intent       the next step of an unfinished join
 ///   <data-dir>/member/founded-alone     that the member has founded an empty store alone
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
@@ -193,6 +194,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file with the limits that an operator has set for clients.
     public static Path clientLimits(Path directory) {
         return directory.resolve("member").resolve("limits.json");
+    }
+
+    /// The file with the serial numbers that the member's revocation lists have named.
+    public static Path revocations(Path directory) {
+        return directory.resolve("member").resolve("revocations");
     }
 
     /// The file which says that the member has founded an empty store alone.

@@ -36,6 +36,14 @@ final class RevocationWatch {
         list.afterEachRead(this::closeRevoked);
     }
 
+    /// The listener runs last, so that no revoked connection waits for it.
+    void setListener(Runnable listener) {
+        list.afterEachRead(() -> {
+            closeRevoked();
+            listener.run();
+        });
+    }
+
     /// Watches a connection that has finished its handshake.
     ///
     /// @return the connection; fails if a certificate is revoked already

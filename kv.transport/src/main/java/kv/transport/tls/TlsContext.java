@@ -2,13 +2,16 @@ package kv.transport.tls;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.KeyManager;
@@ -39,6 +42,7 @@ public final class TlsContext {
     private final TlsFiles files;
     private final Optional<RevocationWatch> revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
+    private final Set<X509Certificate> everTrusted = new HashSet<>();
     /// The number of the reading that is in use.
     private long seen;
     private TlsContent content;
@@ -103,6 +107,7 @@ public final class TlsContext {
 
     private void use(TlsContent next) {
         content = next;
+        everTrusted.addAll(next.authorities());
         next.faults(settings, server).forEach(fault -> LOG.log(System.Logger.Level.WARNING, fault));
         endSessions();
     }
@@ -151,6 +156,26 @@ public final class TlsContext {
             LOG.log(System.Logger.Level.WARNING, "failed to reload certificates; the previous"
                     + " ones stay in use: " + failure);
         }
+    }
+
+    /// The certificates that a new connection would use now.
+    public synchronized TlsState state() {
+        current();
+        return new TlsState(content.chain().stream().findFirst(),
+                List.copyOf(content.authorities()),
+                !content.authorities().containsAll(everTrusted), files.latest().failures());
+    }
+
+    /// The serial numbers of the revocation list in use; empty without a list. The result is the
+    /// same immutable object until the list is read again.
+    public Set<BigInteger> revokedSerials() {
+        return files.revocationList().latest().content();
+    }
+
+    /// Sets the action that runs whenever [#revokedSerials] may have changed. The action runs on
+    /// the thread that has read the file, and may block.
+    public void setRevocationListener(Runnable listener) {
+        revocations.ifPresent(watch -> watch.setListener(listener));
     }
 
     TlsProvider provider() {

@@ -2,6 +2,7 @@ package kv.transport.tls;
 
 import java.math.BigInteger;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,7 @@ final class TlsFiles {
 
     private static Set<BigInteger> revoked(TlsSettings settings) throws BadTlsFile {
         return settings.revoked().isEmpty() ? Set.of()
-                : Certificates.revoked(settings.revoked().get());
+                : Collections.unmodifiableSet(Certificates.revoked(settings.revoked().get()));
     }
 
     private static Optional<TlsIdentity> identity(TlsSettings settings) throws BadTlsFile {
