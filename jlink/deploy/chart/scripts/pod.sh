@@ -33,11 +33,23 @@ ask() (
     if [ -n "${ETCD_JOIN_CERT-}" ]; then
         set -- --cacert "${ETCD_JOIN_CACERT?}" --cert "$ETCD_JOIN_CERT" --key "$ETCD_JOIN_KEY" "$@"
     fi
+    set -- --endpoints "$ETCD_JOIN" --dial-timeout 30s --command-timeout 30s "$@"
     if [ -n "${ETCD_JOIN_USER-}" ]; then
         ETCDCTL_PASSWORD=$(<"$ETCD_JOIN_PASSWORD_FILE")
         export ETCDCTL_PASSWORD ETCDCTL_USER=$ETCD_JOIN_USER
+        # The shell drops all line feeds at the end. A founder drops only the last line
+        # break, and a byte order mark. Either may have set the password, so try both.
+        IFS= read -r -d '' stored <"$ETCD_JOIN_PASSWORD_FILE" || true
+        stored=${stored#$'\xef\xbb\xbf'}
+        case $stored in
+            *$'\r\n') stored=${stored%??} ;;
+            *$'\n') stored=${stored%?} ;;
+        esac
+        if [ "$stored" != "$ETCDCTL_PASSWORD" ] && ETCDCTL_PASSWORD=$stored kvsh "$@"; then
+            return
+        fi
     fi
-    kvsh --endpoints "$ETCD_JOIN" --dial-timeout 30s --command-timeout 30s "$@"
+    kvsh "$@"
 )
 
 # Deletes the data of a removed member, once a quorum confirms that it is none of theirs.

@@ -46,7 +46,7 @@ module kv.client {
     exports kv.client.metrics to kv.admin, kv.shell;
     exports kv.client.members to kv.admin, kv.shell;
     exports kv.client.leases to kv.shell, kv.admin;
-    exports kv.client.access to kv.shell, kv.admin;
+    exports kv.client.access to kv.shell, kv.admin, kv.daemon;
     exports kv.client.advice to kv.shell, kv.admin;
 
     // picocli reads the annotations of the commands.

@@ -227,6 +227,7 @@ public final class MemberServices {
         world.metrics().gauge("kvd_auth_unexpectedly_off",
                 "1 while authentication is off although --root-password-file is set.", Map.of(),
                 () -> context.view().get().users().enabled() ? 0 : 1);
+        InitialAuth.warnOfWhitespace(file);
         var auth = new InitialAuth(
                 context, survey, loops::leadingTerm, newPasswords(), world.clock(), ready);
         var published = new CompletableFuture<Void>();

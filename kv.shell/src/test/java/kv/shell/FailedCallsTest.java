@@ -30,6 +30,15 @@ class FailedCallsTest {
     }
 
     @Test
+    void aRefusedLoginPointsToWhitespace() {
+        shell.failure = new KvException(ErrorCode.AUTH_FAILED);
+        assertEquals(2, shell.run("put a 1 --user 'app:secret '"));
+        shell.assertPrinted("The given password ends with a blank");
+        assertEquals(2, shell.run("put a 1 --user root:secret"));
+        shell.assertPrinted("blanks and empty lines in that file");
+    }
+
+    @Test
     void aWrongPasswordIsAskedForOnlyOnce() {
         shell.failure = new KvException(ErrorCode.AUTH_FAILED);
         assertEquals(2, shell.run("put a 1 --user root"));

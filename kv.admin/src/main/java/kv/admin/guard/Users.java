@@ -138,7 +138,8 @@ public final class Users {
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED))) {
                 AuditLog.write(user, address, "login", "refused: wrong name or password");
-                throw new Refusal(401, "The name or the password is wrong.");
+                throw new Refusal(401, "The name or the password is wrong."
+                        + Logins.hint(refusal, user, password).map(" "::concat).orElse(""));
             }
             if (Logins.isPasswordless(refusal)) {
                 AuditLog.write(user, address, "login", "refused: the user has no password");

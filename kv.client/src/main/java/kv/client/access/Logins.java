@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.text.PasswordWhitespace;
 
 /// Recognises the errors of a cluster that expects a login. Stateless.
 public final class Logins {
@@ -34,5 +35,16 @@ public final class Logins {
     /// Whether a call had no token, or one that is no longer valid.
     public static boolean needed(KvException refusal) {
         return outdated(refusal) || refusal.code().equals(Optional.of(ErrorCode.USER_EMPTY));
+    }
+
+    /// Returns what may have caused a refused login, apart from a mistyped name or password.
+    public static Optional<String> hint(KvException refusal, String user, String password) {
+        if (isPasswordless(refusal)) {
+            return Optional.of(passwordlessAdvice(user));
+        }
+        if (refusal.code().equals(Optional.of(ErrorCode.AUTH_FAILED))) {
+            return PasswordWhitespace.loginHint(user, password);
+        }
+        return Optional.empty();
     }
 }

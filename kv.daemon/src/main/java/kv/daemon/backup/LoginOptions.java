@@ -12,6 +12,7 @@ import kv.api.service.AuthService;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
+import kv.client.access.Logins;
 import picocli.CommandLine.Option;
 
 /// The flags and variables with which a command logs in, as in etcdctl.
@@ -44,6 +45,11 @@ final class LoginOptions {
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.AUTH_NOT_ENABLED))) {
                 return Map.of();
+            }
+            Optional<String> hint =
+                    Logins.hint(refusal, request.get().getName(), request.get().getPassword());
+            if (hint.isPresent()) {
+                throw new KvException(refusal.status(), refusal.getMessage() + "\n" + hint.get());
             }
             throw refusal;
         }

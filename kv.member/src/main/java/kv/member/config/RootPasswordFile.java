@@ -2,8 +2,11 @@ package kv.member.config;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import kv.api.process.ProcessUser;
+import kv.api.text.PasswordWhitespace;
 import kv.api.text.TextFileReader;
 import kv.store.password.Bcrypt;
 
@@ -26,6 +29,19 @@ public final class RootPasswordFile {
             content = readAndCheck();
         }
         return content;
+    }
+
+    /// Describes invisible characters at the ends of the password. A member with data does not
+    /// need the file, so this neither refuses a bad file nor waits for a pipe.
+    public synchronized Optional<String> describeWhitespace() {
+        if (content == null && !Files.isRegularFile(path)) {
+            return Optional.empty();
+        }
+        try {
+            return PasswordWhitespace.describe(read());
+        } catch (RefusedStart unusable) {
+            return Optional.empty();
+        }
     }
 
     private String readAndCheck() {

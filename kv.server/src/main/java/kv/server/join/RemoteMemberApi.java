@@ -35,6 +35,7 @@ import kv.api.service.Reply;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
+import kv.api.text.PasswordWhitespace;
 import kv.api.text.TextFileReader;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
@@ -58,6 +59,8 @@ final class RemoteMemberApi implements MemberApi {
     private ClientSession session;
     private boolean closed;
     private int failureCount;
+    /// Follows the advice if the last login is refused.
+    private String loginHint = "";
     private String token = "";
 
     @FunctionalInterface
@@ -169,7 +172,10 @@ final class RemoteMemberApi implements MemberApi {
         if (settings.user().isEmpty() || !token.isEmpty()) {
             return;
         }
-        logIn(passwords());
+        List<String> passwords = passwords();
+        loginHint = PasswordWhitespace.loginHint(settings.user(), passwords.getFirst())
+                .map(". "::concat).orElse("");
+        logIn(passwords);
     }
 
     private void logIn(List<String> passwords) {
@@ -239,8 +245,10 @@ final class RemoteMemberApi implements MemberApi {
                         + " they are permanently lost, see docs/recovery.md");
         // With a user, this error means that authentication was turned on during the round.
         boolean anonymous = hasCode(failure, ErrorCode.USER_EMPTY) && settings.user().isEmpty();
-        if (anonymous || hasCode(failure, ErrorCode.AUTH_FAILED)
-                || hasCode(failure, ErrorCode.PERMISSION_DENIED)) {
+        if (hasCode(failure, ErrorCode.AUTH_FAILED)) {
+            return JoinCoordinator.refusal(obstacle.getMessage(), CREDENTIALS_ADVICE + loginHint);
+        }
+        if (anonymous || hasCode(failure, ErrorCode.PERMISSION_DENIED)) {
             return JoinCoordinator.refusal(obstacle.getMessage(), CREDENTIALS_ADVICE);
         }
         return !hasCode(failure, ErrorCode.MEMBER_BAD_URLS) ? obstacle

@@ -37,6 +37,27 @@ class RootPasswordFlagTest {
     }
 
     @Test
+    void describesWhitespaceAndKeepsItInThePassword() throws IOException {
+        Map<String, String> descriptions = Map.of("a b", "", "a\n", "ends with a line break",
+                "a\u00a0", "ends with a blank", "a\u200b", "ends with an invisible character",
+                "\r\na\t", "begins with a line break and ends with a blank");
+        for (String password : descriptions.keySet()) {
+            Path path = Files.writeString(folder.resolve("password"), password + "\r\n");
+            var file = new RootPasswordFile(path);
+            assertEquals(descriptions.get(password), file.describeWhitespace().orElse(""));
+            assertEquals(password, file.read());
+        }
+    }
+
+    @Test
+    void theSearchForWhitespaceRefusesNoFile() throws IOException {
+        Path path = folder.resolve("password");
+        assertTrue(new RootPasswordFile(path).describeWhitespace().isEmpty());
+        Files.writeString(path, "\n");
+        assertTrue(new RootPasswordFile(path).describeWhitespace().isEmpty());
+    }
+
+    @Test
     void warnsOfAPasswordInTheEnvironment() {
         assertTrue(run(Map.of("ETCD_ROOT_PASSWORD", "x")).notices().toString()
                 .contains("ETCD_ROOT_PASSWORD is ignored"));

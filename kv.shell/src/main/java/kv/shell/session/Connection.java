@@ -402,8 +402,9 @@ public final class Connection implements AutoCloseable {
             login = Optional.empty();
             throw new CommandFailure(ExitCode.BAD_CONNECTION,
                     (refusal.status() == StatusCode.UNKNOWN ? "rpc error: code = Unknown desc = "
-                            : "") + refusal.getMessage() + (Logins.isPasswordless(refusal)
-                                    ? "\n" + Logins.passwordlessAdvice(user.user()) : ""));
+                            : "") + refusal.getMessage()
+                            + Logins.hint(refusal, user.user(), user.password())
+                                    .map("\n"::concat).orElse(""));
         }
     }
 

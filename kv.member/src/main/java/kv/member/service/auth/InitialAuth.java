@@ -57,6 +57,17 @@ public final class InitialAuth {
         this.ready = ready;
     }
 
+    /// Warns if the file's password is not the visible one. The password stays as it is, because
+    /// applications and founders of other releases may read the same file. May wait for the disk.
+    public static void warnOfWhitespace(RootPasswordFile file) {
+        file.describeWhitespace().ifPresent(whitespace -> LOG.warn(
+                "the password in --root-password-file " + whitespace,
+                "reason", "blanks and empty lines are part of the password; only the file's last"
+                        + " line break is not",
+                "next-step", "if that is a mistake, see Blanks in a password file in"
+                        + " docs/reference/security.md"));
+    }
+
     /// Called when the member has replayed its log. Reads the file only if the cluster is new.
     public void begin(RootPasswordFile file) {
         if (dueStep().isEmpty()) {

@@ -70,6 +70,29 @@ class RootPasswordIT {
     }
 
     @Test
+    void theLogAndFailedLoginsNameAnEmptyLine() throws Exception {
+        Path file = Files.writeString(folder.resolve("password"), PASSWORD + "\n\n");
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("data"))
+                .start("--root-password-file=" + file)) {
+            member.process().awaitLine("--root-password-file ends with a line break");
+            String save = ExternalCommand.of(LinkedImage.BUILT.resolve("bin/kvd"), "snapshot",
+                    "save", folder.resolve("copy"), "--endpoints", member.clientUrl(),
+                    "--user=root:" + PASSWORD).run().output();
+            assertTrue(save.contains("blanks and empty lines"), save);
+
+            String change = LinkedImage.BUILT.kvsh().withEnv("ETCDCTL_PASSWORD", PASSWORD + "\n")
+                    .withInput("new \nnew \n").run("--endpoints", member.clientUrl(),
+                            "--user=root", "user", "passwd", "root").output();
+            assertTrue(change.contains("updated") && change.contains("ends with a blank"), change);
+
+            String join = ProcessMember.kvd(folder.resolve("joiner")).runUntilExit(
+                    "--join=" + member.clientUrl(), "--join-user=root", "--name=joiner",
+                    "--join-password-file=" + file).output();
+            assertTrue(join.contains("password ends with a line break"), join);
+        }
+    }
+
+    @Test
     void anEmptyFileFoundsNothing() throws Exception {
         Path data = folder.resolve("data");
         String output = ProcessMember.kvd(data).runUntilExit(
