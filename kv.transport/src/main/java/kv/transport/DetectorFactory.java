@@ -1,15 +1,18 @@
 package kv.transport;
 
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.netty.NettyProtocol;
+import kv.transport.tls.ClientHandshakes;
 
 /// Creates the detectors of one listener. The protocols are set once, before the first connection
 /// is accepted.
 final class DetectorFactory {
 
+    private final ClientHandshakes handshakes = new ClientHandshakes(InstantSource.system());
     private final long deadlineMs;
     private final MetricRegistry.Counter unknown;
     private final MetricRegistry.Counter late;
@@ -45,6 +48,10 @@ final class DetectorFactory {
     List<String> applicationProtocols() {
         return protocols.stream()
                 .flatMap(protocol -> protocol.applicationProtocols().stream()).toList();
+    }
+
+    ClientHandshakes handshakes() {
+        return handshakes;
     }
 
     void handshakeFailed() {

@@ -26,6 +26,7 @@ import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.EventLoops;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
+import kv.transport.tls.ClientHandshakes;
 
 /// One listening socket and its accepted connections. Any thread may call it.
 ///
@@ -124,6 +125,11 @@ public final class Listener implements AutoCloseable {
         return url;
     }
 
+    /// The certificates and the failed TLS handshakes of this listener's clients.
+    public ClientHandshakes handshakes() {
+        return detectors.handshakes();
+    }
+
     /// The number of open connections.
     public int connections() {
         return connections.size();
@@ -211,7 +217,8 @@ public final class Listener implements AutoCloseable {
             }
             connections.add(channel);
             config.tls().ifPresent(port -> port.secure(channel, config.name(),
-                    detectors.applicationProtocols(), detectors::handshakeFailed));
+                    detectors.applicationProtocols(), detectors::handshakeFailed,
+                    detectors.handshakes()));
             channel.pipeline().addLast(new ReadGate(), detectors.detector());
         }
     }

@@ -13,6 +13,9 @@ public final class Advisor {
     private static final List<Function<Evidence, Stream<Advice>>> HEALTH_RULES = List.of(
             SecurityRules::certificates,
             SecurityRules::callerCertificate,
+            ClientTlsRules::expiringCertificates,
+            ClientTlsRules::failingHandshakes,
+            SecurityRules::initWithoutAuth,
             SecurityRules::unusedRootPassword,
             ClusterRules::fullPorts,
             FailoverRules::roomForClients,

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.report.ClientTlsReport;
 import kv.api.report.PeerUrlReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
@@ -18,20 +19,21 @@ import kv.client.safety.DataSafety;
 import kv.client.safety.WrongClusterCheck;
 import kv.net.WaitingThreads;
 
-/// What members of kvd report about themselves to any user. Immutable.
+/// What members of kvd report about themselves. Immutable.
 ///
 /// @param safety the backup, and damage
 /// @param faults joins of the wrong cluster, and connections between members that fail
 /// @param peerUrls the reports of the members that have answered, by their ids
-public record MemberFindings(
-        DataSafety safety, List<Verdict> faults, Map<Long, PeerUrlReport> peerUrls) {
+/// @param clientTls likewise; empty unless the caller has the rights of root
+public record MemberFindings(DataSafety safety, List<Verdict> faults,
+        Map<Long, PeerUrlReport> peerUrls, Map<Long, ClientTlsReport> clientTls) {
 
     /// The result if no member reports anything.
     public static final MemberFindings UNKNOWN = of(DataSafety.UNKNOWN);
 
     /// The result if the members report only on the backup and on damage.
     public static MemberFindings of(DataSafety safety) {
-        return new MemberFindings(safety, List.of(), Map.of());
+        return new MemberFindings(safety, List.of(), Map.of(), Map.of());
     }
 
     /// Asks the members that have just returned their status. The caller blocks.
@@ -41,10 +43,13 @@ public record MemberFindings(
         }
         var joins = start(() -> WrongClusterCheck.read(calls, view), List.<Verdict>of());
         var connections = start(() -> ConnectionFaults.read(calls, view), List.<Verdict>of());
-        var peerUrls = start(() -> peerUrls(calls, view), UNKNOWN.peerUrls);
+        var peerUrls = start(() -> reports(calls, view, "peer-urls", PeerUrlReport.class),
+                UNKNOWN.peerUrls);
+        var clientTls = start(() -> reports(calls, view, "client-tls", ClientTlsReport.class),
+                UNKNOWN.clientTls);
         return new MemberFindings(DataSafety.read(calls, view),
                 Stream.concat(joins.join().stream(), connections.join().stream()).toList(),
-                peerUrls.join());
+                peerUrls.join(), clientTls.join());
     }
 
     private static <T> CompletableFuture<T> start(Supplier<T> question, T ifRefused) {
@@ -57,9 +62,10 @@ public record MemberFindings(
         }, WaitingThreads::start);
     }
 
-    private static Map<Long, PeerUrlReport> peerUrls(MemberCalls calls, ClusterView view) {
+    private static <R> Map<Long, R> reports(
+            MemberCalls calls, ClusterView view, String name, Class<R> type) {
         return calls.askSome(id -> view.member(id).flatMap(MemberView::status).isPresent(),
-                        "peer-urls", PeerUrlReport.class, (unused, report) -> report)
+                        name, type, (unused, report) -> report)
                 .all().stream().filter(answer -> answer.value().isPresent()).collect(
                         Collectors.toMap(MemberAnswer::id, answer -> answer.value().orElseThrow()));
     }

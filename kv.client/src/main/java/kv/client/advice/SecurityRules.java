@@ -2,6 +2,7 @@ package kv.client.advice;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.report.ClientTlsReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
 import kv.client.members.MemberFigures;
@@ -76,7 +78,27 @@ final class SecurityRules {
                                 + " the flag.", ENABLE_AUTH, Advice.ACCESS));
     }
 
+    /// Other clusters may rely on certificates alone, as under kubeadm. But `kvd init` also issues
+    /// certificates to users who must not have all rights.
+    static Stream<Advice> initWithoutAuth(Evidence evidence) {
+        if (!isInitWithoutAuth(evidence)) {
+            return Stream.empty();
+        }
+        return Stream.of(Advice.of(Level.WARNING, "Authentication is off, so every certificate"
+                + " from kvd init may read and change all keys.",
+                "Run admin/enable-auth in the folder that kvd init has written.", Advice.ACCESS));
+    }
+
+    /// All members must agree, because one that lags may not have applied `auth enable` yet.
+    private static boolean isInitWithoutAuth(Evidence evidence) {
+        Collection<ClientTlsReport> reports = evidence.findings().clientTls().values();
+        return !reports.isEmpty() && reports.stream().allMatch(ClientTlsReport::initWithoutAuth);
+    }
+
     static Stream<Advice> openToAll(Evidence evidence) {
+        if (isInitWithoutAuth(evidence)) {
+            return Stream.empty(); // has its own warning
+        }
         String members = names(evidence, ".*");
         return evidence.checksRights().orElse(true) || members.isEmpty() ? Stream.empty()
                 : Stream.of(new Advice(Level.WARNING, "Everybody who reaches " + members

@@ -46,6 +46,7 @@ import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
 import kv.server.port.BoundPorts;
 import kv.server.port.ClientCapacity;
+import kv.server.port.ClientTlsCall;
 import kv.server.port.NettyNetwork;
 import kv.server.port.PortAssembler;
 import kv.server.port.TlsPorts;
@@ -88,6 +89,7 @@ final class ServerAssembler {
     private ServerConfig config;
     private OpenMetrics metrics;
     private MemberMemory memory;
+    private final ClientTlsCall clientTls = new ClientTlsCall();
     private PortBinding binding;
     private NettyNetwork network;
     private List<Listener> peers;
@@ -154,6 +156,9 @@ final class ServerAssembler {
     /// because loading them takes about as long.
     void startMember(Optional<ConfigSource> source) {
         member.start();
+        clientTls.watch(clients);
+        clientTls.watch(http);
+        member.localCalls().add(clientTls.create(config));
         join.finish(member, registry());
         new PeerUrlCheck(config.cluster(), member.memberId()).watch(member);
         trust = assembly.add(Part.MEMBER, new TrustMonitor(files, config.member().dataDirectory(),
@@ -419,6 +424,7 @@ final class ServerAssembler {
 
     private URI serveMetrics(URI url) {
         Listener listener = binding.metrics(url);
+        clientTls.watch(List.of(listener));
         listener.serve(binding.assembler().httpOnly(Port.METRICS, paths().metricsOnly()));
         return listener.url();
     }

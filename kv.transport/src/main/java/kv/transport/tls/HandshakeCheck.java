@@ -31,14 +31,17 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
     private final boolean checksAddress;
     private final TlsContext context;
     private final Runnable refused;
+    private final ClientHandshakes handshakes;
     /// Data that has arrived while the client's address is being checked.
     private final Queue<Object> held = new ArrayDeque<>();
 
-    HandshakeCheck(String endpoint, boolean checksAddress, TlsContext context, Runnable refused) {
+    HandshakeCheck(String endpoint, boolean checksAddress, TlsContext context, Runnable refused,
+            ClientHandshakes handshakes) {
         this.endpoint = endpoint;
         this.checksAddress = checksAddress;
         this.context = context;
         this.refused = refused;
+        this.handshakes = handshakes;
     }
 
     @Override
@@ -52,9 +55,12 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             if (context.closeWhenRevoked(ctx.channel()).isCompletedExceptionally()) {
                 return; // stays in the pipeline, to discard what the client has already sent
             }
-            Optional<X509Certificate> certificate = checksAddress
-                    ? TlsConnections.certificate(ctx.channel()) : Optional.empty();
+            Optional<X509Certificate> certificate = TlsConnections.certificate(ctx.channel());
             if (certificate.isPresent()
+                    && !TlsConnections.isOwn(ctx.channel(), certificate.get())) {
+                handshakes.onAdmitted(ctx.channel(), certificate.get());
+            }
+            if (checksAddress && certificate.isPresent()
                     && ctx.channel().remoteAddress() instanceof InetSocketAddress client) {
                 check(ctx, certificate.get(), client);
             } else {
@@ -91,6 +97,7 @@ final class HandshakeCheck extends ChannelInboundHandlerAdapter {
             return;
         }
         refused.run();
+        handshakes.onFailed(ctx.channel(), cause);
         if (context.refusals().isNew(line(RefusalLog.host(address), reason))) {
             LOG.log(System.Logger.Level.WARNING, line(address, reason));
         }

@@ -51,6 +51,13 @@ public final class TlsConnections {
         }
     }
 
+    /// Whether this side has presented the same certificate, as when a console calls its member.
+    static boolean isOwn(Channel channel, X509Certificate certificate) {
+        Certificate[] own = channel.pipeline().get(SslHandler.class).engine().getSession()
+                .getLocalCertificates();
+        return own != null && own.length > 0 && certificate.equals(own[0]);
+    }
+
     /// The certificates that the peer has presented; none if they are not known.
     static X509Certificate[] chain(Channel channel) {
         try {

@@ -1,6 +1,7 @@
 package kv.transport.tls;
 
 import io.netty.channel.Channel;
+import java.time.InstantSource;
 import java.util.List;
 
 /// TLS settings of one listening port.
@@ -34,8 +35,15 @@ public record TlsPort(
     /// @param endpoint the port in the log, such as `client` or `peer`
     public void secure(
             Channel channel, String endpoint, List<String> applicationProtocols, Runnable refused) {
+        secure(channel, endpoint, applicationProtocols, refused,
+                new ClientHandshakes(InstantSource.system()));
+    }
+
+    /// Like [#secure(Channel, String, List, Runnable)], and records the outcome in `handshakes`.
+    public void secure(Channel channel, String endpoint, List<String> applicationProtocols,
+            Runnable refused, ClientHandshakes handshakes) {
         channel.pipeline().addLast(new FirstTlsRecordDecoder(takesPlain,
                 hello -> context.accept(asksClients, applicationProtocols, new ClientHello(hello)),
-                new HandshakeCheck(endpoint, checksAddresses, context, refused)));
+                new HandshakeCheck(endpoint, checksAddresses, context, refused, handshakes)));
     }
 }
