@@ -55,7 +55,8 @@ module kv.api {
     exports kv.api.process to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
             kv.store, kv.transport, kv.plugin.backup.file, kv.plugin.proxy.tcp,
             kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
-    exports kv.api.report to kv.store, kv.client, kv.member, kv.server, kv.shell, kv.admin;
+    exports kv.api.report to kv.store, kv.client, kv.member, kv.server, kv.shell, kv.admin,
+            kv.daemon;
     exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell, kv.transport,
             kv.plugin.auth.oidc, kv.plugin.protocol.http2;
 

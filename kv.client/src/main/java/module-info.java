@@ -27,7 +27,7 @@ module kv.client {
     exports kv.client.copy to kv.shell, kv.admin;
     exports kv.client.diff to kv.shell, kv.admin;
     exports kv.client.usage to kv.shell, kv.admin;
-    exports kv.client.call to kv.shell, kv.admin;
+    exports kv.client.call to kv.shell, kv.admin, kv.daemon;
     // They ask each member who uses it, and who has changed what.
     exports kv.client.local to kv.shell, kv.admin;
     exports kv.client.traffic to kv.shell, kv.admin;

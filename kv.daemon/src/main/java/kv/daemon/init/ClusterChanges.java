@@ -15,8 +15,18 @@ import java.util.Optional;
 import kv.daemon.init.IssuedCertificates.Step;
 import kv.daemon.init.MemberEntry.FirstStart;
 
-/// What each command changes in the description. Each method returns the operator's next steps.
-record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, OperatorSteps steps) {
+/// What each command changes in the description. Each method adds the operator's steps to the
+/// procedure, and returns the text that precedes the steps.
+record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, ShellCommands shell,
+        Procedure procedure) {
+
+    private MemberSteps memberSteps() {
+        return new MemberSteps(shell, procedure);
+    }
+
+    private CertificateSteps certificateSteps() {
+        return new CertificateSteps(shell, procedure);
+    }
 
     String found() throws IOException, GeneralSecurityException {
         var start = new FirstStart(cluster.peers(), "", false);
@@ -24,10 +34,10 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         issuer.createAuthorities();
         // The operator's own authority may have signed certificates that BoringSSL refuses.
         if (!issuer.authorities().areMadeByInit(cluster.issued().signingGeneration())) {
-            return steps.founding();
+            return memberSteps().founding();
         }
         cluster.settings().put("tls-provider", "boringssl");
-        return steps.founding() + steps.boringSslNotice();
+        return memberSteps().founding() + memberSteps().boringSslNotice();
     }
 
     String member(MemberEntry member, Optional<String> replaced)
@@ -38,6 +48,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         }
         boolean replica = member.isReplica()
                 || replaced.flatMap(cluster::member).filter(MemberEntry::isReplica).isPresent();
+        boolean usedName = cluster.issued().latest(member.name(), CertificateRole.PEER).isPresent();
         String removal = replaced.isEmpty() ? "" : removeMember(replaced.get());
         cluster.add(member.asReplica(replica)
                 .with(new FirstStart("", cluster.endpoints(), former.isPresent())));
@@ -47,7 +58,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         for (CertificateRole role : CertificateRole.OF_MEMBERS) {
             issuer.issueNewKey(member.name(), role);
         }
-        return removal + steps.joining(member);
+        return removal + memberSteps().joining(member, usedName);
     }
 
     /// Replicas are learners, and a voter that joins is a learner at first too.
@@ -64,14 +75,14 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
     String recover(String name) throws IOException, GeneralSecurityException {
         MemberEntry survivor = cluster.member(name).orElseThrow(() -> new InitRefusal(name
                 + " is no member. If kvd init has removed it, first run: "
-                + steps.init("member " + name + "=HOST").strip()));
+                + shell.init("member " + name + "=HOST")));
         List<MemberEntry> others = new ArrayList<>(cluster.members());
         others.remove(survivor);
         cluster.members().clear();
         cluster.add(survivor.asReplica(false)
                 .with(new FirstStart("", survivor.url(cluster.clientPort()), false)));
         issuer.revoke(entry -> !entry.owner().equals(name) && entry.role() != CertificateRole.USER);
-        return steps.recovering(survivor, others);
+        return new RecoverySteps(shell, procedure).recovering(survivor, others);
     }
 
     private String changeHosts(MemberEntry former, MemberEntry member)
@@ -99,7 +110,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         issuer.renew(member.name(), CertificateRole.SERVER);
         issuer.renew(member.name(), CertificateRole.PEER);
         return former.url(peerPort).equals(member.url(peerPort)) ? ""
-                : steps.moving(former, member);
+                : memberSteps().moving(former, member);
     }
 
     String removeMember(String name) throws IOException, GeneralSecurityException {
@@ -115,20 +126,20 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         }
         cluster.members().remove(member);
         issuer.revoke(entry -> entry.owner().equals(name) && entry.role() != CertificateRole.USER);
-        return steps.removing(name) + steps.uncertainty();
+        return memberSteps().removing(member) + certificateSteps().uncertainty();
     }
 
     String addUser(String name) throws IOException, GeneralSecurityException {
         ClusterDescription.requireUserName(name);
-        Path folder = steps.root().resolve(ClusterDescription.userFolder(name));
+        Path folder = shell.root().resolve(ClusterDescription.userFolder(name));
         if (cluster.users().stream().anyMatch(name::equalsIgnoreCase) && Files.exists(folder)) {
             throw new InitRefusal(folder + " exists; kvd init renew renews its certificate, and"
                     + " kvd init revoke shuts its key out");
         }
         boolean known = !cluster.users().add(name);
         issuer.issueNewKey(name, CertificateRole.USER);
-        return steps.newUser(name)
-                + (known ? "Its former key works too, until: " + steps.init("revoke " + name) : "");
+        return certificateSteps().newUser(name) + (!known ? ""
+                : "Its former key works too, until: " + shell.init("revoke " + name) + "\n");
     }
 
     /// A member and `root` cannot do without a key, so [#complete] gives them a new one.
@@ -136,13 +147,16 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         String name = owner(given);
         boolean root = name.equals(ROOT);
         if (!issuer.owners().contains(name) && !hasCertificates(name)) {
-            throw new InitRefusal((steps.root() + " has no certificate of " + name
-                    + "; kvd init list shows the names.\n" + steps.uncertainty()).strip());
+            throw new InitRefusal((shell.root() + " has no certificate of " + name
+                    + "; kvd init list shows the names.\n"
+                    + certificateSteps().uncertainty()).strip());
         }
         issuer.revoke(entry ->
                 entry.owner().equals(name) || root && entry.role() == CertificateRole.JOIN);
-        boolean user = !root && cluster.users().remove(name);
-        return steps.revoking(name, user) + steps.uncertainty();
+        if (!root) {
+            cluster.users().remove(name);
+        }
+        return certificateSteps().revoking(name) + certificateSteps().uncertainty();
     }
 
     /// @param names the members and users; empty for all
@@ -151,16 +165,15 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         for (String name : names.isEmpty() ? issuer.owners()
                 : names.stream().map(this::owner).distinct().toList()) {
             if (issuer.roles(name).isEmpty()) {
-                throw new InitRefusal(steps.root() + " has no member or user " + name
+                throw new InitRefusal(shell.root() + " has no member or user " + name
                         + ". A revoked name gets a new key from kvd init user or member");
             }
             for (CertificateRole role : issuer.roles(name)) {
-                lines.append(OperatorSteps.expiry(steps.root().resolve(role.file(name) + ".pem"),
+                lines.append(CertificateSteps.expiry(shell.root().resolve(role.file(name) + ".pem"),
                         issuer.renew(name, role).certificate(), false));
             }
         }
-        return lines + "Copy these files over the installed ones. Members need no restart, and the"
-                + " keys stay the same.\n";
+        return lines + "Members need no restart, and the keys stay the same.\n";
     }
 
     /// Accepts the name of root's folder for root.
@@ -189,9 +202,9 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
             }
         } else if (step != issued.lastStep() || issued.trustedGenerations().getLast() == 1) {
             throw new InitRefusal("the steps are trust, issue and drop. "
-                    + steps.next(issued.nextStep()).strip());
+                    + certificateSteps().next(issued.nextStep()).strip());
         }
-        return steps.after(step);
+        return certificateSteps().after(step);
     }
 
     /// Restores the rules that hold after every command.
@@ -210,7 +223,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Oper
         }
         cluster.members().set(0,
                 first.with(new FirstStart(start.founders(), cluster.endpoints(), false)));
-        return steps.founderJoins(first);
+        return memberSteps().founderJoins(first);
     }
 
     private String warnOfExpiringAuthority() throws IOException {

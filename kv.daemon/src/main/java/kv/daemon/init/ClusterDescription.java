@@ -121,6 +121,14 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
         members.add(added);
     }
 
+    /// The users whose certificates are revoked, and who have not got a new certificate.
+    List<String> revokedUsers() {
+        return Stream.ofNullable(issued).flatMap(IssuedCertificates::all)
+                .filter(entry -> entry.role() == CertificateRole.USER && entry.isRevoked())
+                .map(IssuedCertificates.Entry::owner).filter(name -> !users.contains(name))
+                .distinct().sorted().toList();
+    }
+
     List<MemberEntry> voters() {
         return members.stream().filter(member -> !member.isReplica()).toList();
     }

@@ -12,15 +12,16 @@ import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.process.DurableFile;
+import kv.api.report.TrustReport;
 import kv.daemon.init.IssuedCertificates.Entry;
 import kv.daemon.init.WrittenFiles.Unfinished;
 
@@ -44,7 +45,7 @@ record ClusterFolder(
     @FunctionalInterface
     interface Change {
 
-        /// @return the operator's next steps
+        /// @return the text that precedes the operator's steps
         String apply(ClusterChanges changes) throws IOException, GeneralSecurityException;
     }
 
@@ -131,10 +132,22 @@ record ClusterFolder(
             authorities.requireUnchanged(name, cluster.issued());
         }
         var issuer = new CertificateIssuer(cluster, authorities, days, now);
-        var changes = new ClusterChanges(cluster, issuer, new OperatorSteps(root, cluster));
-        String steps = change.apply(changes) + changes.complete();
+        var shell = new ShellCommands(root, cluster, now);
+        var procedure = new Procedure(shell);
+        var changes = new ClusterChanges(cluster, issuer, shell, procedure);
+        String summary = change.apply(changes) + changes.complete();
         var templates = new ClusterTemplates(cluster, authorities);
         Map<String, String> files = templates.files();
+        Set<String> changed = new TreeSet<>(files.keySet());
+        changed.removeIf(path -> !cluster.written().isOutdated(root, path, files.get(path)));
+        for (MemberEntry member : cluster.members()) {
+            String settings = templates.runningConfig(member);
+            if (cluster.written().hadOtherSettings(member.name(), settings)) {
+                procedure.restart(member);
+            }
+        }
+        String steps = summary + (changed.isEmpty() ? "No file has changed.\n" : "")
+                + procedure.text(changed);
         authorities.saveKeys();
         save(cluster, Optional.of(new Unfinished(command, steps)));
         finish(templates, files);
@@ -143,28 +156,45 @@ record ClusterFolder(
     private void finish(ClusterTemplates templates, Map<String, String> files) throws IOException {
         ClusterDescription cluster = templates.cluster();
         WrittenFiles written = cluster.written();
-        Set<String> changed = new TreeSet<>();
-        for (var file : files.entrySet()) {
-            if (written.update(root, file.getKey(), file.getValue())) {
-                changed.add(file.getKey());
-            }
-        }
-        List<MemberEntry> restarts = new ArrayList<>();
+        Map<String, String> formerDigests = new TreeMap<>();
         for (MemberEntry member : cluster.members()) {
-            String folder = ClusterDescription.memberFolder(member.name()) + "/";
-            if (changed.contains(folder + "join.pem")) { // it joins, perhaps on an empty machine
-                files.keySet().stream().filter(path -> path.startsWith(folder))
-                        .forEach(changed::add);
+            formerDigests.put(member.name(), configDigest(member));
+        }
+        for (var file : files.entrySet()) {
+            written.update(root, file.getKey(), file.getValue());
+        }
+        for (MemberEntry member : cluster.members()) {
+            String settings = templates.runningConfig(member);
+            String formerDigest = formerDigests.get(member.name());
+            if (!formerDigest.isEmpty() && !written.hadOtherSettings(member.name(), settings)) {
+                written.recordSameSettings(formerDigest, configDigest(member));
             }
-            if (written.recordSettings(member.name(), templates.runningConfig(member))) {
-                restarts.add(member);
+            written.recordSettings(member.name(), settings);
+        }
+        printSteps(new ShellCommands(root, cluster, now), files.keySet());
+        save(cluster, Optional.empty());
+    }
+
+    /// The digest of a member's `kvd.yml` as the member reports it; empty if the file is missing.
+    private String configDigest(MemberEntry member) throws IOException {
+        Path file = root.resolve(ClusterDescription.memberFolder(member.name()), "kvd.yml");
+        return Files.exists(file) ? TrustReport.digest(Files.readAllBytes(file)) : "";
+    }
+
+    private void printSteps(ShellCommands shell, Set<String> paths) {
+        for (String path : paths) {
+            if (Files.exists(root.resolve(path + ".new"))) {
+                out.printf("""
+                        Warning: %s was edited by hand, and is NOT up to date. Before you copy it,
+                        take over the changes from %s, and delete that file.
+                        """, shell.path(path), shell.path(path + ".new"));
             }
         }
-        var steps = new OperatorSteps(root, cluster);
-        out.print(written.unfinished().orElseThrow().steps() + steps.copies(changed, restarts));
-        files.keySet().stream().filter(path -> Files.exists(root.resolve(path + ".new")))
-                .forEach(path -> out.print(steps.conflict(path)));
-        save(cluster, Optional.empty());
+        String steps = shell.cluster().written().unfinished().orElseThrow().steps();
+        out.print(steps);
+        if (!steps.contains("kvd init check")) { // kvd 0.7.0 saved its steps without the copying
+            out.print(new Procedure(shell).text(paths));
+        }
     }
 
     private void save(ClusterDescription cluster, Optional<Unfinished> unfinished)
@@ -185,7 +215,8 @@ record ClusterFolder(
                     && (file.startsWith(root.resolve("authorities"))
                             || !file.toString().endsWith("ca.pem"))).sorted().toList()) {
                 X509Certificate certificate = AuthorityFolder.read(file);
-                out.print(OperatorSteps.expiry(file, certificate, revoked.contains(certificate)));
+                out.print(CertificateSteps.expiry(
+                        file, certificate, revoked.contains(certificate)));
             }
         }
     }

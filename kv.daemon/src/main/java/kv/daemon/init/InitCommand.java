@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.CommandErrors;
 import kv.daemon.init.IssuedCertificates.Step;
+import kv.member.config.PluginConfig;
+import kv.server.plugin.PluginCatalog;
 import kv.transport.tls.file.BadTlsFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -63,7 +67,7 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--data-dir", paramLabel = "DIR",
             description = "a member keeps its data in DIR/NAME (default: /var/lib/kvd)")
-    private Path dataDir = Path.of("/var/lib/kvd");
+    private Path dataDir = ShellCommands.PACKAGE_DATA_DIR;
 
     @Option(names = "--backup-url", paramLabel = "URL",
             description = "where all members keep the continuous backup")
@@ -107,6 +111,10 @@ public final class InitCommand implements Callable<Integer> {
         return new ClusterFolder(root,
                 "init " + String.join(" ", spec.commandLine().getParseResult().originalArgs()),
                 Optional.ofNullable(days), now, out);
+    }
+
+    private ShellCommands shell() throws IOException {
+        return new ShellCommands(root, folder().read(), now);
     }
 
     /// Changes an existing cluster. The flags for a new one must not contradict it.
@@ -200,9 +208,11 @@ public final class InitCommand implements Callable<Integer> {
             + " drop; without one, the next step is shown") Step step)
             throws IOException, GeneralSecurityException {
         if (step == null) {
-            ClusterDescription cluster = folder().read();
-            out.print(new OperatorSteps(root, cluster).next(Optional.ofNullable(cluster.issued())
-                    .map(IssuedCertificates::nextStep).orElse(Step.TRUST)));
+            ShellCommands shell = shell();
+            Step next = Optional.ofNullable(shell.cluster().issued())
+                    .map(IssuedCertificates::nextStep).orElse(Step.TRUST);
+            out.println("First check that the earlier steps are done: " + shell.init("check"));
+            out.print(new CertificateSteps(shell, new Procedure(shell)).next(next));
         } else {
             change(changes -> changes.replaceAuthorities(step));
         }
@@ -211,8 +221,19 @@ public final class InitCommand implements Callable<Integer> {
     @Command(name = "restore", description = "Prints the commands that restore all members to the"
             + " same moment, with a new token.")
     void restore(@Mixin RestoreSourceOptions source) throws IOException {
-        out.print(source.explanation()
-                + new OperatorSteps(root, folder().read()).restoring(source.command(now)));
+        ShellCommands shell = shell();
+        var procedure = new Procedure(shell);
+        out.print(new RecoverySteps(shell, procedure).restoring(source) + procedure.text(Set.of()));
+    }
+
+    @Command(name = "check", description = "Compares the running cluster with the folder, and"
+            + " prints the missing steps. Exits with 1 if they differ.")
+    int check(@Option(names = "--wait-seconds", paramLabel = "N", defaultValue = "15",
+            description = "how long to wait for a match (default: 15)") int waitSeconds)
+            throws IOException {
+        var check = new ClusterCheck(shell(),
+                PluginCatalog.inspect(PluginConfig.ofVariables(System.getenv())).client(), out);
+        return check.run(Duration.ofSeconds(waitSeconds)) ? 0 : 1;
     }
 
     @Command(name = "recover", description = "After a lost quorum, makes one surviving voter or"

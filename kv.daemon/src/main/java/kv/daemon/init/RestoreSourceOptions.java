@@ -1,5 +1,6 @@
 package kv.daemon.init;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,17 +20,23 @@ final class RestoreSourceOptions {
     private Optional<String> history = Optional.empty();
 
     @Option(names = "--snapshot", paramLabel = "FILE", description = "restore a snapshot instead"
-            + " of the backup; every member needs the same file at this path")
-    private Optional<String> snapshot = Optional.empty();
+            + " of the backup; the steps copy this file to the members")
+    private Optional<Path> snapshot = Optional.empty();
+
+    Optional<Path> snapshot() {
+        return snapshot;
+    }
 
     /// The words after `kvd` that restore the same data whenever and wherever they run.
-    List<String> command(Instant now) {
+    ///
+    /// @param snapshotCopy the path of the snapshot on the member's machine
+    List<String> command(Instant now, String snapshotCopy) {
         if (snapshot.isPresent()) {
             if (moment.isGiven() || history.isPresent()) {
                 throw new InitRefusal("a snapshot has only one moment: give --snapshot without"
                         + " --history, --to-time, --to-revision and --to-index");
             }
-            return List.of("snapshot", "restore", snapshot.get());
+            return List.of("snapshot", "restore", snapshotCopy);
         }
         List<String> words = new ArrayList<>(List.of("backup", "restore"));
         history.ifPresent(id -> words.addAll(List.of("--history", id)));
@@ -40,7 +47,7 @@ final class RestoreSourceOptions {
     /// Tells the operator what the commands restore.
     String explanation() {
         if (snapshot.isPresent()) {
-            return "These commands restore a snapshot. Copy the same file to every member.\n";
+            return "These commands restore a snapshot. Delete its copies at the members later.\n";
         }
         if (moment.isGiven()) {
             return "These commands restore the same moment at every member.\n";

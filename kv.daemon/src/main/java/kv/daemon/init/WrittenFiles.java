@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kv.api.process.DurableFile;
@@ -21,6 +22,7 @@ import kv.api.process.DurableFile;
 final class WrittenFiles {
 
     private static final int CHECKSUM_BYTES = 12;
+    private static final String SAME_AS = "same as ";
 
     /// A command whose change is saved in the description, but perhaps not yet in all files.
     ///
@@ -30,7 +32,8 @@ final class WrittenFiles {
 
     /// The checksums of the generated texts as of the last finished command, by path.
     private Map<String, String> files = new TreeMap<>();
-    /// The checksums of the settings whose change needs a restart, by member.
+    /// The checksums of the settings whose change needs a restart, by member. Also has the entries
+    /// of [#recordSameSettings], because kvd 0.7.0 would refuse a description with another field.
     private Map<String, String> settings = new TreeMap<>();
     private Unfinished unfinished;
 
@@ -47,22 +50,45 @@ final class WrittenFiles {
         return !checksum(text).equals(files.put(path, checksum(text)));
     }
 
-    /// @return whether the member had other settings before
-    boolean recordSettings(String member, String text) {
-        String former = settings.put(member, checksum(text));
-        return former != null && !former.equals(checksum(text));
+    void recordSettings(String member, String text) {
+        settings.put(member, checksum(text));
+    }
+
+    /// Notes that a configuration file has changed only in lines that count at the first start.
+    void recordSameSettings(String formerDigest, String digest) {
+        if (!formerDigest.equals(digest)) {
+            String earlier = settings.remove(SAME_AS + formerDigest);
+            settings.put(SAME_AS + digest, formerDigest + (earlier == null ? "" : " " + earlier));
+        }
+    }
+
+    /// Whether a member that has started with one configuration file must restart for another.
+    boolean needsRestart(String digestAtStart, String digest) {
+        return !digestAtStart.equals(digest)
+                && !settings.getOrDefault(SAME_AS + digest, "").contains(digestAtStart);
+    }
+
+    boolean hadOtherSettings(String member, String text) {
+        return settings.containsKey(member) && !settings.get(member).equals(checksum(text));
+    }
+
+    Set<String> paths() {
+        return files.keySet();
+    }
+
+    /// Whether the generated text has changed, or the file is missing.
+    boolean isOutdated(Path root, String path, String text) {
+        return !checksum(text).equals(files.get(path)) || !Files.exists(root.resolve(path));
     }
 
     /// Brings a file up to date. If that would undo an edit, it writes `NAME.new` instead.
-    ///
-    /// @return whether the generated text has changed, or the file was missing
-    boolean update(Path root, String path, String text) throws IOException {
+    void update(Path root, String path, String text) throws IOException {
         Path file = root.resolve(path);
         Path aside = root.resolve(path + ".new");
         String former = files.get(path);
         boolean missing = !Files.exists(file);
         if (!record(path, text) && !missing) {
-            return false;
+            return;
         }
         Optional<String> added = missing ? Optional.of("") : addedLines(file, former, text);
         if (checksum(read(aside)).equals(former)) {
@@ -71,7 +97,6 @@ final class WrittenFiles {
         DurableFile.createFolder(file.getParent());
         DurableFile.write(added.isPresent() ? file : aside, permissions(path),
                 text + added.orElse(""));
-        return true;
     }
 
     /// The text of a file; empty if it is missing.

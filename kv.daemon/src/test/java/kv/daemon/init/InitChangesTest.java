@@ -73,7 +73,7 @@ class InitChangesTest {
     void aSoleFounderJoinsWithoutACertificateOfRoot() throws IOException {
         init.run(0, "m1=10.0.0.1");
         String founding = text(CONFIG);
-        assertHas(init.run(0, "member m2=10.0.0.2"), "never run", "founding.yml", "no restart");
+        assertHas(init.run(0, "member m2=10.0.0.2"), "never run", "founding.yml", "init check");
         assertEquals(founding, text("members/m1/founding.yml"));
         assertHas(text(CONFIG), "\njoin: ");
         assertFalse(text(CONFIG).contains("initial-cluster") || text(CONFIG).contains("join.pem"));
@@ -84,9 +84,10 @@ class InitChangesTest {
     void aMemberKeepsItsKeyAtAnotherAddress() throws IOException {
         init.run(0, "m1=10.0.0.1 m2=10.0.0.2");
         String key = text("members/m2/peer.key");
-        assertHas(init.run(0, "member m2=10.0.0.2,lb.example.org"), "server.pem", "no restart");
+        String steps = init.run(0, "member m2=10.0.0.2,lb.example.org");
+        assertTrue(steps.contains("server.pem") && !steps.contains("restart"), steps);
         assertHas(init.run(0, "member m2=10.0.0.7"), "10.0.0.2:2379 member update m2",
-                "one at a time: m2\n");
+                "root@10.0.0.2", "disable", "tar", "root@10.0.0.7", "restart");
         assertEquals(key, text("members/m2/peer.key"));
         assertHas(text(CONFIG), "m2=https://10.0.0.7:2380");
         assertHas(init.run(0, "restore"), "m1/kvd.yml", "m2=https://10.0.0.7:2380", "m2/kvd.yml");
@@ -126,10 +127,10 @@ class InitChangesTest {
     @Test
     void newKeysAreInstalledBeforeTheLists() {
         init.run(0, "m1=10.0.0.1");
-        assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy the lists");
-        assertHas(init.run(0, "revoke admin"), "has a new key", "2. Copy the lists", "passwd");
+        assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy", "ca.crl");
+        assertHas(init.run(0, "revoke admin"), "ca.crl", "has a new key", "passwd");
         init.run(0, "user app");
-        assertHas(init.run(0, "revoke app"), "user delete app", ": ca.crl\n", "no restart");
+        assertHas(init.run(0, "revoke app"), "kvd: ca.crl root@10.0.0.1:", "user delete app");
         assertTrue(init.run(0, "list").matches("(?s).*revoked +\\S*app/user.pem.*"));
         assertHas(init.run(1, "renew app"), "gets a new key");
     }
@@ -176,7 +177,7 @@ class InitChangesTest {
         init.run(0, "m1=10.0.0.1");
         String key = text("members/m1/peer.key");
         init.interruptAt("admin/ca.pem", "authority trust");
-        assertHas(init.run(1, "authority issue"), "Install them");
+        assertHas(init.run(1, "authority issue"), "ca.pem", "first follow the steps");
         assertEquals(key, text("members/m1/peer.key"));
     }
 
@@ -196,7 +197,7 @@ class InitChangesTest {
         init.run(0, "m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3");
         assertFalse(init.run(0, "remove m3").contains("quorum"));
         assertHas(init.run(0, "member m2=10.0.0.2 --replaces m2"), "no quorum", "recovery.md",
-                "10.0.0.2: ca.crl ca.pem join.key");
+                "mv -T", "members/m2 root@10.0.0.2:/etc/kvd/");
     }
 
     @Test
@@ -217,8 +218,8 @@ class InitChangesTest {
         assertHas(late.run(1, "renew"), "has expired", "kvd init authority");
         Files.delete(root.resolve("authorities/ca.key"));
         for (String step : List.of("trust", "issue", "drop")) {
-            assertEquals("Next: kvd init authority " + step + " --dir " + root + "\n",
-                    late.run(0, "authority"));
+            assertHas(late.run(0, "authority"), "kvd init check",
+                    "Next: kvd init authority " + step + " --dir " + root + "\n");
             late.run(0, "authority " + step);
             assertHas(late.run(0, "authority " + step), "No file has changed");
         }
@@ -303,6 +304,8 @@ class InitChangesTest {
     void aFolderOfTheFirstReleaseIsTakenIn() throws IOException {
         unpackFirstRelease();
         Map<String, String> before = init.files();
+        assertHas(init.run(0, "restore"), "user passwd root");
+        assertHas(init.run(1, "check"), "0.6.0", "kvd init set");
         assertFalse(init.run(0, "renew").contains("Warning"));
         assertEquals(before.get(CONFIG), text(CONFIG));
         assertHas(text("users/app/run"), "KVD_RUN");

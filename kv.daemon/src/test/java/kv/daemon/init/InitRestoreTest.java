@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,12 +31,18 @@ class InitRestoreTest {
         restore --to-time 2026-01-31T10:30+01:00 | backup restore --to-time 2026-01-31T09:30:00Z
         restore --to-revision 7                  | backup restore --to-revision 7
         restore --to-index 9 --history a;b       | backup restore --history 'a;b' --to-index 9
-        restore --snapshot $old.db               | snapshot restore '$old.db'
         """)
     void everyCommandNamesTheSameMoment(String line, String expected) {
         assertEquals(Collections.nCopies(3, "kvd " + expected), init.run(0, line).lines()
                 .filter(printed -> printed.contains("--config-file"))
-                .map(printed -> printed.split("--config-file")[0].strip()).toList());
+                .map(printed -> printed.replaceFirst(".* -- (.*) --config-file.*", "$1"))
+                .map(remote -> remote.replace("'\\''", "'")).toList());
+    }
+
+    @Test
+    void everyMemberGetsTheSnapshot() {
+        assertEquals(3, init.run(0, "restore --snapshot $old.db").lines()
+                .filter(line -> line.contains("kvd: '$old.db' root@")).count());
     }
 
     @ParameterizedTest

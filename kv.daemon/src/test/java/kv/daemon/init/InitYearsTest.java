@@ -36,7 +36,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import kv.transport.tls.file.TlsFile;
 import kv.transport.tls.file.TlsIdentity;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +52,8 @@ class InitYearsTest {
     private static final int COMMANDS = 40;
     private static final int DAYS = 400;
     private static final List<String> STEPS = List.of("trust", "issue", "drop");
-    private static final Pattern COPY = Pattern.compile("(?m)^  \\S*/(members/\\w+) to .*: (.*)$");
+    private static final Pattern COPY =
+            Pattern.compile("/(members/\\w+) (?:&& rsync .* kvd: (.*) )?root@");
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?:admin|\\w+/(\\w+))/(server|peer|join|user)\\.pem");
 
@@ -158,9 +158,7 @@ class InitYearsTest {
     private void check(String printed) throws IOException, GeneralSecurityException {
         assertFalse(printed.contains("Warning"), printed);
         Map<String, String> files = runner().files();
-        COPY.matcher(printed).results().forEach(line -> Stream.of(line.group(2).split(" "))
-                .map(name -> line.group(1) + "/" + name)
-                .forEach(path -> installed.put(path, files.get(path))));
+        install(printed, files);
         for (String path : files.keySet()) {
             Matcher name = CERTIFICATE.matcher(path);
             if (name.matches()) {
@@ -173,6 +171,16 @@ class InitYearsTest {
         for (String member : members) {
             checkPort("members/" + member + "/ca", false);
             checkPort("members/" + member + "/peer-ca", true);
+        }
+    }
+
+    private void install(String printed, Map<String, String> files) throws IOException {
+        Matcher copy = COPY.matcher(printed);
+        while (copy.find()) {
+            String folder = copy.group(1) + "/";
+            List<String> names = copy.group(2) == null ? ClusterFolder.entries(root.resolve(folder))
+                    : List.of(copy.group(2).split(" "));
+            names.forEach(name -> installed.put(folder + name, files.get(folder + name)));
         }
     }
 

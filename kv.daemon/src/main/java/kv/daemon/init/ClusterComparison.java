@@ -1,0 +1,170 @@
+package kv.daemon.init;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kv.api.pb.etcdserverpb.Member;
+import kv.daemon.init.ClusterProbe.Access;
+import kv.daemon.init.ClusterProbe.Answer;
+
+/// Finds where the members' answers differ from the folder, and the commands that mend that.
+final class ClusterComparison {
+
+    private final ShellCommands shell;
+    private final ClusterDescription cluster;
+    private final List<Instruction> problems = new ArrayList<>();
+
+    private ClusterComparison(ShellCommands shell) {
+        this.shell = shell;
+        cluster = shell.cluster();
+    }
+
+    /// @param answers of the folder's members, and of its former members
+    static List<Instruction> problems(ShellCommands shell, List<Answer> answers)
+            throws IOException {
+        var comparison = new ClusterComparison(shell);
+        List<Answer> present = answers.stream()
+                .filter(answer -> shell.cluster().members().contains(answer.member())).toList();
+        for (Answer answer : present) {
+            if (answer.trust().isPresent() && comparison.files(answer).isAheadOfFolder()) {
+                // Any other advice could undo the changes of the newer folder.
+                return List.of(Instruction.of(answer.member().name() + " has a revocation or a CA"
+                        + " that this folder does not know, so the folder may be an older copy.\n"
+                        + "Copy nothing. See \"Keep one working copy\" in docs/security.md."));
+            }
+        }
+        comparison.compareCluster(present);
+        for (Answer answer : answers) {
+            if (present.contains(answer)) {
+                comparison.compareMember(answer);
+            } else if (answer.trust().isPresent() || answer.list().isPresent()) {
+                comparison.add("The former member " + answer.member().name() + " still runs. Shut"
+                        + " it off, and keep its data:", shell.shutOff(answer.member()));
+            }
+        }
+        return comparison.problems;
+    }
+
+    private MemberFilesCheck files(Answer answer) {
+        return new MemberFilesCheck(shell, answer.member(), answer.trust().orElseThrow());
+    }
+
+    private void compareMember(Answer answer) throws IOException {
+        MemberEntry member = answer.member();
+        String log = ShellCommands.ssh(member, "journalctl -u kvd -n 20");
+        if (answer.trust().isPresent()) {
+            problems.addAll(files(answer).problems());
+        } else if (answer.list().isPresent()) {
+            add(member.name() + " does not report its files, so they cannot be compared. Upgrade"
+                    + " that member to this version of kvd.");
+        } else {
+            add(member.name() + " does not answer: " + answer.failure() + "\nRead its log: " + log
+                    + "\nAfter a move, restore or recovery, first finish those steps. If only the"
+                    + " files or the start are missing:",
+                    shell.copyFolder(member), shell.install(member, false));
+            return;
+        }
+        if (answer.access().isEmpty()) {
+            add(member.name() + " runs, but does not serve: " + answer.failure(),
+                    shell.kvsh("status"), log);
+        }
+    }
+
+    private void compareCluster(List<Answer> answers) {
+        Map<Long, List<String>> namesByClusterId = new LinkedHashMap<>();
+        for (Answer answer : answers) {
+            if (answer.list().isPresent()) {
+                long id = answer.list().get().getHeader().getClusterId();
+                namesByClusterId.computeIfAbsent(id, _ -> new ArrayList<>())
+                        .add(answer.member().name());
+            }
+        }
+        if (namesByClusterId.size() > 1) {
+            add("The members belong to different clusters: " + namesByClusterId.values()
+                    + ".\nStop the members with outdated data, and keep that data. Then restore"
+                    + " each, or let it join again: "
+                    + shell.init("member NAME=HOST --replaces NAME"));
+            return;
+        }
+        for (Answer answer : answers) {
+            if (answer.access().isPresent()) {
+                compareMemberList(answer.list().orElseThrow().getMembersList());
+                compareAccess(answer.access().get());
+                return;
+            }
+        }
+    }
+
+    private void compareMemberList(List<Member> listed) {
+        List<MemberEntry> missing = new ArrayList<>(cluster.members());
+        for (Member entry : listed) {
+            Optional<MemberEntry> member =
+                    missing.stream().filter(one -> describes(entry, one, listed)).findFirst();
+            if (member.isPresent()) {
+                missing.remove(member.get());
+                compareEntry(member.get(), entry);
+            } else {
+                add("The cluster lists " + entry.getName() + " " + entry.getPeerURLsList()
+                        + ", but the folder does not. If that member is to leave:",
+                        shell.kvsh("member remove " + Long.toHexString(entry.getID())));
+            }
+        }
+        for (MemberEntry member : missing) {
+            add(member.name() + " has not joined the cluster. If it was removed, or its week for"
+                    + " joining is over, run: " + shell.replaceMember(member));
+        }
+    }
+
+    /// The URL comes first: a new member has no name yet, or the name of the member it replaces.
+    private boolean describes(Member entry, MemberEntry member, List<Member> listed) {
+        String url = member.url(cluster.peerPort());
+        boolean sameName = entry.getName().equals(member.name());
+        if (entry.getPeerURLsList().contains(url)) {
+            return sameName || entry.getName().isEmpty();
+        }
+        return sameName && listed.stream().noneMatch(one -> one.getPeerURLsList().contains(url));
+    }
+
+    private void compareEntry(MemberEntry member, Member entry) {
+        String id = Long.toHexString(entry.getID());
+        String url = member.url(cluster.peerPort());
+        if (!entry.getPeerURLsList().contains(url)) {
+            add("The cluster lists " + member.name() + " at " + entry.getPeerURLsList()
+                    + ". After --replaces, remove that member. After a move:",
+                    shell.kvsh("member update " + id + " --peer-urls " + ShellCommands.quote(url)));
+        }
+        if (member.isReplica() && !entry.getIsLearner()) {
+            add(member.name() + " is a voter, but a replica in the folder. Let it join again:",
+                    shell.replaceMember(member));
+        } else if (!member.isReplica() && entry.getIsLearner()) {
+            add(member.name() + " is a learner, but a voter in the folder. If no join or recovery"
+                    + " is under way:", shell.kvsh("member promote " + id));
+        }
+    }
+
+    private void compareAccess(Access access) {
+        if (!access.enabled()) {
+            add("Authentication is off, so every certificate can change everything:",
+                    shell.path("admin/enable-auth"));
+        }
+        for (String user : cluster.revokedUsers()) {
+            if (access.users().contains(user)) {
+                add(user + " is revoked, but is still a user. The console needs only a password:",
+                        shell.kvsh("user delete " + user));
+            }
+        }
+        for (String user : cluster.users()) {
+            if (!user.equals(ClusterDescription.ROOT) && !access.users().contains(user)) {
+                add(user + " has a certificate, but is no user. For a program, add --no-password:",
+                        shell.kvsh("user add " + user));
+            }
+        }
+    }
+
+    private void add(String problem, String... commands) {
+        problems.add(Instruction.of(problem, commands));
+    }
+}

@@ -1,0 +1,92 @@
+package kv.daemon.init;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The steps that found a cluster or change its members. Each method adds steps to the procedure,
+/// and returns the text that precedes the steps.
+record MemberSteps(ShellCommands shell, Procedure procedure) {
+
+    String founding() {
+        List<MemberEntry> members = shell.cluster().members();
+        MemberEntry first = members.getFirst();
+        List<String> starts = new ArrayList<>();
+        for (MemberEntry member : members) {
+            procedure.install(member);
+            starts.add(shell.install(member, member.equals(members.getLast())));
+        }
+        procedure.afterCopying(new Instruction("Start the members. " + startNotice(first), starts));
+        procedure.afterCopying(Instruction.of("Turn authentication on. This asks for the password"
+                + " of root:", shell.path("admin/enable-auth")));
+        procedure.endWith("Then log in as root at %s. The console's CA is %s.\n"
+                .formatted(first.url(shell.cluster().consolePort()), shell.path("admin/ca.pem")));
+        return "Wrote %s. Keep it safe: %s has the keys that sign all certificates.\n"
+                .formatted(ShellCommands.quote(shell.root()), shell.path("authorities"));
+    }
+
+    private String startNotice(MemberEntry member) {
+        return "%s stores its data in %s.\nWithout the package, it runs as: kvd --config-file %s"
+                .formatted(member.name(), shell.data(member), shell.installed(member, "kvd.yml"));
+    }
+
+    String boringSslNotice() {
+        return """
+                The members use BoringSSL (tls-provider: boringssl), which accepts every certificate
+                from kvd init. If you sign other certificates, such as with Ed25519 keys, first run:
+                  %s
+                """.formatted(shell.init("set tls-provider=auto"));
+    }
+
+    /// @param usedName whether an earlier member had this name, and so this data directory
+    String joining(MemberEntry member, boolean usedName) {
+        if (usedName) {
+            procedure.beforeCopying(Instruction.of(member.name() + " must join without data. Stop"
+                    + " it, and set its former data aside:", shell.setDataAside(member)));
+        }
+        procedure.install(member);
+        procedure.afterCopying(Instruction.of("Start " + member.name() + " within a week. "
+                + startNotice(member), shell.install(member, false)));
+        return "%s joins the cluster as a %s at its first start.\n"
+                .formatted(member.name(), member.isReplica() ? "replica" : "voter");
+    }
+
+    String founderJoins(MemberEntry founder) {
+        return """
+                The new kvd.yml of %1$s founds no second cluster if its disk is lost. If the cluster
+                has never run, first start %1$s once with:
+                  kvd --config-file %2$s
+                """.formatted(founder.name(), shell.installed(founder, "founding.yml"));
+    }
+
+    String moving(MemberEntry former, MemberEntry member) {
+        ClusterDescription cluster = shell.cluster();
+        String endpoints = cluster.endpoints()
+                .replace(member.url(cluster.clientPort()), former.url(cluster.clientPort()));
+        procedure.beforeCopying(Instruction.of("Tell the cluster the new address:",
+                shell.kvsh("--endpoints %s member update %s --peer-urls %s".formatted(
+                        ShellCommands.quote(endpoints), member.name(),
+                        ShellCommands.quote(member.url(cluster.peerPort()))))));
+        procedure.beforeCopying(Instruction.of("Stop " + member.name() + ", and copy its data. If"
+                + " the machine stays the same, ignore \"File exists\":",
+                shell.shutOff(former) + " && " + shell.copyData(former, member)));
+        procedure.install(member);
+        procedure.afterCopying(Instruction.of("Start " + member.name() + " at the new address:",
+                shell.startWithData(member, false)));
+        return """
+                %s moves with its data. If the member has never run, only copy the files. The check
+                then prints the command for its first start.
+                """.formatted(member.name());
+    }
+
+    String removing(MemberEntry member) {
+        String name = member.name();
+        procedure.beforeCopying(Instruction.of("If the cluster still lists " + name
+                + ", remove that member:", shell.kvsh("member remove " + name)));
+        String revoked = "Revoked the former certificates of " + name + ".\n";
+        if (member.isReplica() || shell.cluster().voters().size() > 1) {
+            return revoked;
+        }
+        return revoked + "If " + name + " is lost, the other voter has no quorum for the removal:"
+                + " see \"Lost quorum\" in docs/recovery.md.\n";
+    }
+}

@@ -1,0 +1,81 @@
+package kv.daemon.init;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import kv.api.pb.etcdserverpb.AuthEnableRequest;
+import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import kv.api.pb.etcdserverpb.AuthUserDeleteRequest;
+import kv.api.pb.etcdserverpb.AuthUserGetRequest;
+import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberRemoveRequest;
+import kv.api.pb.etcdserverpb.MemberUpdateRequest;
+import kv.api.service.AuthService;
+import kv.api.service.ClientCall;
+import kv.api.service.ClusterService;
+import kv.api.spi.client.ClientSession;
+import kv.client.call.Caller;
+import kv.member.config.PluginConfig;
+import kv.server.plugin.PluginCatalog;
+
+/// Makes the calls of the few `kvsh` commands that `kvd init` prints, without a new process.
+record AdminCalls(Caller caller) {
+
+    static void run(Path root, List<String> words) throws IOException {
+        var cluster = ClusterDescription.read(root.resolve("cluster.json"));
+        var probe = new ClusterProbe(
+                PluginCatalog.inspect(PluginConfig.ofVariables(Map.of())).client(), root, 0);
+        boolean hasEndpoints = words.getFirst().equals("--endpoints");
+        String endpoints = hasEndpoints ? words.get(1) : cluster.endpoints();
+        try (ClientSession session = probe.connect(List.of(endpoints.split(",")))) {
+            var caller =
+                    new Caller(session.services(), () -> ClientCall.within(Duration.ofSeconds(10)));
+            new AdminCalls(caller).call(words.subList(hasEndpoints ? 2 : 0, words.size()));
+        }
+    }
+
+    private void call(List<String> words) {
+        String last = words.getLast();
+        switch (words.get(0) + " " + words.get(1)) {
+            case "user get" -> caller.ask(AuthService.class, AuthService::userGet,
+                    AuthUserGetRequest.newBuilder().setName(last).build());
+            case "user add" -> caller.ask(AuthService.class, AuthService::userAdd,
+                    AuthUserAddRequest.newBuilder().setName(last).setPassword("first").build());
+            case "user delete" -> caller.ask(AuthService.class, AuthService::userDelete,
+                    AuthUserDeleteRequest.newBuilder().setName(last).build());
+            case "user passwd" -> caller.ask(AuthService.class, AuthService::userChangePassword,
+                    AuthUserChangePasswordRequest.newBuilder().setName(last).setPassword("second")
+                            .build());
+            case "auth enable" -> enableAuth();
+            case "member remove" -> caller.ask(ClusterService.class, ClusterService::memberRemove,
+                    MemberRemoveRequest.newBuilder().setID(id(last)).build());
+            case "member update" -> caller.ask(ClusterService.class, ClusterService::memberUpdate,
+                    MemberUpdateRequest.newBuilder().setID(id(words.get(2))).addPeerURLs(last)
+                            .build());
+            default -> throw new AssertionError("unknown command " + words);
+        }
+    }
+
+    private void enableAuth() {
+        caller.ask(AuthService.class, AuthService::userGrantRole,
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        caller.ask(AuthService.class, AuthService::authEnable,
+                AuthEnableRequest.getDefaultInstance());
+    }
+
+    /// @return 0, which no member has, if the member is unknown
+    private long id(String nameOrId) {
+        for (Member member : caller.ask(ClusterService.class, ClusterService::memberList,
+                MemberListRequest.getDefaultInstance()).getMembersList()) {
+            if (List.of(member.getName(), Long.toHexString(member.getID())).contains(nameOrId)) {
+                return member.getID();
+            }
+        }
+        return 0;
+    }
+}
