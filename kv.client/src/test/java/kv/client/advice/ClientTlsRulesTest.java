@@ -26,20 +26,26 @@ class ClientTlsRulesTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            renewed in place,              0, shop,  a, 10, 30, false
-            renewed in a new pod,          0, shop,  b, 30, 30, false
-            an old connection is open,     1, shop,  a, 30, 30, true
-            only another instance renewed, 0, shop,  b, 10, 30, true
-            rolled back,                   0, shop,  a, 10, 10, true
-            another application,           0, other, a, 30, 30, true
+            # renewed in place
+            0, shop,  a, 10, 30, false
+            # renewed in a new pod
+            0, shop,  b, 30, 30, false
+            # an old connection is open
+            1, shop,  a, 30, 30, true
+            # only another instance renewed
+            0, shop,  b, 10, 30, true
+            # rolled back
+            0, shop,  a, 10, 10, true
+            # another application
+            0, other, a, 30, 30, true
             """)
-    void aRenewalAtAnotherMemberEndsTheWarning(String story, int oldConnections, String name,
+    void aRenewalAtAnotherMemberEndsTheWarning(int oldConnections, String name,
             String address, long firstMs, long lastMs, boolean warns) {
         var old = new Use("shop", "a", 3 * DAY_MS, true, 0, 20, oldConnections);
         var renewed = new Use(name, address, 365 * DAY_MS, false, firstMs, lastMs, 1);
         String warning = "Client certificates need renewal: \"shop\" at a expires in 3 days.";
         assertEquals(warns ? List.of(warning) : List.of(),
-                warnings(using(List.of(old)), using(List.of(renewed))), story);
+                warnings(using(List.of(old)), using(List.of(renewed))));
     }
 
     @Test
