@@ -39,7 +39,7 @@ ask() (
         export ETCDCTL_PASSWORD ETCDCTL_USER=$ETCD_JOIN_USER
         # The shell drops all line feeds at the end. A founder drops only the last line
         # break, and a byte order mark. Either may have set the password, so try both.
-        IFS= read -r -d '' stored <"$ETCD_JOIN_PASSWORD_FILE" || true
+        IFS= read -r -d $'\0' stored <"$ETCD_JOIN_PASSWORD_FILE" || true
         stored=${stored#$'\xef\xbb\xbf'}
         case $stored in
             *$'\r\n') stored=${stored%??} ;;

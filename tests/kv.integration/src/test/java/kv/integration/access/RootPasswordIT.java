@@ -70,6 +70,7 @@ class RootPasswordIT {
     }
 
     @Test
+    @Tag("long")
     void theLogAndFailedLoginsNameAnEmptyLine() throws Exception {
         Path file = Files.writeString(folder.resolve("password"), PASSWORD + "\n\n");
         try (ProcessMember member = ProcessMember.kvd(folder.resolve("data"))
