@@ -269,6 +269,33 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="bad", instance="a", port="client"}', values: 281474976710655x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="bad", instance="b", port="client"}', values: 281474976710654x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="a", port="client"}', values: 5x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="a", port="peer"}', values: 6x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="auto-tls", port="peer"}', values: 0x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="copying", instance="a", port="client"}', values: 5x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="copying", instance="b", port="client"}', values: 5x10 7x50}
+      - {series: 'kvd_tls_lost_revocations{job="kvd", instance="bad", port="peer"}', values: 2x60}
+      - {series: 'kvd_tls_lost_revocations{job="kvd", instance="good", port="peer"}', values: 0x60}
+    alert_rule_test:
+      - alertname: KvdTrustDiffers
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, namespace: bad, port: client, severity: warning}
+            exp_annotations:
+              summary: Members have different CAs or revocation lists. Run kvsh status as root.
+              runbook: docs/alerts.md#kvdtrustdiffers
+      - alertname: KvdRevocationsLost
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, port: peer, severity: warning}
+            exp_annotations:
+              summary: Revoked certificates may work again. Install the newest revocation list.
+              runbook: docs/alerts.md#kvdrevocationslost
+
+  - interval: 1m
+    input_series:
       - series: 'kvd_network_peer_connection_faults{job="kvd", instance="bad"}'
         values: 2x60
       - series: 'kvd_network_peer_connection_faults{job="kvd", instance="good"}'

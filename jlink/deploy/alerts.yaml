@@ -251,6 +251,25 @@ groups:
           summary: A certificate has expired, so new connections fail. Replace its files.
           runbook: docs/alerts.md#kvdcertificateexpired
 
+      # A port that requires no certificate reports 0. Copying the files to all members takes time.
+      - alert: KvdTrustDiffers
+        expr: |
+          max by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"} > 0)
+            != min by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"} > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Members have different CAs or revocation lists. Run kvsh status as root.
+          runbook: docs/alerts.md#kvdtrustdiffers
+
+      - alert: KvdRevocationsLost
+        expr: kvd_tls_lost_revocations{job=~"kvd|.*etcd.*"} > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Revoked certificates may work again. Install the newest revocation list.
+          runbook: docs/alerts.md#kvdrevocationslost
+
       - alert: KvdPeerConnectionsFail
         expr: kvd_network_peer_connection_faults{job=~"kvd|.*etcd.*"} > 0
         for: 1m

@@ -42,6 +42,8 @@ public record ClusterHealth(Verdict verdict, List<Verdict> further, List<Advice>
         String subjects = Stream.of(
                         subject("certificates", view,
                                 member -> SecurityRules.hasUnknownExpiry(evidence, member)),
+                        subject("CAs and revocations", view,
+                                member -> TrustRules.isUnchecked(evidence, member)),
                         subject("key history", view, memberView -> evidence.metrics().isEmpty()),
                         subject("peer URL", view,
                                 member -> !evidence.findings().peerUrls().containsKey(member.id())))

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.report.ClientTlsReport;
 import kv.api.report.PeerUrlReport;
+import kv.api.report.TrustReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.cluster.Verdict;
@@ -25,15 +26,17 @@ import kv.net.WaitingThreads;
 /// @param faults joins of the wrong cluster, and connections between members that fail
 /// @param peerUrls the reports of the members that have answered, by their ids
 /// @param clientTls likewise; empty unless the caller has the rights of root
+/// @param trust likewise, and also only for root
 public record MemberFindings(DataSafety safety, List<Verdict> faults,
-        Map<Long, PeerUrlReport> peerUrls, Map<Long, ClientTlsReport> clientTls) {
+        Map<Long, PeerUrlReport> peerUrls, Map<Long, ClientTlsReport> clientTls,
+        Map<Long, TrustReport> trust) {
 
     /// The result if no member reports anything.
     public static final MemberFindings UNKNOWN = of(DataSafety.UNKNOWN);
 
     /// The result if the members report only on the backup and on damage.
     public static MemberFindings of(DataSafety safety) {
-        return new MemberFindings(safety, List.of(), Map.of(), Map.of());
+        return new MemberFindings(safety, List.of(), Map.of(), Map.of(), Map.of());
     }
 
     /// Asks the members that have just returned their status. The caller blocks.
@@ -47,9 +50,11 @@ public record MemberFindings(DataSafety safety, List<Verdict> faults,
                 UNKNOWN.peerUrls);
         var clientTls = start(() -> reports(calls, view, "client-tls", ClientTlsReport.class),
                 UNKNOWN.clientTls);
+        var trust = start(() -> reports(calls, view, TrustReport.CALL, TrustReport.class),
+                UNKNOWN.trust);
         return new MemberFindings(DataSafety.read(calls, view),
                 Stream.concat(joins.join().stream(), connections.join().stream()).toList(),
-                peerUrls.join(), clientTls.join());
+                peerUrls.join(), clientTls.join(), trust.join());
     }
 
     private static <T> CompletableFuture<T> start(Supplier<T> question, T ifRefused) {

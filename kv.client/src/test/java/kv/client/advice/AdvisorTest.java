@@ -252,7 +252,8 @@ class AdvisorTest {
         var urls = new PeerUrlReport(List.of("http://[::1]:1"), List.of("http://localhost:2380"));
         ClusterHealth health = health(
                 local("kvd_tls_certificate_expiry_timestamp_seconds{port=\"peer\"} 1864000"),
-                new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(1L, urls), Map.of()),
+                new MemberFindings(
+                        DataSafety.UNKNOWN, List.of(), Map.of(1L, urls), Map.of(), Map.of()),
                 Optional.of(NOW.plusSeconds(7_200)));
         assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
         assertEquals(List.of("A certificate of m1 expires in 10 days.",
@@ -298,7 +299,8 @@ class AdvisorTest {
                 "kvd_tls_certificate_expiry_timestamp_seconds{port=\"client\"} 9"))
                 .verdict().sentence());
         var fault = new Verdict(Verdict.Level.CONCERN, "No new connections.", "", List.of());
-        var findings = new MemberFindings(DataSafety.UNKNOWN, List.of(fault), Map.of(), Map.of());
+        var findings = new MemberFindings(
+                DataSafety.UNKNOWN, List.of(fault), Map.of(), Map.of(), Map.of());
         assertEquals(fault, health(local(), findings, Optional.empty()).verdict());
     }
 
@@ -307,8 +309,8 @@ class AdvisorTest {
         ClusterHealth health =
                 ClusterHealth.of(evidence(List.of(voter(1, REMOTE)), Optional.empty(), "up 1"));
         assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
-        assertEquals(Optional.of("Unchecked: the certificates of m1; the peer URL of m1."),
-                health.unchecked());
+        assertEquals(Optional.of("Unchecked: the certificates of m1; the CAs and revocations of m1;"
+                + " the peer URL of m1."), health.unchecked());
     }
 
     @Test

@@ -13,15 +13,23 @@ import kv.api.pb.etcdserverpb.AuthRoleAddResponse;
 import kv.api.pb.etcdserverpb.AuthStatusRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleResponse;
+import kv.api.report.TrustReport;
 import kv.api.service.AuthService;
+import kv.client.local.MemberAnswer;
+import kv.client.local.MemberAnswers;
+import kv.client.local.MemberCalls;
+import kv.client.local.MissingAnswer;
 import kv.client.safety.GraveAction;
+import kv.shell.session.CommandFailure;
 import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.Connection;
+import kv.shell.session.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `auth enable | disable | status`, which turns authentication on and off.
+/// The command `auth enable | disable | status`, which turns authentication on and off, and
+/// `auth accept-lost-revocations`.
 @Command(name = "auth", description = "Turns authentication on or off.",
         synopsisSubcommandLabel = "COMMAND")
 public final class AuthCommand {
@@ -88,6 +96,32 @@ public final class AuthCommand {
                 (service, call, reply) -> service.authStatus(
                         call, AuthStatusRequest.getDefaultInstance(), reply)));
         return 0;
+    }
+
+    @Command(name = TrustReport.ACCEPT_CALL, description = "Ends the warning that certificates have"
+            + " disappeared from a revocation list (CRL). They stay unrevoked.")
+    int acceptLostRevocations() {
+        MemberAnswers<TrustReport> answers = kvsh.connection().atMembers(calls -> calls.askAll(
+                TrustReport.ACCEPT_CALL, MemberCalls.NO_REQUEST, TrustReport.class,
+                (_, report) -> report));
+        for (MemberAnswer<TrustReport> answer : answers.all()) {
+            answer.value().ifPresent(report -> printAccepted(answer.member(), report));
+        }
+        answers.missingAnswers().forEach(kvsh.err()::println);
+        if (!answers.missingAnswers().stream().allMatch(MissingAnswer::isUnsupported)) {
+            throw new CommandFailure(
+                    ExitCode.ERROR, "these members may still warn; repeat the command later");
+        }
+        return 0;
+    }
+
+    private void printAccepted(String member, TrustReport report) {
+        if (report.lostRevocations().isEmpty()) {
+            kvsh.out().println(member + ": no revocation is lost.");
+        }
+        for (TrustReport.LostRevocations loss : report.lostRevocations()) {
+            kvsh.out().println(member + ": accepted the loss of " + loss.describe() + ".");
+        }
     }
 
     private static void checkNone(List<String> arguments, String command) {

@@ -73,6 +73,7 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
             new CommandUse("monitor", "{key}/k", run -> run.fixture().put("k", "first")
                     && run.output().contains("first"), changed("k", printed("second"))),
             of("limit set", "user {name} --requests=1"), of("limit list", ""),
+            of("auth accept-lost-revocations", ""),
             of("limit lift", "user {name}"), of("snapshot order", ""),
             of("quota set", "{key}/ --keys=100"), of("quota list", ""), of("quota remove", "none"),
             of("snapshot status", "db"), of("snapshot restore", "db"),
