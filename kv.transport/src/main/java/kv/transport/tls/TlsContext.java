@@ -8,7 +8,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +41,6 @@ public final class TlsContext {
     private final TlsFiles files;
     private final Optional<RevocationWatch> revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
-    private final Set<X509Certificate> everTrusted = new HashSet<>();
     /// The number of the reading that is in use.
     private long seen;
     private TlsContent content;
@@ -107,7 +105,7 @@ public final class TlsContext {
 
     private void use(TlsContent next) {
         content = next;
-        everTrusted.addAll(next.authorities());
+        files.onUse(next);
         next.faults(settings, server).forEach(fault -> LOG.log(System.Logger.Level.WARNING, fault));
         endSessions();
     }
@@ -163,7 +161,7 @@ public final class TlsContext {
         current();
         return new TlsState(content.chain().stream().findFirst(),
                 List.copyOf(content.authorities()),
-                !content.authorities().containsAll(everTrusted), files.latest().failures());
+                files.lacksEarlierAuthority(content), files.latest().failures());
     }
 
     /// The serial numbers of the revocation list in use; empty without a list. The result is the

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.Certificates;
@@ -23,6 +24,7 @@ final class TlsFiles {
     private final WatchedFiles<Optional<TlsIdentity>> identity;
     private final WatchedFiles<List<X509Certificate>> authorities;
     private final WatchedFiles<Set<BigInteger>> revoked;
+    private final Set<X509Certificate> everTrusted = ConcurrentHashMap.newKeySet();
 
     /// The latest read results of the identity, the authorities and the revocation list.
     record LatestReads(Version<Optional<TlsIdentity>> identity,
@@ -86,6 +88,16 @@ final class TlsFiles {
     /// The latest read results. Never waits for a file.
     LatestReads latest() {
         return new LatestReads(identity.latest(), authorities.latest(), revoked.latest());
+    }
+
+    /// Remembers the authorities of a content with which connections may be opened.
+    void onUse(TlsContent content) {
+        everTrusted.addAll(content.authorities());
+    }
+
+    /// Whether an earlier content in use had an authority that `content` does not have.
+    boolean lacksEarlierAuthority(TlsContent content) {
+        return !content.authorities().containsAll(everTrusted);
     }
 
     WatchedFiles<Set<BigInteger>> revocationList() {
