@@ -172,9 +172,10 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private static void requireSpace(long neededBytes, Path directory) {
-        Optional<String> refusal = RestoreSpace.of(neededBytes, directory).refusal();
-        if (refusal.isPresent()) {
+    private void requireSpace(long neededBytes, Path directory) throws IOException {
+        long freeBytes = files.freeBytes(directory);
+        Optional<String> refusal = new RestoreSpace(directory, neededBytes, freeBytes).refusal();
+        if (refusal.isPresent() && freeBytes > 0) { // some network file systems report no sizes
             throw RefusedStart.because("cannot recover", refusal.get());
         }
     }

@@ -42,7 +42,14 @@ record RecoveryTarget(FileAccess files, Path dataDirectory, Optional<Path> walDi
 
     /// The directory of the log, unless the flag only spells out the default.
     Optional<Path> outsideLog() {
-        return walDirectory.filter(log -> !contains(memberDirectory(), log));
+        Path usual = memberDirectory().resolve("wal");
+        Optional<Path> log =
+                walDirectory.filter(path -> !contains(usual, path) || !contains(path, usual));
+        if (log.isPresent() && contains(memberDirectory(), log.get())) {
+            throw new StoreRefusal(log.get(), "is inside " + memberDirectory(),
+                    "choose another --wal-dir, or omit the flag.");
+        }
+        return log;
     }
 
     private static boolean contains(Path outer, Path inner) {

@@ -28,7 +28,7 @@ import kv.server.assembly.Host;
 import kv.server.plugin.PluginCatalog;
 
 /// A single-member cluster in this JVM, with a client connected to it.
-final class LocalServer implements AutoCloseable {
+public final class LocalServer implements AutoCloseable {
 
     static final String ANY_PORT = "http://127.0.0.1:0";
 
@@ -43,18 +43,18 @@ final class LocalServer implements AutoCloseable {
     /// Starts a member, and waits until it serves.
     ///
     /// @throws kv.server.StartException if the start is refused
-    LocalServer(Path directory, String engine) {
+    public LocalServer(Path directory, String engine) {
         this(flags(directory, engine));
     }
 
-    LocalServer(Kvd.Builder flags) {
+    public LocalServer(Kvd.Builder flags) {
         server = flags.start(new Observer());
         server.ready().exceptionally(_ -> null).join();
         session = PluginCatalog.open(PluginConfig.STANDARD).client()
                 .connect(ClientOptions.to(List.of(url())));
     }
 
-    static Kvd.Builder flags(Path directory, String engine) {
+    public static Kvd.Builder flags(Path directory, String engine) {
         return Kvd.builder().flag("data-dir", directory).flag("storage-engine", engine)
                 .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
                 .flag("listen-peer-urls", ANY_PORT).flag("initial-advertise-peer-urls", ANY_PORT)
@@ -65,25 +65,25 @@ final class LocalServer implements AutoCloseable {
         return server.clientUrls().getFirst().toString();
     }
 
-    <S> S service(Class<S> type) {
+    public <S> S service(Class<S> type) {
         return session.services().find(type).orElseThrow();
     }
 
     /// Makes a call and waits for the response.
-    static <A extends MessageLite> A await(Consumer<AwaitedReply<A>> call) {
+    public static <A extends MessageLite> A await(Consumer<AwaitedReply<A>> call) {
         AwaitedReply<A> reply = new AwaitedReply<>();
         call.accept(reply);
         return reply.await();
     }
 
-    void put(String key, byte[] value) {
+    public void put(String key, byte[] value) {
         LocalServer.<PutResponse>await(reply -> service(KvService.class).put(
                 ClientCall.unlimited(), PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFrom(value)).build(), reply));
     }
 
     /// Describes all keys with their revisions and values, in the order of the keys.
-    List<String> keys() {
+    public List<String> keys() {
         ByteString zero = ByteString.copyFrom(new byte[1]);
         List<String> keys = new ArrayList<>();
         LocalServer.<RangeResponse>await(reply -> service(KvService.class).range(

@@ -39,11 +39,6 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     /// @param destination the directory or the file that the restore creates
     public static RestoreSpace of(BackupArchive archive, Plan plan, Path destination)
             throws IOException {
-        return of(neededBytes(archive, plan), destination);
-    }
-
-    /// Measures the free space for a known need. Blocks.
-    public static RestoreSpace of(long neededBytes, Path destination) {
         Path existing = destination.toAbsolutePath();
         while (!Files.isDirectory(existing)) {
             existing = existing.getParent();
@@ -51,7 +46,8 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
         // Unlike a FileStore, a File needs no /proc/mounts, which a hardened service may lack.
         File disk = existing.toFile();
         boolean measured = disk.getTotalSpace() > 0; // some network file systems report no sizes
-        return new RestoreSpace(existing, measured ? neededBytes : 0, disk.getUsableSpace());
+        return new RestoreSpace(
+                existing, measured ? neededBytes(archive, plan) : 0, disk.getUsableSpace());
     }
 
     private static long neededBytes(BackupArchive archive, Plan plan) throws IOException {

@@ -32,6 +32,7 @@ class RecoveryPageIT {
 
     private static final String LOG = "Damaged log";
     private static final String ENGINE = "Damaged engine";
+    private static final String SURVIVOR = "Recover from a survivor";
     private static final String QUORUM = "Force a new cluster";
     private static final String REPLACE = "Replace a member";
     private static final String RESTORE = "Restore from a snapshot";
@@ -111,8 +112,17 @@ class RecoveryPageIT {
         // time in seconds.
         etcdctl.succeed("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
         server.kill();
-        page.run(QUORUM);
+        for (int i = 0; i < 3; i++) {
+            page.run(SURVIVOR);
+        }
+        start(SURVIVOR);
+        assertKeys("first", "fourth", "second", "third");
+        assertTrue(etcdctl.run("watch", "first", "--rev", "100").output().contains("compacted"));
+
+        etcdctl.succeed("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
+        server.kill();
         start(QUORUM);
+        assertTrue(server.log().contains("restart all clients that watch"), server.log());
         assertKeys("first", "fourth", "second", "third");
 
         String added = etcdctl.succeed("member", "add", "m2", "--learner",
