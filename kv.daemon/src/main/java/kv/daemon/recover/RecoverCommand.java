@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.StoppedDirectory;
-import kv.daemon.backup.config.ConfigFileOption;
 import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.RefusedStart;
 import kv.member.offline.StoppedMemberState;
 import kv.member.storage.ReadOnlyEngine;
-import kv.server.flags.Flags;
 import kv.store.file.DataDirectory;
 import kv.store.file.DirectoryLock;
 import kv.store.file.DiskFiles;
@@ -57,33 +55,14 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "the survivor's log, if the survivor had a --wal-dir")
     private Optional<Path> fromWal = Optional.empty();
 
-    @Option(names = "--config-file", paramLabel = "FILE", description = "take the new member's"
-            + " name, peer URLs, directories, engine and plugins from this configuration")
-    private Optional<Path> configFile = Optional.empty();
-
-    @Option(names = "--data-dir", paramLabel = "DIR", description = "directory to create")
-    private Optional<Path> dataDirectory = Optional.empty();
-
-    @Option(names = "--wal-dir", paramLabel = "DIR",
-            description = "directory of the new log (default: in the data directory)")
-    private Optional<Path> walDirectory = Optional.empty();
-
-    @Option(names = "--name", paramLabel = "NAME", description = "the new member's name")
-    private String name = "";
-
-    @Option(names = "--initial-advertise-peer-urls", paramLabel = "URL,...",
-            description = "the new member's peer URLs")
-    private String peerUrls = "";
-
-    @Option(names = "--storage-engine", paramLabel = "NAME",
-            description = "the new member's storage engine (default: the survivor's)")
-    private String engine = "";
+    @Mixin
+    private final NewMemberOptions member = new NewMemberOptions();
 
     /// The default grows with time. With a constant, a second recovery from the same data would
     /// issue the revisions of the first recovery again.
     @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
             + " revision (default: the Unix time in milliseconds)")
-    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, System.currentTimeMillis());
+    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, InstantSource.system().millis());
 
     @Option(names = "--allow-damage",
             description = "accept a survivor whose log is incomplete, or whose data may be wrong")
@@ -107,53 +86,37 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Optional<String> howToStart = configFile.map(file -> ConfigFileOption.applyTo(spec, file));
-        checkFlags();
-        ClusterBootstrap cluster = newCluster();
-        var target = new RecoveryTarget(
-                files, dataDirectory.orElseThrow().toAbsolutePath(), walDirectory);
+        final String howToStart = member.complete(spec);
+        checkBump();
+        ClusterBootstrap cluster =
+                member.newCluster(scheme -> providers.hasScheme(scheme, settings.plugins()));
+        RecoveryTarget target = member.target(files);
         target.requireApartFrom(from);
         fromWal.ifPresent(target::requireApartFrom);
         try (StoppedDirectory survivor = StoppedDirectory.open(from, fromWal);
                 ReadOnlyEngine stored = survivor.engine(settings, providers)) {
-            if (engine.isEmpty()) {
-                engine = survivor.directory().engine().orElseThrow();
-            }
+            String engine = member.engineOr(survivor.directory().engine().orElseThrow());
             err.println("reading " + from + ", and applying its log");
             var state = StoppedMemberState.read(stored.engine(), survivor.log(), true);
             new SurvivorCheck(from, allowDamage, err).check(state);
-            long revision = createMember(state, cluster, target);
+            long revision = createMember(state, cluster, target, engine);
             out.println("recovered index " + state.appliedPosition().index() + ", revision "
                     + revision + ", bumped to " + (revision + revisionBump));
         }
-        printSteps(cluster, howToStart.orElse("start the member with its usual flags and"
-                + " --data-dir " + target.dataDirectory()
-                + walDirectory.map(log -> " --wal-dir " + log).orElse("")));
+        printSteps(cluster, howToStart);
         return 0;
     }
 
-    private void checkFlags() {
-        if (dataDirectory.isEmpty() || name.isEmpty() || peerUrls.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "describe the new member with"
-                    + " --config-file, or with --data-dir, --name and"
-                    + " --initial-advertise-peer-urls");
-        }
+    private void checkBump() {
         if (revisionBump < 1 || revisionBump > MAX_BUMP) {
             throw new ParameterException(
                     spec.commandLine(), "--bump-revision must be from 1 to " + MAX_BUMP);
         }
     }
 
-    /// The token is random, because the old token and equal URLs would give the old ids.
-    private ClusterBootstrap newCluster() {
-        String members = name + "=" + peerUrls.replace(",", "," + name + "=");
-        return ClusterBootstrap.of(name, Flags.cluster(members, UUID.randomUUID().toString(),
-                peerUrls, scheme -> providers.hasScheme(scheme, settings.plugins())));
-    }
-
     /// @return the survivor's revision
     private long createMember(StoppedMemberState state, ClusterBootstrap cluster,
-            RecoveryTarget target) throws IOException {
+            RecoveryTarget target, String engine) throws IOException {
         var restore = new Restore(files, settings.provider(engine, providers), settings.options(),
                 new Restore.Plan(from, target.workDirectory(), target.outsideLog(), cluster, true,
                         revisionBump));
@@ -191,7 +154,7 @@ public final class RecoverCommand implements Callable<Integer> {
                    directories aside and keep them: they may have the only copy of the last writes.
                 5. Retire the unchanged original, %s: start no member on it again.
                    Delete it once you have checked the data and the new cluster has a backup.
-                """.formatted(name, cluster.clusterId(), howToStart,
+                """.formatted(cluster.self().name(), cluster.clusterId(), howToStart,
                 from + fromWal.map(log -> " with " + log).orElse("")));
     }
 }
