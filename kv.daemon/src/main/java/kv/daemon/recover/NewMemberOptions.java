@@ -1,8 +1,8 @@
 package kv.daemon.recover;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
 import kv.daemon.backup.config.ConfigFileOption;
 import kv.member.cluster.ClusterBootstrap;
@@ -55,8 +55,8 @@ final class NewMemberOptions {
     /// The token is random, because the old token and equal URLs would give the old ids.
     ClusterBootstrap newCluster(Predicate<String> schemes) {
         String members = name + "=" + peerUrls.replace(",", "," + name + "=");
-        return ClusterBootstrap.of(name, Flags.cluster(members, UUID.randomUUID().toString(),
-                peerUrls, schemes));
+        String token = Long.toHexString(new SecureRandom().nextLong());
+        return ClusterBootstrap.of(name, Flags.cluster(members, token, peerUrls, schemes));
     }
 
     RecoveryTarget target(FileAccess files) {

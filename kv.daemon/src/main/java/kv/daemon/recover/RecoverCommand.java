@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.EngineOptions;
@@ -15,6 +14,7 @@ import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.RefusedStart;
+import kv.member.loop.Clock;
 import kv.member.offline.StoppedMemberState;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.file.DataDirectory;
@@ -62,7 +62,7 @@ public final class RecoverCommand implements Callable<Integer> {
     /// issue the revisions of the first recovery again.
     @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
             + " revision (default: the Unix time in milliseconds)")
-    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, InstantSource.system().millis());
+    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, Clock.SYSTEM.unixMs());
 
     @Option(names = "--allow-damage",
             description = "accept a survivor whose log is incomplete, or whose data may be wrong")
