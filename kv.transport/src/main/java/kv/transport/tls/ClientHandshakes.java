@@ -117,6 +117,7 @@ public final class ClientHandshakes {
         use.lastSeen = now;
         if (uses.size() > MAX_USES) {
             forgetOldUses(now);
+            forgetUsesReplacedBy(key);
         }
         if (uses.size() > MAX_USES) {
             UseState leastUrgent = Collections.max(uses.values(),
@@ -135,6 +136,13 @@ public final class ClientHandshakes {
     private void forgetOldUses(Instant now) {
         Instant limit = now.minus(USE_RETENTION);
         uses.values().removeIf(use -> use.connections == 0 && use.lastSeen.isBefore(limit));
+    }
+
+    /// A job in ever new pods fills the table with its old certificate. The renewed certificate
+    /// is the least urgent, so it would be dropped, and the warning would stay.
+    private void forgetUsesReplacedBy(UseKey renewed) {
+        uses.values().removeIf(use -> use.connections == 0 && use.key.name.equals(renewed.name)
+                && use.key.expiry.isBefore(renewed.expiry));
     }
 
     /// Ignores probes, which close the connection, stay silent, or do not speak TLS.

@@ -138,6 +138,23 @@ class ClientHandshakesTest {
     }
 
     @Test
+    void aFullTableNoticesARenewal() throws Exception {
+        X509Certificate old = certificate(INIT_CA, "CN=job", 1);
+        handshakes.onAdmitted(from("connected"), old);
+        EmbeddedChannel other = from("other");
+        handshakes.onAdmitted(other, certificate(INIT_CA, "CN=other", 1));
+        other.close();
+        for (int i = 2; i < ClientHandshakes.MAX_USES; i++) {
+            EmbeddedChannel pod = from("pod" + i);
+            handshakes.onAdmitted(pod, old);
+            pod.close();
+        }
+        handshakes.onAdmitted(from("renewed"), certificate(INIT_CA, "CN=job", 365));
+        assertEquals(List.of("connected", "other", "renewed"),
+                handshakes.uses().stream().map(ClientHandshakes.Use::address).sorted().toList());
+    }
+
+    @Test
     void aBurstIsNoWarningAndTheAddressesAreBounded() {
         failFromManyAddresses();
         assertEquals(List.of(), handshakes.lastingFailures());
