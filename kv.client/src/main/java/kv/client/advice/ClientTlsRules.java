@@ -21,6 +21,10 @@ final class ClientTlsRules {
 
     private static final int MAX_LISTED_CLIENTS = 5;
 
+    /// One address can fail for another reason at each member.
+    private record FailingClient(String address, String reason) {
+    }
+
     private ClientTlsRules() {
     }
 
@@ -66,22 +70,21 @@ final class ClientTlsRules {
     }
 
     static Stream<Advice> failingHandshakes(Evidence evidence) {
-        Map<String, String> reasonByAddress = new LinkedHashMap<>();
-        Map<String, Set<String>> membersByAddress = new LinkedHashMap<>();
+        Map<FailingClient, Set<String>> membersByClient = new LinkedHashMap<>();
         for (MemberView member : evidence.view().members()) {
             ClientTlsReport report = evidence.findings().clientTls().get(member.id());
             if (report == null) {
                 continue;
             }
             for (Failures series : report.failures()) {
-                reasonByAddress.putIfAbsent(series.address(), series.reason());
-                membersByAddress.computeIfAbsent(series.address(), absent -> new LinkedHashSet<>())
+                var client = new FailingClient(series.address(), series.reason());
+                membersByClient.computeIfAbsent(client, absent -> new LinkedHashSet<>())
                         .add(member.shownName());
             }
         }
         List<String> clients = new ArrayList<>();
-        reasonByAddress.forEach((address, reason) -> clients.add("from " + address + " at "
-                + String.join(", ", membersByAddress.get(address)) + " (" + reason + ")"));
+        membersByClient.forEach((client, members) -> clients.add("from " + client.address()
+                + " at " + String.join(", ", members) + " (" + client.reason() + ")"));
         return warning("TLS handshakes keep failing: ", clients,
                 "If the client is yours, give it a valid certificate and the cluster's current CA."
                         + " Otherwise block its address in the firewall.");

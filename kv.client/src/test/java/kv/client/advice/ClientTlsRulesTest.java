@@ -67,6 +67,14 @@ class ClientTlsRulesTest {
     }
 
     @Test
+    void givesEachMembersOwnReason() {
+        var expired = new ClientTlsReport(false, List.of(), List.of(new Failures("a", "old", 3)));
+        var unknown = new ClientTlsReport(false, List.of(), List.of(new Failures("a", "CA", 3)));
+        assertEquals(List.of("TLS handshakes keep failing: from a at m1 (old); from a at m2 (CA)."),
+                warnings(expired, unknown));
+    }
+
+    @Test
     void warnsOfInitWithoutAuthenticationIfAllMembersAgree() {
         var open = new ClientTlsReport(true, List.of(), List.of());
         assertTrue(warnings(open, open).getFirst().startsWith("Authentication is off"));
