@@ -138,6 +138,7 @@ class ClusterLifeIT {
         start("m3");
         page.run(CHANGE);
         check("a member moves");
+        shell("kvd init check").succeed();
     }
 
     private void replaceAuthority(PageCommands page) throws IOException {
@@ -159,9 +160,13 @@ class ClusterLifeIT {
     private void restore() throws IOException {
         shell("kvd-cluster/admin/run kvd snapshot save saved.db").succeed();
         members.values().forEach(RunningProcess::kill);
-        shell("mv data former; kvd init restore --snapshot saved.db | grep '^ *kvd ' | sh -e")
-                .succeed();
+        shell("""
+                mv data former
+                kvd init restore --snapshot saved.db |
+                    sed -n "s/.* -- kvd snapshot restore [^ ]*\\(.*\\)'.*/\\1/p" |
+                    xargs -L 1 kvd snapshot restore saved.db""").succeed();
         start("m1", "m2", "m3");
+        shell("kvd init check").succeed();
     }
 
     private void start(String... names) throws IOException {

@@ -102,6 +102,7 @@ class SecureClusterIT {
                 curl("admin/ca.pem", "10.0.0.1:2390/api/v1/status").out().equals("403"));
         assertNotEquals(0, curl("admin/ca.pem", "10.0.0.1:2379/version").exitCode());
         page.run(FOUNDING);
+        page.run(FOUNDING);
         try (var browser = new Browser()) {
             Tab tab = browser.tab();
             tab.open(URI.create("https://10.0.0.1:2390/"));
@@ -161,6 +162,7 @@ class SecureClusterIT {
         }
         assertTrue(members.stream().allMatch(RunningProcess::isAlive));
         admin("kvsh endpoint health").succeed();
+        shell("kvd init check").succeed();
     }
 
     private void awaitServed(int member, int port, String file) throws IOException {
