@@ -36,16 +36,35 @@ final class ClusterComparison {
                         + "Copy nothing. See \"Keep one working copy\" in docs/security.md."));
             }
         }
+        if (mayBeShutOut(present)) {
+            present.forEach(answer -> comparison.add(noAnswer(answer)));
+            comparison.add("""
+                    No member confirms that this folder is the newest copy, and an older copy would
+                    undo revocations: see "Keep one working copy" in docs/security.md. If this copy
+                    is the newest, check the network, and finish the steps of the last command.""");
+            return comparison.problems;
+        }
         comparison.compareCluster(present);
         for (Answer answer : answers) {
             if (present.contains(answer)) {
                 comparison.compareMember(answer);
-            } else if (answer.trust().isPresent() || answer.list().isPresent()) {
+            } else if (answer.hasAnswered()) {
                 comparison.add("The former member " + answer.member().name() + " still runs. Shut"
                         + " it off, and keep its data:", shell.shutOff(answer.member()));
             }
         }
         return comparison.problems;
+    }
+
+    /// Whether members may be running that refuse the folder's key, as after `revoke root` in
+    /// another copy of the folder.
+    private static boolean mayBeShutOut(List<Answer> answers) {
+        return answers.stream().noneMatch(Answer::hasAnswered)
+                && !answers.stream().allMatch(one -> one.failure().contains("connection refused"));
+    }
+
+    private static String noAnswer(Answer answer) {
+        return answer.member().name() + " does not answer: " + answer.failure();
     }
 
     private MemberFilesCheck files(Answer answer) {
@@ -61,7 +80,7 @@ final class ClusterComparison {
             add(member.name() + " does not report its files, so they cannot be compared. Upgrade"
                     + " that member to this version of kvd.");
         } else {
-            add(member.name() + " does not answer: " + answer.failure() + "\nRead its log: " + log
+            add(noAnswer(answer) + "\nRead its log: " + log
                     + "\nAfter a move, restore or recovery, first finish those steps. If only the"
                     + " files or the start are missing:",
                     shell.copyFolder(member), shell.install(member, false));

@@ -35,6 +35,10 @@ record ClusterProbe(ClientProvider clients, Path root, int clientPort) {
     /// @param failure the error of the first call that has failed, or an empty text
     record Answer(MemberEntry member, Optional<MemberListResponse> list,
             Optional<TrustReport> trust, Optional<Access> access, String failure) {
+
+        boolean hasAnswered() {
+            return trust.isPresent() || list.isPresent();
+        }
     }
 
     /// Whether authentication is on, and the names of the cluster's users.

@@ -81,7 +81,8 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
     String removing(MemberEntry member) {
         String name = member.name();
         procedure.beforeCopying(Instruction.of("If the cluster still lists " + name
-                + ", remove that member:", shell.kvsh("member remove " + name)));
+                + ", remove that member. Shut it off, unless its machine is lost:",
+                shell.kvsh("member remove " + name) + " && " + shell.shutOff(member)));
         String revoked = "Revoked the former certificates of " + name + ".\n";
         if (member.isReplica() || shell.cluster().voters().size() > 1) {
             return revoked;

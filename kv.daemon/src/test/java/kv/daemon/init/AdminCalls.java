@@ -52,12 +52,18 @@ record AdminCalls(Caller caller) {
                     AuthUserChangePasswordRequest.newBuilder().setName(last).setPassword("second")
                             .build());
             case "auth enable" -> enableAuth();
-            case "member remove" -> caller.ask(ClusterService.class, ClusterService::memberRemove,
-                    MemberRemoveRequest.newBuilder().setID(id(last)).build());
+            case "member remove" -> removeIfListed(id(last));
             case "member update" -> caller.ask(ClusterService.class, ClusterService::memberUpdate,
                     MemberUpdateRequest.newBuilder().setID(id(words.get(2))).addPeerURLs(last)
                             .build());
             default -> throw new AssertionError("unknown command " + words);
+        }
+    }
+
+    private void removeIfListed(long id) {
+        if (id != 0) {
+            caller.ask(ClusterService.class, ClusterService::memberRemove,
+                    MemberRemoveRequest.newBuilder().setID(id).build());
         }
     }
 

@@ -51,6 +51,12 @@ class ForgottenStepTest {
     /// @param findings what the check must say for each step that is left out
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        user app, save, revoke app, lose m3, restore | m3 does not answer, refused, \
+                m3 does not answer, m3 does not answer, m3 does not answer, app is revoked, \
+                Not checked
+        member r=127.0.0.4 --replica, recover r | former member m3 still runs, \
+                r needs a restart, r lacks the folder's, r does not answer, r does not answer, \
+                Not checked
         found                     | m3 does not answer, m3 does not answer, Authentication is off
         renew                     | m3 lacks the folder's peer.key peer.pem server.key server.pem
         user app                  | app has a certificate
@@ -70,12 +76,6 @@ class ForgottenStepTest {
         authority trust, authority issue | m3 lacks the folder's peer.key
         authority trust, authority issue, authority drop | m3 lacks the folder's ca.pem, \
                                     m3 needs a restart, Not checked
-        user app, save, revoke app, lose m3, restore | m3 does not answer, refused, \
-                m3 does not answer, m3 does not answer, m3 does not answer, app is revoked, \
-                Not checked
-        member r=127.0.0.4 --replica, recover r | former member m3 still runs, \
-                r needs a restart, r lacks the folder's, r does not answer, r does not answer, \
-                Not checked
         """)
     void theCheckNamesEachMissingStep(String history, String findings) throws IOException {
         List<String> expected = List.of(findings.split(", +"));
@@ -121,6 +121,15 @@ class ForgottenStepTest {
     }
 
     @Test
+    void theCommandsOfTheCheckFoundACluster() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            prepare(machines, "found");
+            machines.follow(init.run(1, CHECK));
+            awaitCheck(1, "Authentication is off");
+        }
+    }
+
+    @Test
     void theCommandsOfTheCheckMendWhatIsMissing() throws IOException {
         try (LocalMachines machines = newMachines()) {
             prepare(machines, "user app, revoke app");
@@ -133,7 +142,7 @@ class ForgottenStepTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"revoke app", "authority trust"})
+    @CsvSource({"revoke app", "revoke root", "authority trust"})
     void anOlderFolderIsNotOfferedForCopying(String change) throws IOException {
         try (LocalMachines machines = newMachines()) {
             machines.follow(prepare(machines, "user app"));
@@ -146,10 +155,11 @@ class ForgottenStepTest {
     }
 
     @Test
-    void formerMembersJoinASurvivorAndCanLoseTheirDisks() throws IOException {
+    void formerMembersJoinASurvivorAndAReplicaOutlastsARestore() throws IOException {
         try (LocalMachines machines = newMachines()) {
             machines.follow(prepare(machines, "recover m2, member m1=127.0.0.1,"
-                    + " member m3=127.0.0.3 --replica, member m3=127.0.0.3 --replaces m3"));
+                    + " member m3=127.0.0.3 --replica, member m3=127.0.0.3 --replaces m3,"
+                    + " save, restore"));
             awaitCheck(0, "matches");
         }
     }
@@ -171,7 +181,7 @@ class ForgottenStepTest {
                 + clientPort + " --peer-port=" + freePort() + " --console-port=" + freePort()
                 + " --config-dir=" + folder.resolve("etc")
                 + " --data-dir=" + folder.resolve("data"));
-        init.run(0, "set tls-provider= storage-engine=heap bcrypt-cost=4 heartbeat-interval=50"
+        init.run(0, "set tls-provider= bcrypt-cost=4 heartbeat-interval=50"
                 + " election-timeout=500 strict-reconfig-check=false");
         if (history.equals("found")) {
             return printed;
