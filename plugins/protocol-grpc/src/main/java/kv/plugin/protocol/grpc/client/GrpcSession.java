@@ -37,6 +37,7 @@ public final class GrpcSession implements ClientSession {
 
     /// How long an endpoint may be silent before the next one is tried.
     private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final ClientOptions options;
     private final Transports transports;
@@ -248,6 +249,7 @@ public final class GrpcSession implements ClientSession {
     public synchronized void close() {
         closed = true;
         channels.values().forEach(ManagedChannel::shutdownNow);
+        awaitChannelsTerminated();
         channels.clear();
         any = null;
         if (certificates != null) {
@@ -255,6 +257,22 @@ public final class GrpcSession implements ClientSession {
         }
         if (loops != null) {
             loops.close();
+        }
+    }
+
+    /// gRPC only queues a shutdown while another thread works for the channel. That thread still
+    /// needs the event loop, and gRPC logs a panic if the loop has stopped.
+    private void awaitChannelsTerminated() {
+        long end = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        for (ManagedChannel channel : channels.values()) {
+            if (Thread.currentThread().isInterrupted()) {
+                return; // a wait would clear the caller's flag
+            }
+            try {
+                channel.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                return; // an interrupt cancels the wait
+            }
         }
     }
 }
