@@ -80,6 +80,11 @@ final class LogPrinter {
                 named + (others > 0 ? " and " + others + " more" : ""));
     }
 
+    /// Ends with a space also after the long revisions of a restored or recovered cluster.
+    static String column(long revision) {
+        return String.format("%-9d ", revision);
+    }
+
     private static String shortened(ByteString value) {
         String text = GoText.quoted(
                 ValueForms.kubernetesTitle(value).map(ByteString::copyFromUtf8).orElse(value));
@@ -113,7 +118,7 @@ final class LogPrinter {
         int width = rows.stream().mapToInt(row -> row.text().length())
                 .filter(length -> length <= VALUE_WIDTH).max().orElse(1);
         for (Row row : rows) {
-            kvsh.out().println(String.format("%-10d%-" + width + "s  %s  %s", row.revision(),
+            kvsh.out().println(String.format("%s%-" + width + "s  %s  %s", column(row.revision()),
                     row.text(), time(row, times, authors)
                             .map(time -> time.inWords(ZoneId.systemDefault())).orElse(""),
                     authors.at(row.revision()).map(LogPrinter::author).orElse(""))
