@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.spi.client.ClientProvider;
 import kv.daemon.init.IssuedCertificates.Step;
+import kv.member.loop.Clock;
 
 /// Runs `kvd init check`, which compares the running cluster with the folder.
 record ClusterCheck(ShellCommands shell, ClientProvider clients, PrintStream out) {
@@ -34,12 +35,12 @@ record ClusterCheck(ShellCommands shell, ClientProvider clients, PrintStream out
         List<MemberEntry> asked = new ArrayList<>(cluster.members());
         asked.addAll(formerMembers());
         var probe = new ClusterProbe(clients, shell.root(), cluster.clientPort());
-        long deadlineNs = System.nanoTime() + wait.toNanos();
+        long deadlineNs = Clock.SYSTEM.nowNs() + wait.toNanos();
         List<Instruction> problems = ClusterComparison.problems(shell, probe.askAll(asked));
-        if (!problems.isEmpty() && deadlineNs - System.nanoTime() > 0) {
+        if (!problems.isEmpty() && deadlineNs - Clock.SYSTEM.nowNs() > 0) {
             out.println("Waiting up to " + wait.toSeconds() + " s for the members...");
         }
-        while (!problems.isEmpty() && deadlineNs - System.nanoTime() > 0) {
+        while (!problems.isEmpty() && deadlineNs - Clock.SYSTEM.nowNs() > 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
             problems = ClusterComparison.problems(shell, probe.askAll(asked));
         }

@@ -114,7 +114,7 @@ final class Procedure {
             }
         }
         if (!lines.isEmpty()) {
-            steps.add(Instruction.of("Give these files to clients on other machines. Restart"
+            steps.add(Instruction.of("Give each user on another machine its own files. Restart"
                     + " clients that read files only once." + lines));
         }
     }
