@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.process.ResourceShortage;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.Restore;
@@ -17,6 +18,7 @@ import kv.member.config.RefusedStart;
 import kv.member.loop.Clock;
 import kv.member.offline.StoppedMemberState;
 import kv.member.storage.ReadOnlyEngine;
+import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.DirectoryLock;
 import kv.store.file.DiskFiles;
@@ -92,6 +94,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 member.newCluster(scheme -> providers.hasScheme(scheme, settings.plugins()));
         RecoveryTarget target = member.target(files);
         target.requireApartFrom(from);
+        target.requireNotMovedInto(from);
         fromWal.ifPresent(target::requireApartFrom);
         try (StoppedDirectory survivor = StoppedDirectory.open(from, fromWal);
                 ReadOnlyEngine stored = survivor.engine(settings, providers)) {
@@ -102,7 +105,11 @@ public final class RecoverCommand implements Callable<Integer> {
             long revision = createMember(state, cluster, target, engine);
             out.println("recovered index " + state.appliedPosition().index() + ", revision "
                     + revision + ", bumped to " + (revision + revisionBump));
+        } catch (IOException | RuntimeException | BrokenStore failure) {
+            refuseIfDiskFull(failure, target);
+            throw failure;
         }
+        warnOfOtherOwner(target);
         printSteps(cluster, howToStart);
         return 0;
     }
@@ -140,6 +147,28 @@ public final class RecoverCommand implements Callable<Integer> {
         Optional<String> refusal = new RestoreSpace(directory, neededBytes, freeBytes).refusal();
         if (refusal.isPresent() && freeBytes > 0) { // some network file systems report no sizes
             throw RefusedStart.because("cannot recover", refusal.get());
+        }
+    }
+
+    /// Replaces the usual advice to start the server again, which could found an empty cluster.
+    private static void refuseIfDiskFull(Throwable failure, RecoveryTarget target) {
+        if (ResourceShortage.in(failure).equals(Optional.of(ResourceShortage.SPACE))) {
+            throw RefusedStart.because("cannot recover", "no space is left for "
+                    + target.dataDirectory()
+                    + target.outsideLog().map(log -> " or " + log).orElse("")
+                    + ". Next: free space or choose another disk, and run kvd recover again.");
+        }
+    }
+
+    /// Not a refusal, because any user may recover a copy for a rehearsal.
+    private void warnOfOtherOwner(RecoveryTarget target) throws IOException {
+        String oldOwner = Files.getOwner(from.resolve("member")).getName();
+        String newOwner = Files.getOwner(target.dataDirectory().resolve("member")).getName();
+        if (!newOwner.equals(oldOwner)) {
+            err.println("warning: the new files belong to user " + newOwner + ". If the member runs"
+                    + " as user " + oldOwner + ", first run chown -R " + oldOwner + " on "
+                    + target.dataDirectory()
+                    + target.outsideLog().map(log -> " and " + log).orElse(""));
         }
     }
 

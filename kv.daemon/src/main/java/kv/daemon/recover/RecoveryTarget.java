@@ -40,6 +40,17 @@ record RecoveryTarget(FileAccess files, Path dataDirectory, Optional<Path> walDi
         }
     }
 
+    /// Refuses the result of `mv DIR DIR.old` when `DIR.old` was left by an earlier recovery. The
+    /// current data is then one level down, and `DIR.old` itself has outdated data.
+    void requireNotMovedInto(Path survivor) throws IOException {
+        Path inner = survivor.resolve(String.valueOf(dataDirectory.normalize().getFileName()));
+        if (files.exists(inner.resolve("member"))) {
+            throw new StoreRefusal(survivor, "contains the data directory " + inner
+                    + ", which may have newer data", "if you have just moved the survivor's data"
+                    + " there, give --from " + inner + ". Otherwise move that directory away.");
+        }
+    }
+
     /// The directory of the log, unless the flag only spells out the default.
     Optional<Path> outsideLog() {
         Path usual = memberDirectory().resolve("wal");

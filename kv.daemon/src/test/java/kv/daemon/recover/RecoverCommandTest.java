@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +43,7 @@ import kv.daemon.backup.CommandErrors;
 import kv.daemon.backup.Providers;
 import kv.daemon.damage.LocalServer;
 import kv.member.config.PluginConfig;
+import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
@@ -192,6 +194,22 @@ class RecoverCommandTest {
     }
 
     @Test
+    void refusesTheOriginalOfAnEarlierRecoveryIntoWhichTheDataWasMoved() throws IOException {
+        assertRecovers("bumped to 1003", "--bump-revision", 1000);
+        Path inner = Files.move(target, survivor.resolve(target.getFileName()));
+        assertRefuses("give --from " + inner);
+        assertRecovers("revision 1003,", "--from", inner);
+        assertFalse(printed().contains("warning"), printed());
+    }
+
+    @Test
+    void warnsIfTheSurvivorsUserCannotUseTheNewFiles() throws IOException {
+        assumeTrue(Files.getOwner(temp).getName().equals("root"), "only root can change an owner");
+        Files.setAttribute(survivor.resolve("member"), "unix:uid", 54321);
+        assertRecovers("chown -R 54321 on " + target);
+    }
+
+    @Test
     void refusesASurvivorWithoutItsLogOrWithContradictedData() throws IOException {
         Path log = Files.move(survivor.resolve("member/wal"), temp.resolve("log"));
         assertRefuses("give --from-wal-dir");
@@ -219,6 +237,18 @@ class RecoverCommandTest {
                 ? 1L : method.invoke(disk, arguments));
         assertRefuses("needs at least");
         assertThrows(StoreRefusal.class, () -> DataDirectory.open(DiskFiles.INSTANCE, target));
+    }
+
+    @Test
+    void aFullDiskAsksForAnotherRecoveryAndNotForAStart() {
+        files = intercept((disk, method, arguments) -> {
+            if (method.getName().equals("lock")) {
+                throw BrokenStore.writing(
+                        target, 0, 1, 0, new IOException("No space left on device"));
+            }
+            return method.invoke(disk, arguments);
+        });
+        assertRefuses("run kvd recover again");
     }
 
     @Test
