@@ -14,7 +14,8 @@ record ShellCommands(Path root, ClusterDescription cluster, Instant now) {
     static final Path PACKAGE_DATA_DIR = Path.of("/var/lib/kvd");
 
     /// Compares contents, since a new file can have the size and the second of the former file.
-    private static final String RSYNC = "rsync -acs --chown kvd: ";
+    /// Follows symbolic links, whose targets the other machine does not have.
+    private static final String RSYNC = "rsync -acsL --chown kvd: ";
 
     /// A command line for this folder, since the default folder may hold another cluster.
     String init(String arguments) {
