@@ -176,7 +176,8 @@ public final class RecoverCommand implements Callable<Integer> {
         out.print("""
                 %s is the only member of the new cluster %x. Next:
                 1. Keep all members of the old cluster shut off, also after a reboot.
-                2. Remove replica, join and force-new-cluster from this member's settings.
+                2. Remove replica, join and force-new-cluster from this member's settings, unless
+                   kvd init recover has written them.
                    Then %s
                 3. Check the result with kvsh status. Repeat recent changes of users and rights.
                 4. Add the other members with --join and empty data directories. Move their old
