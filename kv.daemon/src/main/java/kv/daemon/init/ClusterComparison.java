@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import kv.api.pb.etcdserverpb.Member;
@@ -60,7 +61,8 @@ final class ClusterComparison {
     /// another copy of the folder.
     private static boolean mayBeShutOut(List<Answer> answers) {
         return answers.stream().noneMatch(Answer::hasAnswered)
-                && !answers.stream().allMatch(one -> one.failure().contains("connection refused"));
+                && !answers.stream().allMatch(one ->
+                        one.failure().toLowerCase(Locale.ROOT).contains("connection refused"));
     }
 
     private static String noAnswer(Answer answer) {
