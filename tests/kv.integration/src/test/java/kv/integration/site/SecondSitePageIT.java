@@ -51,12 +51,15 @@ class SecondSitePageIT {
     @Test
     @ExtendWith(IsolatedNetwork.class)
     void theStandbyTakesOverAndTheClusterMovesHome(@TempDir Path folder) throws IOException {
-        try (var _ = network = new SiteNetwork();
-                var _ = members = new SiteMembers(folder, network);
-                var _ = page = readPage(folder)) {
+        try (var sites = new SiteNetwork(); var processes = new SiteMembers(folder, sites);
+                var commands = readPage(folder)) {
+            network = sites;
+            members = processes;
+            page = commands;
             found();
-            try (var _ = kubernetes = new KubernetesClients(
+            try (var clients = new KubernetesClients(
                     folder.resolve("api"), folder.resolve("kvd-cluster/users/api"))) {
+                kubernetes = clients;
                 addFirstStandby();
                 restartVoters();
                 rehearse();
