@@ -23,6 +23,11 @@ final class RestoreSourceOptions {
             + " of the backup; the steps copy this file to the members")
     private Optional<Path> snapshot = Optional.empty();
 
+    @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
+            + " revision, so that watching clients read the data again; 0 keeps the key history"
+            + " (default for a snapshot: the Unix time in milliseconds)")
+    private Optional<Long> revisionBump = Optional.empty();
+
     Optional<Path> snapshot() {
         return snapshot;
     }
@@ -31,16 +36,31 @@ final class RestoreSourceOptions {
     ///
     /// @param snapshotCopy the path of the snapshot on the member's machine
     List<String> command(Instant now, String snapshotCopy) {
+        if (revisionBump.orElse(0L) < 0) {
+            throw new InitRefusal("--bump-revision must not be negative");
+        }
         if (snapshot.isPresent()) {
             if (moment.isGiven() || history.isPresent()) {
                 throw new InitRefusal("a snapshot has only one moment: give --snapshot without"
                         + " --history, --to-time, --to-revision and --to-index");
             }
-            return List.of("snapshot", "restore", snapshotCopy);
+            return snapshotCommand(now, snapshotCopy);
         }
         List<String> words = new ArrayList<>(List.of("backup", "restore"));
         history.ifPresent(id -> words.addAll(List.of("--history", id)));
         words.addAll(moment.fixedFlags(now));
+        revisionBump.ifPresent(bump -> words.addAll(List.of("--bump-revision", bump.toString())));
+        return words;
+    }
+
+    /// The default bump grows with time, like the bump of `kvd recover`, because a snapshot does
+    /// not know the revisions of earlier restores.
+    private List<String> snapshotCommand(Instant now, String snapshotCopy) {
+        List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshotCopy));
+        long bump = revisionBump.orElse(now.toEpochMilli());
+        if (bump > 0) {
+            words.addAll(List.of("--bump-revision", Long.toString(bump), "--mark-compacted"));
+        }
         return words;
     }
 

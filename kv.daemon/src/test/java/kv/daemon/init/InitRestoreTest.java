@@ -39,6 +39,18 @@ class InitRestoreTest {
                 .map(remote -> remote.replace("'\\''", "'")).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --snapshot a.db                   | .db --bump-revision 1769852700123 --mark-compacted
+        --snapshot a.db --bump-revision 5 | .db --bump-revision 5 --mark-compacted
+        --snapshot a.db --bump-revision 0 | .db
+        --to-index 9 --bump-revision 0    | --to-index 9 --bump-revision 0
+        """)
+    void everyCommandRaisesTheRevisionEqually(String flags, String expected) {
+        assertEquals(3, init.run(0, "restore " + flags).lines()
+                .filter(line -> line.contains(expected + " --config-file")).count());
+    }
+
     @Test
     void everyMemberGetsTheSnapshot() {
         assertEquals(3, init.run(0, "restore --snapshot $old.db").lines()
@@ -51,6 +63,7 @@ class InitRestoreTest {
         --to-time 2026-01-31T09:30:00   | a zone
         --to-index 1 --to-revision 2    | only one of
         --snapshot a.db --to-revision 2 | only one moment
+        --bump-revision=-1              | negative
         --snapshot a.db --history h     | only one moment
         """)
     void anUnclearMomentPrintsNoCommand(String flags, String error) {
