@@ -82,7 +82,10 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
         cluster.add(survivor.asReplica(false)
                 .with(new FirstStart("", survivor.url(cluster.clientPort()), false)));
         issuer.revoke(entry -> !entry.owner().equals(name) && entry.role() != CertificateRole.USER);
-        return new RecoverySteps(shell, procedure).recovering(survivor, others);
+        // A repeated command must name the directory that its first steps may have set aside.
+        Instant begin = cluster.issued().lastPeerRevocation().orElse(shell.now());
+        return new RecoverySteps(new ShellCommands(shell.root(), cluster, begin), procedure)
+                .recovering(survivor, others);
     }
 
     private String changeHosts(MemberEntry former, MemberEntry member)

@@ -110,6 +110,11 @@ final class IssuedCertificates {
                         Instant.now().getEpochSecond(), entry.der()));
     }
 
+    /// The last time at which a certificate for the peer port was revoked.
+    Optional<Instant> lastPeerRevocation() {
+        return revoked(CertificateRole.PEER.authority()).values().stream().max(Instant::compareTo);
+    }
+
     /// The times of revocation by serial number, for all generations of an authority.
     Map<BigInteger, Instant> revoked(String authority) {
         return all().filter(entry -> entry.isRevoked()

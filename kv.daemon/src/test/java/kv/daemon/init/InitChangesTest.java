@@ -125,6 +125,13 @@ class InitChangesTest {
     }
 
     @Test
+    void aRepeatedRecoveryNamesTheDataThatWasSetAside() {
+        init.run(0, "m1=10.0.0.1 m2=10.0.0.2");
+        String from = init.run(0, "recover m1").replaceFirst("(?s).*(--from \\S+).*", "$1");
+        assertHas(new InitRunner(root, init.now().plusSeconds(600)).run(0, "recover m1"), from);
+    }
+
+    @Test
     void newKeysAreInstalledBeforeTheLists() {
         init.run(0, "m1=10.0.0.1");
         assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy", "ca.crl");
