@@ -12,7 +12,7 @@ set -eu
 tests=$(cd "$(dirname "$0")" && pwd)
 packages=$(cd "${1:-$tests/../jlink/target/packages}" && pwd)
 [ $# -eq 0 ] || shift
-[ $# -gt 0 ] || set -- tarball package move move-settings move-interrupted move-cluster
+[ $# -gt 0 ] || set -- tarball package init move move-settings move-interrupted move-cluster
 new=$(ls "$packages"/kvd_*.deb)
 work=$(mktemp -d)
 root=$work/root

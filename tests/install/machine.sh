@@ -15,7 +15,7 @@ fail() {
 download_debian() {
     say "a fresh Debian"
     debootstrap --variant=minbase \
-        --include=acl,adduser,etcd-client,etcd-server,iproute2,openssl,systemd-sysv \
+        --include=acl,adduser,etcd-client,etcd-server,iproute2,openssl,rsync,ssh,systemd-sysv \
         "${KVD_DEBIAN_SUITE:-stable}" "$debian" >"$work/debootstrap.log" \
         || { tail "$work/debootstrap.log"; exit 1; }
     systemd-nspawn --quiet --register=no --keep-unit --private-network --as-pid2 \

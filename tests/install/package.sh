@@ -51,19 +51,6 @@ inside sh -c "kvd check $flags" | tee "$work/check.log"
 grep -q MemoryDenyWriteExecute "$work/check.log" || fail "kvd check says nothing of the unit"
 inside systemctl stop old-etcd
 
-say "kvd init, with the steps that it prints"
-cp "$root/etc/default/kvd" "$work/settings"
-inside kvd init --dir /root/secure m1=192.0.2.1 >"$work/steps"
-inside sh -ec "mkdir /etc/kvd; cp -r /root/secure/members/m1 /etc/kvd
-    chown -R kvd: /etc/kvd/m1
-    $(sed -n "s/^ *ssh -n root@192.0.2.1 '\(.*\)'$/\1/p" "$work/steps")"
-printf 'secret\nsecret\n' | expect "Authentication Enabled" /root/secure/admin/enable-auth
-expect OK /root/secure/admin/run kvsh put greeting secure
-inside kvd init check --dir /root/secure
-cp "$work/settings" "$root/etc/default/kvd"
-inside systemctl stop kvd
-rm -r "$root/etc/kvd" "$root/var/lib/kvd/m1"
-
 say "remove: data and settings stay"
 inside dpkg --remove kvd
 expect default ls /var/lib/kvd

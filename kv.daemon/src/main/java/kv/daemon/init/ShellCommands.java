@@ -15,7 +15,7 @@ record ShellCommands(Path root, ClusterDescription cluster, Instant now) {
 
     /// Compares contents, since a new file can have the size and the second of the former file.
     /// Follows symbolic links, whose targets the other machine does not have.
-    private static final String RSYNC = "rsync -acsL --chown kvd: ";
+    private static final String RSYNC = "rsync -acsL --mkpath --chown kvd: ";
 
     /// A command line for this folder, since the default folder may hold another cluster.
     String init(String arguments) {

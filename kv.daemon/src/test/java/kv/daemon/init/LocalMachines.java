@@ -31,7 +31,7 @@ final class LocalMachines implements AutoCloseable {
     private static final Map<String, String> PROGRAMS = Map.of(
             "ssh", "[ $1 != -n ] || shift; MACHINE=${1#root@} exec sh -c \"$2\"",
             "rsync", """
-                    shift 3
+                    shift 4
                     for target; do :; done
                     while [ $# -gt 1 ]; do cp -R "$1" "${target#root@*:}" || exit; shift; done""",
             "install", "mkdir -p \"$6\"",
