@@ -130,7 +130,7 @@ public final class RecoverCommand implements Callable<Integer> {
         files.createDurably(target.dataDirectory());
         try (DirectoryLock _ = files.lock(target.dataDirectory())) {
             target.begin(cluster.clusterId()); // frees the space of an interrupted recovery
-            requireSpace(state.rows().sizes().inUseBytes(), target.dataDirectory());
+            requireSpace(estimateBytes(state), target.dataDirectory());
             long revision = restore.copyFrom(state.rows(), new ProgressLines(err, "copied")::add);
             Path limits = DataDirectory.clientLimits(from);
             if (files.exists(limits)) {
@@ -140,6 +140,12 @@ public final class RecoverCommand implements Callable<Integer> {
             target.publish();
             return revision;
         }
+    }
+
+    /// After a crash, the latest values are only in the log.
+    private static long estimateBytes(StoppedMemberState state) {
+        return state.rows().sizes().inUseBytes() + state.log().tail().entries().stream()
+                .mapToLong(entry -> entry.content().length).sum();
     }
 
     private void requireSpace(long neededBytes, Path directory) throws IOException {

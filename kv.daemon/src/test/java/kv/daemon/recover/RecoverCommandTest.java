@@ -240,6 +240,18 @@ class RecoverCommandTest {
     }
 
     @Test
+    void countsTheValuesThatOnlyTheLogHas() {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("late"))
+                .setValue(ByteString.copyFrom(new byte[1 << 20]));
+        for (int i = 0; i < 10; i++) {
+            appendUncommitted(InternalRaftRequest.newBuilder().setPut(put));
+        }
+        files = intercept((disk, method, arguments) -> method.getName().equals("freeBytes")
+                ? 10_000_000L : method.invoke(disk, arguments));
+        assertRefuses("needs at least");
+    }
+
+    @Test
     void aFullDiskAsksForAnotherRecoveryAndNotForAStart() {
         files = intercept((disk, method, arguments) -> {
             if (method.getName().equals("lock")) {
