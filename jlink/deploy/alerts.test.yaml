@@ -273,7 +273,8 @@ tests:
       - {series: 'kvd_tls_trust_digest{job="kvd", namespace="bad", instance="b", port="client"}', values: 281474976710654x60}
       - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="a", port="client"}', values: 5x60}
       - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="a", port="peer"}', values: 6x60}
-      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="good", instance="auto-tls", port="peer"}', values: 0x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="open", instance="a", port="peer"}', values: 6x60}
+      - {series: 'kvd_tls_trust_digest{job="kvd", namespace="open", instance="auto-tls", port="peer"}', values: 0x60}
       - {series: 'kvd_tls_trust_digest{job="kvd", namespace="copying", instance="a", port="client"}', values: 5x60}
       - {series: 'kvd_tls_trust_digest{job="kvd", namespace="copying", instance="b", port="client"}', values: 5x10 7x50}
       - {series: 'kvd_tls_lost_revocations{job="kvd", instance="bad", port="peer"}', values: 2x60}
@@ -283,6 +284,10 @@ tests:
         eval_time: 20m
         exp_alerts:
           - exp_labels: {job: kvd, namespace: bad, port: client, severity: warning}
+            exp_annotations:
+              summary: Members have different CAs or revocation lists. Run kvsh status as root.
+              runbook: docs/alerts.md#kvdtrustdiffers
+          - exp_labels: {job: kvd, namespace: open, port: peer, severity: warning}
             exp_annotations:
               summary: Members have different CAs or revocation lists. Run kvsh status as root.
               runbook: docs/alerts.md#kvdtrustdiffers

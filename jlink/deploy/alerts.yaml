@@ -254,8 +254,8 @@ groups:
       # A port that requires no certificate reports 0. Copying the files to all members takes time.
       - alert: KvdTrustDiffers
         expr: |
-          max by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"} > 0)
-            != min by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"} > 0)
+          max by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"})
+            != min by (job, namespace, port) (kvd_tls_trust_digest{job=~"kvd|.*etcd.*"})
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -18,6 +18,7 @@ public final class Advisor {
             SecurityRules::initWithoutAuth,
             SecurityRules::unusedRootPassword,
             TrustRules::lostRevocations,
+            TrustRules::differentRequirements,
             TrustRules::differentRevocations,
             TrustRules::differentAuthorities,
             TrustRules::unusableFiles,

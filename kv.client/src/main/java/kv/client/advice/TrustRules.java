@@ -18,8 +18,8 @@ import kv.api.report.TrustReport.Port;
 import kv.api.report.TrustReport.Revocations;
 import kv.client.cluster.MemberView;
 
-/// Rules that compare whom the members admit, and that report lost revocations. Only ports that
-/// require a certificate are compared. All findings are warnings. Stateless.
+/// Rules that compare whom the members admit, and that report lost revocations. All findings are
+/// warnings. Stateless.
 final class TrustRules {
 
     private static final List<String> PORTS =
@@ -45,6 +45,23 @@ final class TrustRules {
     }
 
     private TrustRules() {
+    }
+
+    static Stream<Advice> differentRequirements(Evidence evidence) {
+        List<Advice> found = new ArrayList<>();
+        for (String name : List.of(TrustReport.CLIENT, TrustReport.PEER)) {
+            List<String> open = reports(evidence).stream()
+                    .filter(member -> comparablePort(member.getValue(), name).isEmpty())
+                    .map(Map.Entry::getKey).toList();
+            if (!open.isEmpty() && !comparablePorts(evidence, name).isEmpty()) {
+                String prefix = name.equals(TrustReport.PEER) ? "--peer-" : "--";
+                found.add(warning("Other members require a certificate at the " + name + " port,"
+                        + " but these members do not: " + String.join(", ", open),
+                        "Give every member " + prefix + "trusted-ca-file and " + prefix
+                                + "client-cert-auth, in a rolling restart."));
+            }
+        }
+        return found.stream();
     }
 
     static Stream<Advice> differentAuthorities(Evidence evidence) {
@@ -131,18 +148,14 @@ final class TrustRules {
                         + " the member before that, because the start would fail."));
     }
 
-    /// Whether a member is left out of a comparison: it may have TLS but gives no report, or it
-    /// requires no certificate at a port where another member does.
+    /// Whether a member gives no report, although that member or another may require certificates.
     static boolean isUnchecked(Evidence evidence, MemberView member) {
-        TrustReport report = evidence.findings().trust().get(member.id());
-        for (String name : List.of(TrustReport.CLIENT, TrustReport.PEER)) {
-            boolean compared = report != null && comparablePort(report, name).isPresent();
-            if (!compared && !comparablePorts(evidence, name).isEmpty()) {
-                return true;
-            }
+        if (evidence.findings().trust().containsKey(member.id())) {
+            return false;
         }
-        return report == null
-                && member.clientUrls().stream().anyMatch(url -> url.startsWith("https:"));
+        return !comparablePorts(evidence, TrustReport.CLIENT).isEmpty()
+                || !comparablePorts(evidence, TrustReport.PEER).isEmpty()
+                || member.clientUrls().stream().anyMatch(url -> url.startsWith("https:"));
     }
 
     /// The reports with their members' names, sorted by name. Names need not be unique.

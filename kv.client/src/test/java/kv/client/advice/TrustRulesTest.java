@@ -118,10 +118,18 @@ class TrustRulesTest {
     @Test
     void membersThatCannotBeComparedAreUnchecked() {
         add(port("peer", list("a.crl", 1), "aa"));
-        add(port("peer", list("")));
         addWithoutReport("http");
         assertEquals(List.of(), warnings());
-        assertTrue(isUnchecked("m2, m3"));
+        assertTrue(isUnchecked("m2"));
+    }
+
+    @Test
+    void namesTheMembersThatRequireNoCertificateOrHaveNoTls() {
+        add(port("peer", list("a.crl", 1), "aa"));
+        add(port("peer", list("")));
+        add(port("client", list("")));
+        assertEquals(List.of("Other members require a certificate at the peer port, but these"
+                + " members do not: m2, m3."), warnings());
     }
 
     @Test
