@@ -79,8 +79,9 @@ final class ClusterComparison {
         if (answer.trust().isPresent()) {
             problems.addAll(files(answer).problems());
         } else if (answer.list().isPresent()) {
-            add(member.name() + " does not report its files, so they cannot be compared. Upgrade"
-                    + " that member to this version of kvd.");
+            add(member.name() + " does not report its files, so they cannot be compared. That"
+                    + " member needs this\nversion of kvd, and must serve HTTP at its client URL,"
+                    + " so without listen-client-http-urls.");
         } else {
             add(noAnswer(answer) + "\nRead its log: " + log
                     + "\nAfter a move, restore or recovery, first finish those steps. If only the"

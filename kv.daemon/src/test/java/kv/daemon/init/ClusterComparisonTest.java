@@ -69,6 +69,7 @@ class ClusterComparisonTest {
         for (String text : List.of("m1 is a learner", "r is a voter", "m1 does not report")) {
             assertTrue(findings(1, 1).contains(text), text);
         }
+        assertTrue(findings(1, 1).contains("listen-client-http-urls"));
         assertTrue(findings(1, 2).contains("different clusters: [[m1], [r]]"));
     }
 
