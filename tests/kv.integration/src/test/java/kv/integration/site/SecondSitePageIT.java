@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows docs/second-site.md with TLS, users and a backup, under a kube-apiserver that never
-/// restarts. The test stands in for systemctl, rsync and runuser.
+/// restarts.
 @Tag("long")
 @Tag("kubernetes")
 @Timeout(1_200)
@@ -61,7 +61,6 @@ class SecondSitePageIT {
                     folder.resolve("api"), folder.resolve("kvd-cluster/users/api"))) {
                 kubernetes = clients;
                 addFirstStandby();
-                restartVoters();
                 rehearse();
                 loseFirstSite();
                 failOver();
@@ -73,7 +72,7 @@ class SecondSitePageIT {
                 page.requireAllRun();
             }
             page.with(PAGE, ADD);
-            addStandby();
+            follow(ADD);
             page.repeat(ADD);
             assertLagWithoutVoters();
             failOverAfterRestart();
@@ -82,9 +81,7 @@ class SecondSitePageIT {
 
     private static PageCommands readPage(Path folder) throws IOException {
         return new PageCommands(PAGE, folder).replace("kvd.example.org", SiteNetwork.BALANCER)
-                .replace("rsync -a --chown kvd:", "cp -a").replace("root@10.1.0.1:", "")
-                .replace("runuser -u kvd -- ", "").replace("/etc/default/kvd", "defaults")
-                .replace("/etc/kvd", "etc").replace("/var/lib/kvd", "data")
+                .replace("/var/lib/kvd", "data")
                 .replace("--user root", "--user root:secret");
     }
 
@@ -95,8 +92,8 @@ class SecondSitePageIT {
                 kvd init m1=10.0.0.1,$1 m2=10.0.0.2,$1 m3=10.0.0.3,$1 --config-dir etc \
                     --data-dir data --backup-url "file://$PWD/backup"
                 kvd init set feature-gates=SetMemberLocalAddr=true
-                kvd init user api""").succeed(SiteNetwork.BALANCER);
-        members.copyFolders(FIRST_SITE);
+                kvd init user api
+                cp -a kvd-cluster/members/* etc""").succeed(SiteNetwork.BALANCER);
         members.start(FIRST_SITE);
         members.shell("kvd-cluster/admin/enable-auth").withInput("secret\nsecret\n").succeed();
         members.kvsh("m1", "user add api --no-password; user grant-role api root;"
@@ -106,44 +103,32 @@ class SecondSitePageIT {
     private void addFirstStandby() throws IOException {
         var figures = new SiteFigures(members);
         figures.printPutLatency("without a standby");
-        addStandby();
+        follow(ADD);
         figures.printPutLatency("with the standby");
         figures.printReplicationDelay();
         figures.printLargeWriteRate();
-    }
-
-    private void restartVoters() throws IOException {
-        members.copyFolders(FIRST_SITE);
-        for (String name : FIRST_SITE) {
-            members.process(name).stop();
-            members.start(name);
-        }
         System.out.print(page.repeat(ADD));
     }
 
-    private void addStandby() throws IOException {
-        page.run(ADD);
-        page.run(ADD);
-        page.run(ADD);
-        startService(ADD, "s1");
+    /// Runs the next command of the page, and the steps that this command prints.
+    private String follow(String heading) throws IOException {
+        return new PrintedSteps(members).follow(page.run(heading));
     }
 
     private void rehearse() throws IOException {
         final long histories = countHistories();
-        stopService(REHEARSE, "s1");
+        assertEquals("systemctl stop kvd", page.take(REHEARSE));
+        members.stop("s1");
         page.run(REHEARSE);
-        startService(REHEARSE, "s1");
-        readCopy(REHEARSE);
+        assertEquals("systemctl restart --no-block kvd", page.take(REHEARSE));
+        members.start("s1");
+        page.run(REHEARSE);
+        try (RunningProcess copy = page.start(REHEARSE)) {
+            copy.awaitLine("SERVING");
+            page.repeat(REHEARSE);
+        }
         page.run(REHEARSE);
         assertEquals(histories, countHistories());
-    }
-
-    private String readCopy(String heading) throws IOException {
-        page.run(heading);
-        try (RunningProcess copy = page.start(heading)) {
-            copy.awaitLine("SERVING");
-            return page.repeat(heading);
-        }
     }
 
     private void loseFirstSite() throws IOException {
@@ -173,7 +158,8 @@ class SecondSitePageIT {
         long startMs = SiteNetwork.nowMs();
         System.out.print(page.run(FAIL_OVER, 1));
         printTime("the lag is read", startMs);
-        page.replace("5211", recover() + 1);
+        long revision = recover();
+        page.replace("5210", revision).replace("5211", revision + 1);
         members.kvsh("s1", "put /app/new 1");
         printTime("the first write", startMs);
         page.repeat(FAIL_OVER);
@@ -187,12 +173,7 @@ class SecondSitePageIT {
 
     /// Returns the standby's last revision.
     private long recover() throws IOException {
-        page.run(FAIL_OVER);
-        page.run(FAIL_OVER);
-        stopService(FAIL_OVER, "s1");
-        page.run(FAIL_OVER);
-        String output = page.run(FAIL_OVER);
-        startService(FAIL_OVER, "s1");
+        String output = follow(FAIL_OVER);
         return Long.parseLong(output.replaceFirst("(?s).*revision (\\d+), bumped.*", "$1"));
     }
 
@@ -203,9 +184,8 @@ class SecondSitePageIT {
     }
 
     private void grow() throws IOException {
-        page.run(GROW);
-        page.run(GROW);
-        members.join("s2", "s3");
+        follow(GROW);
+        follow(GROW);
         page.repeat(GROW);
     }
 
@@ -220,31 +200,31 @@ class SecondSitePageIT {
     }
 
     private void readLostWrites() throws IOException {
-        stopService(RETURN, "m1");
+        assertEquals("systemctl disable --now kvd", page.take(RETURN));
+        members.stop("m1");
         page.run(RETURN);
         page.run(RETURN);
-        members.shell("mv data/m2 data/m2.old && mv data/m3 data/m3.old").succeed();
-        assertFalse(readCopy(RETURN).contains("/app/a"));
+        page.run(RETURN);
+        page.run(RETURN);
+        try (RunningProcess copy = page.start(RETURN)) {
+            copy.awaitLine("SERVING");
+            assertFalse(page.repeat(RETURN).contains("/app/a"));
+            page.run(RETURN);
+        }
     }
 
     private void moveHome() throws IOException {
         for (String _ : FIRST_SITE) {
-            page.run(HOME);
+            follow(HOME);
         }
-        members.join(FIRST_SITE);
         page.repeat(HOME);
         kubernetes.create("on-the-way");
         page.run(HOME);
         network.switchTo("m1");
-        for (String name : List.of("s3", "s2", "s1")) {
-            page.repeat(HOME);
-            assertEquals(0, members.process(name).awaitExit());
+        for (String _ : List.of("s3", "s2", "s1")) {
+            follow(HOME);
         }
-        page.run(HOME);
-        members.copyFolders(FIRST_SITE);
         System.out.print(page.repeat(HOME));
-        page.run(HOME);
-        page.run(HOME);
         kubernetes.create("returned");
         awaitObjects("m1", "deleted", "kept", "new", "on-the-way", "returned");
         members.shell("kvd backup verify \"file://$PWD/backup\"").succeed();
@@ -274,16 +254,6 @@ class SecondSitePageIT {
     private void awaitOutput(String command, String text) throws IOException {
         Await.until(command + " prints " + text,
                 () -> members.shell(command).run().output().contains(text));
-    }
-
-    private void startService(String heading, String member) throws IOException {
-        assertEquals("systemctl restart --no-block kvd", page.take(heading));
-        members.start(member);
-    }
-
-    private void stopService(String heading, String member) {
-        assertEquals("systemctl stop kvd", page.take(heading));
-        members.process(member).stop();
     }
 
     private void awaitObjects(String member, String... names) throws IOException {

@@ -47,12 +47,6 @@ final class SiteMembers implements AutoCloseable {
                 SiteNetwork.host(member), SiteNetwork.CLIENT_PORT, root).build(), 30);
     }
 
-    void copyFolders(String... names) throws IOException {
-        for (String name : names) {
-            shell("cp -a kvd-cluster/members/$1 etc").succeed(name);
-        }
-    }
-
     RunningProcess launch(String name) throws IOException {
         processes.put(name, shell("exec kvd --config-file etc/$1/kvd.yml")
                 .withEnv(network.environment(name)).start(name));
@@ -68,12 +62,10 @@ final class SiteMembers implements AutoCloseable {
         }
     }
 
-    /// Installs and starts new members, and waits until all of them vote.
-    void join(String... names) throws IOException {
-        copyFolders(names);
-        start(names);
-        for (String name : names) {
-            process(name).awaitLine("has joined the cluster as a voter");
+    /// Stops the member, if it runs.
+    void stop(String name) {
+        if (processes.containsKey(name)) {
+            processes.remove(name).stop();
         }
     }
 
