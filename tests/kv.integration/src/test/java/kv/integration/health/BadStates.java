@@ -214,9 +214,9 @@ final class BadStates {
         watched.start();
         List<RpcClient> leaked = new ArrayList<>();
         watched.onClose(() -> leaked.forEach(RpcClient::close));
-        // Several calls must fail, because a full port first closes the idle connections of HTTP.
+        // More calls must wait than the console has idle connections, which a full port closes.
         int failed = 0;
-        while (failed < 5 && leaked.size() < maxFiles) {
+        while (failed < 16 && leaked.size() < maxFiles) {
             leaked.add(new RpcClient(watched.first().clientUrl(), Await.TIMEOUT_FACTOR));
             try {
                 leaked.getLast().get("judge");
