@@ -99,7 +99,7 @@ class PackagesIT {
     void theUpgradeInTheManualCannotOverwriteARelease() throws Exception {
         Path opt = Files.createDirectory(directory.resolve("opt"));
         ExternalCommand upgrade = ExternalCommand.of("sh", "-c", Files
-                .readAllLines(JLINK.resolveSibling("docs/upgrades.md")).stream()
+                .readAllLines(JLINK.resolveSibling("docs/upgrades.md")).stream().map(String::strip)
                 .filter(line -> line.startsWith("mkdir /opt/kvd-NEW")).findFirst().orElseThrow()
                 .replace("kvd-NEW-*.tar.gz", tarball.toString()).replace("/opt", opt.toString()));
         upgrade.succeed();
