@@ -78,8 +78,8 @@ read_limit() {
         before=$argument
     done
     [ -z "$file" ] || asked=$(limit_in "$file" 2>/dev/null)
-    asked=${asked%B}
-    asked=$(megabytes "${asked%i}")
+    asked=${asked%[bB]}
+    asked=$(megabytes "${asked%[iI]}")
     [ "${asked:-0}" -ge 128 ] || asked=
 }
 

@@ -93,11 +93,21 @@ class ScriptTest {
     }
 
     @Test
-    void durationsHaveTheFormsOfEtcdctl() {
+    void durationsHaveTheFormsOfEtcdctlAndDays() {
         for (String time : List.of("0", ".5m", "1.s", "+2s", "1μs", "5S", "5", "-1s", "1d")) {
             run("put " + time.replace('-', '_') + " x --keepalive-time=" + time, false);
         }
-        assertEquals(List.of("0=x", ".5m=x", "1.s=x", "+2s=x", "1μs=x", "5S=x"), sent);
+        assertEquals(List.of("0=x", ".5m=x", "1.s=x", "+2s=x", "1μs=x", "5S=x", "1d=x"), sent);
+    }
+
+    @Test
+    void messageSizesTakeUnits() {
+        for (String size : List.of("1KiB", "4GiB", "1000", "-1", "2", "1.5k")) {
+            run("put a " + size.replace('-', '_') + " --max-recv-bytes=1MiB --max-request-bytes="
+                    + size, false);
+        }
+        run("put a " + "x".repeat(1024) + " --max-request-bytes=1KiB", false);
+        assertEquals(List.of("a=1KiB", "a=4GiB", "a=1000", "a=_1"), sent);
     }
 
     @Test

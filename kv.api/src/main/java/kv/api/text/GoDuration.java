@@ -12,15 +12,16 @@ import java.util.regex.Pattern;
 /// Each start of a program parses some, so `BigDecimal` is avoided: its first use takes 30 ms.
 public final class GoDuration {
 
-    private static final String NUMBER = "([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)";
+    private static final String NUMBER = "([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h|d)";
     private static final Pattern WHOLE = Pattern.compile("[+-]?(" + NUMBER + ")+");
     private static final Pattern PART =
-            Pattern.compile("([0-9]*)\\.?([0-9]*)(ns|us|µs|μs|ms|s|m|h)");
+            Pattern.compile("([0-9]*)\\.?([0-9]*)(ns|us|µs|μs|ms|s|m|h|d)");
     private static final Pattern LOOSE_PART =
             Pattern.compile("(?=\\.?[0-9])([0-9]*)(?:\\.[0-9]*)?([^0-9.]*)");
     private static final Map<String, Long> UNITS_NS = Map.of(
             "ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L, "ms", 1_000_000L,
-            "s", 1_000_000_000L, "m", 60_000_000_000L, "h", 3_600_000_000_000L);
+            "s", 1_000_000_000L, "m", 60_000_000_000L, "h", 3_600_000_000_000L,
+            "d", 86_400_000_000_000L);
     private static final long SECOND_NS = 1_000_000_000L;
 
     private GoDuration() {
@@ -30,6 +31,11 @@ public final class GoDuration {
     ///
     /// @return nanoseconds; empty if the text is not a duration or does not fit into 64 bits
     public static OptionalLong parseNs(String text) {
+        return text.contains("d") ? OptionalLong.empty() : parseNsWithDays(text);
+    }
+
+    /// Like [#parseNs], but also accepts days of 24 hours, which Go lacks: `30d`, `1d12h`.
+    public static OptionalLong parseNsWithDays(String text) {
         if (text.matches("[+-]?0")) {
             return OptionalLong.of(0);
         }
@@ -61,7 +67,7 @@ public final class GoDuration {
             if (unit.isEmpty()) {
                 return "time: missing unit in duration \"" + text + "\"";
             }
-            if (!UNITS_NS.containsKey(unit)) {
+            if (unit.equals("d") || !UNITS_NS.containsKey(unit)) {
                 return "time: unknown unit \"" + unit + "\" in duration \"" + text + "\"";
             }
             rest = rest.substring(part.end());

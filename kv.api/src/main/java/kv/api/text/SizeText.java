@@ -13,13 +13,13 @@ public final class SizeText {
     private static final double UNIT = 1000;
     private static final List<String> BINARY_UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
     private static final double BINARY_UNIT = 1024;
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,18})(?:([kKmMgGtT])i?B?)?");
+    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,18})(?:([kmgt])i?b?)?");
 
     private SizeText() {
     }
 
     /// Reads a size: a number of bytes, or a number with a binary unit, as in `512m`, `512Mi`,
-    /// `512MB` and `512MiB`.
+    /// `512MB` and `512MiB`, in upper or lower case.
     ///
     /// @return empty if the text is no size
     public static OptionalLong parse(String text) {
@@ -32,6 +32,12 @@ public final class SizeText {
                 ? 0 : 10 * ("kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1);
         return number > Long.MAX_VALUE >> shift
                 ? OptionalLong.empty() : OptionalLong.of(number << shift);
+    }
+
+    /// Like [#parse], but empty without a unit. For flags that have their own rules for plain
+    /// numbers, such as octal after a leading zero.
+    public static OptionalLong parseWithUnit(String text) {
+        return text.matches("[0-9]+") ? OptionalLong.empty() : parse(text);
     }
 
     /// Formats a size as etcd and its tools do: decimal units, with one decimal place below ten,

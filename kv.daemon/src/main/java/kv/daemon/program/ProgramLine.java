@@ -5,9 +5,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kv.api.spi.program.ProgramFlag;
 import kv.api.spi.program.ProgramFlag.Kind;
 import kv.api.text.NameSuggestion;
+import kv.api.text.SizeText;
 
 /// Parses the flags of a program with the rules of etcd's subcommands: two dashes, `--x=v` or `--x
 /// v`, switches without a value or with `=`. If a flag is repeated, the last value counts; the
@@ -69,10 +71,23 @@ final class ProgramLine {
         }
     }
 
-    private void set(ProgramFlag flag, String value) {
+    private static boolean isSize(ProgramFlag flag) {
+        return flag.kind() == Kind.NUMBER && flag.name().endsWith("-bytes");
+    }
+
+    private static String advice(ProgramFlag flag) {
+        if (flag.kind() == Kind.DURATION) {
+            return "\nUse a duration without days, such as 30s or 24h.";
+        }
+        return isSize(flag) ? "\nUse a whole number of bytes, or a size such as 4MiB." : "";
+    }
+
+    private void set(ProgramFlag flag, String text) {
+        OptionalLong bytes = isSize(flag) ? SizeText.parseWithUnit(text) : OptionalLong.empty();
+        String value = bytes.isPresent() ? Long.toString(bytes.getAsLong()) : text;
         ProgramValues.problem(flag.kind(), value).ifPresent(problem -> {
             throw new BadProgramLine("invalid argument \"" + value + "\" for \"--" + flag.name()
-                    + "\" flag: " + problem);
+                    + "\" flag: " + problem + advice(flag));
         });
         if (flag.kind() == Kind.WORDS) {
             given.merge(flag.name(), value, (before, more) -> before + "," + more);

@@ -22,6 +22,7 @@ class ProgramLineTest {
             new ProgramFlag("endpoints", Kind.WORDS, "127.0.0.1:2379", "endpoints"),
             new ProgramFlag("insecure", Kind.SWITCH, "false", "accept everything"),
             new ProgramFlag("retry-delay", Kind.DURATION, "1m0s", "delay"),
+            new ProgramFlag("max-bytes", Kind.NUMBER, "0", "size"),
             new ProgramFlag("ttl", Kind.NUMBER, "0", "seconds"),
             new ProgramFlag("streams", Kind.COUNT, "5", "streams"));
 
@@ -42,6 +43,13 @@ class ProgramLineTest {
     }
 
     @Test
+    void onlySizesTakeUnits() {
+        assertEquals(4 << 20, read("--max-bytes=4MiB").number("max-bytes"));
+        assertEquals(-1, read("--max-bytes=-1").number("max-bytes"));
+        assertThrows(BadProgramLine.class, () -> read("--ttl=5m"));
+    }
+
+    @Test
     void anEmptyListHasNoWords() {
         assertEquals(List.of(), read("--endpoints=").words("endpoints"));
     }
@@ -58,7 +66,10 @@ class ProgramLineTest {
             -x                   | unknown shorthand flag: 'x' in -x
             --listen-addr        | flag needs an argument: --listen-addr
             --retry-delay=5      | invalid argument "5" for "--retry-delay" flag: \
-            time: missing unit in duration "5"
+            time: missing unit in duration "5"~Use a duration without days, such as 30s or 24h.
+            --max-bytes=1.5g     | invalid argument "1.5g" for "--max-bytes" flag: \
+            strconv.ParseInt: parsing "1.5g": invalid syntax~\
+            Use a whole number of bytes, or a size such as 4MiB.
             --streams=-1         | invalid argument "-1" for "--streams" flag: \
             strconv.ParseUint: parsing "-1": invalid syntax
             --insecure=maybe     | invalid argument "maybe" for "--insecure" flag: \

@@ -10,6 +10,7 @@ import kv.api.text.NameSuggestion;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
 import kv.server.flags.table.FlagType;
+import kv.server.flags.table.FlagUnits;
 import kv.server.flags.text.BadValue;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -130,7 +131,7 @@ final class CommandLineReader {
         try {
             return (boolean) FlagType.BOOL.parse(text);
         } catch (BadValue e) {
-            throw bad(name, true, text, e);
+            throw bad(name, true, text, e.getMessage());
         }
     }
 
@@ -138,14 +139,16 @@ final class CommandLineReader {
         try {
             flag.parse(text);
         } catch (BadValue e) {
-            throw bad(flag.name(), flag.type() == FlagType.BOOL, text, e);
+            String advice = FlagUnits.describe(flag).map(valid -> "\nUse " + valid + ".")
+                    .orElse("");
+            throw bad(flag.name(), flag.type() == FlagType.BOOL, text, e.getMessage() + advice);
         }
     }
 
-    private static BadCommandLine bad(String name, boolean bool, String text, BadValue reason) {
+    private static BadCommandLine bad(String name, boolean bool, String text, String reason) {
         return new BadCommandLine(bool
-                ? "invalid boolean value \"" + text + "\" for -" + name + ": " + reason.getMessage()
-                : "invalid value \"" + text + "\" for flag -" + name + ": " + reason.getMessage());
+                ? "invalid boolean value \"" + text + "\" for -" + name + ": " + reason
+                : "invalid value \"" + text + "\" for flag -" + name + ": " + reason);
     }
 
     private static BadCommandLine unknown(UnmatchedArgumentException e) {

@@ -9,6 +9,7 @@ import kv.api.text.SecretRedactor;
 import kv.member.config.RefusedStart;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagTable;
+import kv.server.flags.table.FlagUnits;
 import kv.server.flags.text.BadValue;
 
 /// Reads the `ETCD_*` environment variables. Setting both a flag and its variable is an error.
@@ -95,7 +96,8 @@ final class EnvironmentReader {
             return value;
         } catch (BadValue e) {
             throw RefusedStart.because(BadValue.REFUSAL, "invalid value \"" + value + "\" for "
-                    + flag.variable() + ": " + e.getMessage());
+                    + flag.variable() + ": " + e.getMessage())
+                    .advise(FlagUnits.describe(flag).map(valid -> "use " + valid).orElse(""));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kv.member.config.RefusedStart;
 import kv.server.flags.table.FileKeys;
 import kv.server.flags.table.Flag;
+import kv.server.flags.table.FlagUnits;
 import kv.server.flags.text.BadValue;
 
 /// Writes flags as the lines of a configuration file, with the types that [FileValue] requires.
@@ -41,7 +42,7 @@ public final class FileLines {
         var values = new FlagValues(Map.of(flag.name(), text), Optional.empty());
         return switch (flag.type()) {
             case BOOL, SWITCH, INT, UINT, UINT32 -> flag.parse(text).toString();
-            case DURATION -> FileValue.OWN_DURATIONS.contains(name) ? quote(text)
+            case DURATION -> FlagUnits.takesDays(flag) ? quote(FlagUnits.toEtcdFormat(flag, text))
                     : Long.toString(values.durationNs(flag.name()));
             case WORDS -> FileValue.WORDS_IN_ONE_TEXT.contains(name) ? quote(text)
                     : Stream.of(text.split(",")).map(FileLines::quote).toList().toString();

@@ -8,13 +8,14 @@ import java.util.Set;
 import kv.api.text.GoDuration;
 import kv.server.flags.table.Flag;
 import kv.server.flags.table.FlagType;
+import kv.server.flags.table.FlagUnits;
 import kv.server.flags.text.BadValue;
 import kv.server.flags.yaml.BadYaml;
 import kv.server.flags.yaml.Node;
 
 /// Converts a value of a configuration file to the notation of the command line. It must have the
 /// type that etcd requires in the file: lists are YAML lists, durations are numbers of nanoseconds.
-/// Durations that etcd does not have also take units.
+/// Sizes, and durations that etcd does not have, also take units.
 ///
 /// @param flag the flag that the value belongs to
 /// @param key the key with its sections, for messages
@@ -25,9 +26,6 @@ record FileValue(Flag flag, String key, Node node) {
     /// Flags for which an empty text in the file stands for the default.
     private static final Set<String> EMPTY_IS_DEFAULT =
             Set.of("cors", "host-whitelist", "initial-cluster-state", "feature-gates");
-
-    static final Set<String> OWN_DURATIONS = Set.of("verify-files-interval",
-            "backup-max-lag", "backup-snapshot-interval", "backup-retention");
 
     /// Whether a valid value is a duration so short that its writer probably meant another unit.
     boolean lacksUnit() {
@@ -65,9 +63,9 @@ record FileValue(Flag flag, String key, Node node) {
     Optional<String> text() {
         String text = switch (flag.type()) {
             case BOOL, SWITCH -> scalar(Node.Kind.BOOLEAN, "true or false");
-            case INT, UINT, UINT32 -> whole("a whole number");
-            case DURATION -> OWN_DURATIONS.contains(flag.name())
-                    ? ownDuration("a duration, such as 500ms, 30s, 5m or 168h")
+            case INT, UINT, UINT32 -> number(FlagUnits.describe(flag).orElseThrow());
+            case DURATION -> FlagUnits.takesDays(flag)
+                    ? ownDuration(FlagUnits.describe(flag).orElseThrow())
                     : duration("a whole number of nanoseconds: 5000000000 for 5s");
             case TEXT, URLS, ORIGINS, WORDS, GATES -> text(node, node instanceof Node.Scalar
                     ? "text, in quotes" : "one text, with commas between several values");
@@ -92,9 +90,18 @@ record FileValue(Flag flag, String key, Node node) {
             }
             throw switch (flag.type()) {
                 case URLS, ORIGINS, GATES, TEXT -> e;
-                default -> bad(node, "within the range of this setting");
+                default -> bad(node, "within the range of this setting"
+                        + FlagUnits.describe(flag).map(valid -> ": " + valid).orElse(""));
             };
         }
+    }
+
+    private String number(String requirement) {
+        if (!is(Node.Kind.TEXT)) {
+            return whole(requirement);
+        }
+        return FlagUnits.convertSize(flag, text(node, requirement))
+                .orElseThrow(() -> bad(node, requirement));
     }
 
     private String whole(String requirement) {
@@ -111,7 +118,7 @@ record FileValue(Flag flag, String key, Node node) {
             return duration(requirement);
         }
         return Optional.of(text(node, requirement))
-                .filter(text -> GoDuration.parseNs(text).isPresent())
+                .filter(text -> GoDuration.parseNsWithDays(text).isPresent())
                 .orElseThrow(() -> bad(node, requirement));
     }
 

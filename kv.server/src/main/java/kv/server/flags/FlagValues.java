@@ -59,7 +59,7 @@ final class FlagValues {
     /// number.
     long number(String name) {
         Flag flag = FlagTable.find(name).orElseThrow();
-        return ((BigInteger) flag.type().parse(text(name))).min(MOST).longValue();
+        return ((BigInteger) flag.parse(text(name))).min(MOST).longValue();
     }
 
     /// The value of a numeric flag that has no default.
@@ -68,7 +68,7 @@ final class FlagValues {
     }
 
     long durationNs(String name) {
-        return (long) FlagType.DURATION.parse(text(name));
+        return (long) FlagTable.find(name).orElseThrow().parse(text(name));
     }
 
     /// Whether each feature gate is on, by the gate's name.

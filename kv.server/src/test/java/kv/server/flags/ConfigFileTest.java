@@ -208,7 +208,8 @@ class ConfigFileTest {
                 "backup-snapshot-interval", "backup-retention")) {
             String start = "backup-url: file:///backup\n" + key;
             assertEquals(config(start + ": 172800000000000"), config(start + ": 48h"));
-            assertTrue(refusal(start + ": 2d").reason().contains("168h"));
+            assertEquals(config(start + ": 48h"), config(start + ": 2d"));
+            assertTrue(refusal(start + ": 2w").reason().contains("168h"));
         }
     }
 

@@ -266,7 +266,7 @@ public final class CommandTree {
     }
 
     private static Duration duration(String text) {
-        long ns = GoDuration.parseNs(text.toLowerCase(Locale.ROOT)).orElse(-1);
+        long ns = GoDuration.parseNsWithDays(text.toLowerCase(Locale.ROOT)).orElse(-1);
         if (ns < 0) {
             throw new TypeConversionException("\"" + text + "\" is not a duration, such as 5s or"
                     + " 300ms");

@@ -22,6 +22,7 @@ import kv.client.cluster.MemberView;
 import kv.client.run.RunScript;
 import kv.shell.command.access.Invocation;
 import kv.shell.flags.EndpointOptions;
+import kv.shell.flags.MessageSize;
 import kv.shell.render.Format;
 import kv.shell.render.Formats;
 import kv.shell.session.CommandFailure;
@@ -266,11 +267,13 @@ public final class Kvsh implements Invocation {
     static final class LimitOptions {
 
         @Option(names = "--max-request-bytes", scope = ScopeType.INHERIT, paramLabel = "BYTES",
-                defaultValue = "0", description = "do not send a larger put or txn")
+                defaultValue = "0", converter = MessageSize.class,
+                description = "do not send a larger put or txn")
         private int sent;
 
         @Option(names = "--max-recv-bytes", scope = ScopeType.INHERIT, paramLabel = "BYTES",
-                defaultValue = "0", description = "do not accept a larger response")
+                defaultValue = "0", converter = MessageSize.class,
+                description = "do not accept a larger response")
         private int received;
 
         @Option(names = "--dial-timeout", scope = ScopeType.INHERIT, paramLabel = "TIME",

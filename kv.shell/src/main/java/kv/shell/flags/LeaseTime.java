@@ -10,14 +10,14 @@ import picocli.CommandLine.TypeConversionException;
 public final class LeaseTime implements ITypeConverter<Long> {
 
     /// The next step after a text that is no such time.
-    public static final String ADVICE = "Give seconds, or a time with s, m or h, such as 1h30m.";
+    public static final String ADVICE = "Give seconds, or a time with s, m, h or d, such as 1h30m.";
 
     /// Returns the seconds, rounded up so that no lease ends early; empty for any other text.
     public static OptionalLong parseSeconds(String text) {
         try {
             return OptionalLong.of(Long.parseLong(text));
         } catch (NumberFormatException noNumber) {
-            return GoDuration.parseNs(text).stream().filter(ns -> ns > 0)
+            return GoDuration.parseNsWithDays(text).stream().filter(ns -> ns > 0)
                     .map(ns -> Math.ceilDiv(ns, TimeUnit.SECONDS.toNanos(1))).findFirst();
         }
     }

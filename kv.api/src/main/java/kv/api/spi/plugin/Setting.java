@@ -53,9 +53,9 @@ public record Setting<T>(
         });
     }
 
-    /// A duration that is not negative, written as in kvd's flags: `250ms`, `1h30m`.
+    /// A duration that is not negative, written as in kvd's flags: `250ms`, `1h30m`, `7d`.
     public static Setting<Duration> duration(String key, String help) {
-        return of(key, help, text -> GoDuration.parseNs(text).stream().filter(ns -> ns >= 0)
+        return of(key, help, text -> GoDuration.parseNsWithDays(text).stream().filter(ns -> ns >= 0)
                 .mapToObj(Duration::ofNanos).findFirst().orElseThrow(() ->
                         new IllegalArgumentException("it must be a duration, such as 5s")));
     }

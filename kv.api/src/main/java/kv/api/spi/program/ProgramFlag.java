@@ -18,7 +18,8 @@ public record ProgramFlag(String name, Kind kind, String standard, String help) 
         SWITCH,
         /// A duration in Go's format, such as `1m30s`.
         DURATION,
-        /// A whole number.
+        /// A whole number. If the flag's name ends in `-bytes`, users can also give a size such as
+        /// `4MiB`; the program gets the number of bytes.
         NUMBER,
         /// A whole number that is not negative.
         COUNT

@@ -89,6 +89,6 @@ public record Flag(
             throw new BadValue(name.equals("v2-deprecation")
                     ? "invalid value \"" + text + "\"" : "invalid value");
         }
-        return type.parse(text);
+        return type.parse(FlagUnits.toEtcdFormat(this, text));
     }
 }

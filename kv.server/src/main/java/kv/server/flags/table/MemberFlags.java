@@ -35,8 +35,8 @@ final class MemberFlags {
             served("listen-client-http-urls", URLS, "",
                     "Separate addresses for HTTP; listen-client-urls then serves only gRPC."),
             served("quota-backend-bytes", INT, "0",
-                    "Database size at which writes are rejected; 0 for 2 GiB, negative for "
-                            + "no limit."),
+                    "Database size at which writes are rejected, such as 8GiB; 0 for 2 GiB, "
+                            + "negative for no limit."),
             served("backend-batch-interval", DURATION, "0s",
                     "Maximum time between two storage engine commits; 0s for 100ms."),
             served("backend-batch-limit", INT, "0",
@@ -46,7 +46,7 @@ final class MemberFlags {
                     "kvd's storage engines have no such list"),
             served("max-txn-ops", UINT, "128", "Maximum number of operations in a transaction."),
             served("max-request-bytes", UINT, "1572864",
-                    "Maximum size of a client request, in bytes."),
+                    "Maximum size of a client request, in bytes or with a unit, such as 4MiB."),
             served("max-concurrent-streams", UINT32, "4294967295",
                     "Maximum number of open streams on a client connection."),
             served("grpc-keepalive-min-time", DURATION, "5s",

@@ -139,7 +139,7 @@ final class OperationFlags {
             served("backup-snapshot-interval", DURATION, "24h0m0s",
                     "Time between two snapshots in the backup."),
             served("backup-retention", DURATION, "168h0m0s",
-                    "How long a moment can be restored from the backup."));
+                    "How long a moment can be restored from the backup, such as 30d."));
 
     static final List<Flag> LEGACY = Stream.of("cluster-active-size", "cluster-remove-delay",
             "cluster-sync-interval", "config", "force", "max-result-buffer", "max-retry-attempts",

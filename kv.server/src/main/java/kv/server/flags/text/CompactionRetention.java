@@ -37,7 +37,10 @@ public final class CompactionRetention {
         }
         long ns = GoDuration.parseNs(text).orElseThrow(() -> RefusedStart.because(
                 "discovery failed",
-                "error parsing CompactionRetention: " + GoDuration.explain(text)));
+                "error parsing CompactionRetention: " + GoDuration.explain(text))
+                .advise(periodic ? "set --auto-compaction-retention to a duration without days,"
+                        + " such as 30m or 168h"
+                        : "set --auto-compaction-retention to a number, such as 10000"));
         if (ns < 0) {
             throw refused(text, "is negative");
         }
