@@ -13,9 +13,9 @@ record CertificateSteps(ShellCommands shell, Procedure procedure) {
 
     String newUser(String name) {
         procedure.afterCopying(Instruction.of("""
-                Add the user, unless the cluster has it already, and then give it roles. This asks
-                for a password, which the console and the JSON gateway need. For a program that
-                uses only the certificate, add --no-password: that user never gets a password.""",
+                Add the user if the user does not exist yet, and then grant roles. The command asks
+                for a password, which the console and the JSON gateway need. For an application that
+                uses only the certificate, add --no-password. You cannot add a password later.""",
                 shell.kvsh("user add " + name)));
         return "Wrote " + shell.path(ClusterDescription.userFolder(name)) + ".\n";
     }
@@ -26,12 +26,13 @@ record CertificateSteps(ShellCommands shell, Procedure procedure) {
             addNewPassword("root has a new key.");
         }
         if (shell.cluster().revokedUsers().contains(name)) {
-            procedure.afterCopying(Instruction.of("Delete the user, because the console needs only"
-                    + " a password.\nIf the user stays, write a new key instead: "
+            procedure.afterCopying(Instruction.of("Delete the user, who could otherwise still log"
+                    + " in to the console with a password.\nTo keep the user, issue a new key"
+                    + " instead: "
                     + shell.init("user " + name), shell.kvsh("user delete " + name)));
         }
-        return "Revoked the certificates of " + name + ". They work until every member has the new"
-                + " lists (.crl).\n";
+        return "Revoked the certificates of " + name + ". The certificates keep working until"
+                + " every member has\nthe new certificate revocation lists (CRLs).\n";
     }
 
     private void addNewPassword(String reason) {
@@ -41,23 +42,23 @@ record CertificateSteps(ShellCommands shell, Procedure procedure) {
 
     String uncertainty() {
         return !shell.cluster().issued().isIncomplete() ? "" : """
-                kvd 0.6.0 kept no record, so a certificate that was renewed or moved away may still
-                work. For a key of that time, only a new authority is certain: %s
+                kvd 0.6.0 did not record its certificates, so a certificate that 0.6.0 issued may
+                still work. To be sure that no such certificate works, rotate the CAs: %s
                 """.formatted(shell.init("authority"));
     }
 
     String after(Step step) {
         if (step == Step.DROP) {
             shell.cluster().members().forEach(procedure::restart);
-            addNewPassword("A leaked authority could act as root.");
+            addNewPassword("Anyone with a leaked CA key could have acted as root.");
         } else {
             procedure.endWith(next(shell.cluster().issued().nextStep()));
         }
         return switch (step) {
-            case TRUST -> "The files now trust the new authorities beside the old ones.\n";
-            case ISSUE -> "All members and users have new keys from the new authorities.\n";
-            case DROP -> "The files no longer trust the old authorities. A restart ends the open"
-                    + " connections of old keys.\n";
+            case TRUST -> "The CA files now contain both the old and the new CAs.\n";
+            case ISSUE -> "All members and users have new keys, certified by the new CAs.\n";
+            case DROP -> "The CA files no longer contain the old CAs. The rolling restart closes"
+                    + " any connections\nthat still use old certificates.\n";
         };
     }
 

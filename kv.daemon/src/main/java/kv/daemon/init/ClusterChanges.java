@@ -142,7 +142,8 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
         boolean known = !cluster.users().add(name);
         issuer.issueNewKey(name, CertificateRole.USER);
         return certificateSteps().newUser(name) + (!known ? ""
-                : "Its former key works too, until: " + shell.init("revoke " + name) + "\n");
+                : "The user's old key keeps working until you run: "
+                        + shell.init("revoke " + name) + "\n");
     }
 
     /// A member and `root` cannot do without a key, so [#complete] gives them a new one.
@@ -233,7 +234,7 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
         Instant end = AuthorityFolder.read(issuer.authorities().file("ca",
                 cluster.issued().trustedGenerations().getLast(), ".pem")).getNotAfter().toInstant();
         return Duration.between(issuer.now(), end).toDays() > ClusterDescription.DEFAULT_DAYS ? ""
-                : "No certificate outlasts the authority, which ends at " + end
-                        + ". Replace it with: kvd init authority\n";
+                : "All certificates stop working when the CA expires at " + end
+                        + ". Rotate the CA with: kvd init authority\n";
     }
 }

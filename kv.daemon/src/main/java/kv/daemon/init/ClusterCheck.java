@@ -48,7 +48,7 @@ record ClusterCheck(ShellCommands shell, ClientProvider clients, PrintStream out
             out.println("The cluster matches the folder: members, certificates, revocations,"
                     + " settings and users.");
             if (cluster.issued().lastStep() != Step.DROP) {
-                out.print("The old authorities are still trusted. " + new CertificateSteps(
+                out.print("The old CAs are still trusted. " + new CertificateSteps(
                         shell, new Procedure(shell)).next(cluster.issued().nextStep()));
             }
         } else {

@@ -50,8 +50,8 @@ final class ClusterComparison {
             if (present.contains(answer)) {
                 comparison.compareMember(answer);
             } else if (answer.hasAnswered()) {
-                comparison.add("The former member " + answer.member().name() + " still runs. Shut"
-                        + " it off, and keep its data:", shell.shutOff(answer.member()));
+                comparison.add("The former member " + answer.member().name() + " still runs. Stop"
+                        + " that member, and keep its data:", shell.shutOff(answer.member()));
             }
         }
         return comparison.problems;
@@ -80,12 +80,12 @@ final class ClusterComparison {
             problems.addAll(files(answer).problems());
         } else if (answer.list().isPresent()) {
             add(member.name() + " does not report its files, so they cannot be compared. That"
-                    + " member needs this\nversion of kvd, and must serve HTTP at its client URL,"
-                    + " so without listen-client-http-urls.");
+                    + " member needs this\nversion of kvd, and must serve HTTP at its client URL"
+                    + " (do not set listen-client-http-urls).");
         } else {
             add(noAnswer(answer) + "\nRead its log: " + log
-                    + "\nAfter a move, restore or recovery, first finish those steps. If only the"
-                    + " files or the start are missing:",
+                    + "\nIf a move, restore or recovery is in progress, finish its steps first."
+                    + "\nIf the member only needs to be installed and started, run:",
                     shell.copyFolder(member), shell.install(member, false));
             return;
         }
@@ -107,7 +107,7 @@ final class ClusterComparison {
         if (namesByClusterId.size() > 1) {
             add("The members belong to different clusters: " + namesByClusterId.values()
                     + ".\nStop the members with outdated data, and keep that data. Then restore"
-                    + " each, or let it join again: "
+                    + " each of those members,\nor add the member again with: "
                     + shell.init("member NAME=HOST --replaces NAME"));
             return;
         }
@@ -130,13 +130,13 @@ final class ClusterComparison {
                 compareEntry(member.get(), entry);
             } else {
                 add("The cluster lists " + entry.getName() + " " + entry.getPeerURLsList()
-                        + ", but the folder does not. If that member is to leave:",
+                        + ", but the folder does not. To remove that member, run:",
                         shell.kvsh("member remove " + Long.toHexString(entry.getID())));
             }
         }
         for (MemberEntry member : missing) {
-            add(member.name() + " has not joined the cluster. If it was removed, or its week for"
-                    + " joining is over, run: " + shell.replaceMember(member));
+            add(member.name() + " has not joined the cluster. If the member was removed, or did"
+                    + " not join within a week, run: " + shell.replaceMember(member));
         }
     }
 
@@ -155,32 +155,35 @@ final class ClusterComparison {
         String url = member.url(cluster.peerPort());
         if (!entry.getPeerURLsList().contains(url)) {
             add("The cluster lists " + member.name() + " at " + entry.getPeerURLsList()
-                    + ". After --replaces, remove that member. After a move:",
+                    + ". If you have used --replaces, remove that old member."
+                    + "\nIf the member has moved, update its address:",
                     shell.kvsh("member update " + id + " --peer-urls " + ShellCommands.quote(url)));
         }
         if (member.isReplica() && !entry.getIsLearner()) {
-            add(member.name() + " is a voter, but a replica in the folder. Let it join again:",
+            add(member.name() + " is a voter, but a replica in the folder. To replace it, run:",
                     shell.replaceMember(member));
         } else if (!member.isReplica() && entry.getIsLearner()) {
             add(member.name() + " is a learner, but a voter in the folder. If no join or recovery"
-                    + " is under way:", shell.kvsh("member promote " + id));
+                    + " is in progress, run:", shell.kvsh("member promote " + id));
         }
     }
 
     private void compareAccess(Access access) {
         if (!access.enabled()) {
-            add("Authentication is off, so every certificate can change everything:",
+            add("Authentication is off, so anyone with a certificate can change all data. Run:",
                     shell.path("admin/enable-auth"));
         }
         for (String user : cluster.revokedUsers()) {
             if (access.users().contains(user)) {
-                add(user + " is revoked, but is still a user. The console needs only a password:",
+                add(user + " is revoked, but is still a user, and can log in to the console with a"
+                        + " password. Delete the user:",
                         shell.kvsh("user delete " + user));
             }
         }
         for (String user : cluster.users()) {
             if (!user.equals(ClusterDescription.ROOT) && !access.users().contains(user)) {
-                add(user + " has a certificate, but is no user. For a program, add --no-password:",
+                add(user + " has a certificate, but is not a user in the cluster.\nAdd the user,"
+                        + " with --no-password for an application:",
                         shell.kvsh("user add " + user));
             }
         }

@@ -16,16 +16,16 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
             starts.add(shell.install(member, member.equals(members.getLast())));
         }
         procedure.afterCopying(new Instruction("Start the members. " + startNotice(first), starts));
-        procedure.afterCopying(Instruction.of("Turn authentication on. This asks for the password"
-                + " of root:", shell.path("admin/enable-auth")));
+        procedure.afterCopying(Instruction.of("Enable authentication. The command asks you to"
+                + " choose a password for root:", shell.path("admin/enable-auth")));
         procedure.endWith("Then log in as root at %s. The console's CA is %s.\n"
                 .formatted(first.url(shell.cluster().consolePort()), shell.path("admin/ca.pem")));
-        return "Wrote %s. Keep it safe: %s has the keys that sign all certificates.\n"
+        return "Wrote %s. Keep this folder safe: %s contains the private keys of the CAs.\n"
                 .formatted(ShellCommands.quote(shell.root()), shell.path("authorities"));
     }
 
     private String startNotice(MemberEntry member) {
-        return "%s stores its data in %s.\nWithout the package, it runs as: kvd --config-file %s"
+        return "%s stores its data in %s.\nWithout the Debian package, run: kvd --config-file %s"
                 .formatted(member.name(), shell.data(member), shell.installed(member, "kvd.yml"));
     }
 
@@ -41,10 +41,11 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
     String joining(MemberEntry member, boolean usedName) {
         if (usedName) {
             procedure.beforeCopying(Instruction.of(member.name() + " must join without data. Stop"
-                    + " it, and set its former data aside:", shell.setDataAside(member)));
+                    + " the member, and move its old data aside:", shell.setDataAside(member)));
         }
         procedure.install(member);
-        procedure.afterCopying(Instruction.of("Start " + member.name() + " within a week. "
+        procedure.afterCopying(Instruction.of("Start " + member.name() + " within a week, before"
+                + " its certificate for joining expires.\n"
                 + startNotice(member), shell.install(member, false)));
         return "%s joins the cluster as a %s at its first start.\n"
                 .formatted(member.name(), member.isReplica() ? "replica" : "voter");
@@ -52,8 +53,9 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
 
     String founderJoins(MemberEntry founder) {
         return """
-                The new kvd.yml of %1$s founds no second cluster if its disk is lost. If the cluster
-                has never run, first start %1$s once with:
+                The new kvd.yml of %1$s only joins an existing cluster, so that %1$s cannot
+                bootstrap a second cluster after losing its disk. If the cluster has never run,
+                first start %1$s once with:
                   kvd --config-file %2$s
                 """.formatted(founder.name(), shell.installed(founder, "founding.yml"));
     }
@@ -67,23 +69,23 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
                         ShellCommands.quote(endpoints), member.name(),
                         ShellCommands.quote(member.url(cluster.peerPort()))))));
         procedure.beforeCopying(Instruction.of("Stop " + member.name() + ", and copy its data. If"
-                + " the machine stays the same, ignore \"File exists\":",
+                + " both addresses are on one machine, ignore \"File exists\":",
                 shell.shutOff(former) + " && " + shell.copyData(former, member)));
         procedure.install(member);
         procedure.afterCopying(Instruction.of("Start " + member.name() + " at the new address:",
                 shell.startWithData(member, false)));
         return """
-                %s moves with its data. If the member has never run, only copy the files. The check
-                then prints the command for its first start.
+                %s moves with its data. If the member has never run, only copy the files.
+                kvd init check then prints the command that starts the member for the first time.
                 """.formatted(member.name());
     }
 
     String removing(MemberEntry member) {
         String name = member.name();
         procedure.beforeCopying(Instruction.of("If the cluster still lists " + name
-                + ", remove that member. Shut it off, unless its machine is lost:",
+                + ", remove and stop that member. If its machine is lost, ignore the SSH error:",
                 shell.kvsh("member remove " + name) + " && " + shell.shutOff(member)));
-        String revoked = "Revoked the former certificates of " + name + ".\n";
+        String revoked = "Revoked the old certificates of " + name + ".\n";
         if (member.isReplica() || shell.cluster().voters().size() > 1) {
             return revoked;
         }

@@ -64,11 +64,12 @@ final class Procedure {
         if (!changed.isEmpty()) {
             addUserFiles(steps, changed);
         }
-        steps.add(Instruction.of("Compare the cluster with the folder:", shell.init("check")));
+        steps.add(Instruction.of("Check the result:", shell.init("check")));
         String text = Instruction.numbered(steps);
         String prerequisites = !text.contains("root@") ? "" : """
-                Run these commands here, one step at a time. They need rsync, SSH as root and the
-                Debian package. Otherwise see "Other installations" in docs/reference/init.md.
+                Run these commands on this machine, one step at a time. The commands need rsync,
+                SSH access as root, and the Debian package on the members.
+                For other setups, see "Other installations" in docs/reference/init.md.
                 """;
         return "\n" + prerequisites + text + ending;
     }
@@ -114,8 +115,8 @@ final class Procedure {
             }
         }
         if (!lines.isEmpty()) {
-            steps.add(Instruction.of("Give each user on another machine its own files. Restart"
-                    + " clients that read files only once." + lines));
+            steps.add(Instruction.of("Send each remote user only that user's files. Restart"
+                    + " clients that read the files only at startup." + lines));
         }
     }
 

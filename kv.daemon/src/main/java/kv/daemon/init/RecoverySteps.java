@@ -29,20 +29,23 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         if (!copies.isEmpty()) {
             procedure.beforeCopying(new Instruction("Copy the snapshot to the voters:", copies));
         }
-        procedure.beforeCopying(new Instruction("Stop all members, and set their data aside:",
+        procedure.beforeCopying(new Instruction("Stop all members, and move their data aside:",
                 cluster.members().stream().map(shell::setDataAside).toList()));
         procedure.afterCopying(Instruction.chained("""
-                Restore each voter. Do not add or change a moment in a command. If the first
-                restore asks for another flag or for credentials, add them to all commands.""",
+                Restore each voter. All voters must restore the same data, so do not add or change
+                a --to-time, --to-revision or --to-index flag. If the first restore asks for any
+                other flag or for credentials, make the same addition to every command.""",
                 restores));
-        procedure.afterCopying(new Instruction("When all are restored, start the voters:", starts));
+        procedure.afterCopying(new Instruction("When all voters are restored, start them:",
+                starts));
         addAccessSteps();
         for (MemberEntry replica : cluster.replicas()) {
-            procedure.afterCopying(Instruction.of("Let the replica " + replica.name() + " join"
-                    + " again, with the steps that this prints:", shell.replaceMember(replica)));
+            procedure.afterCopying(Instruction.of("Add the replica " + replica.name() + " again."
+                    + " Run this command, and follow the printed steps:",
+                    shell.replaceMember(replica)));
         }
         return source.explanation() + """
-                To restore something else, repeat kvd init restore with --to-time, --to-revision,
+                To restore different data, repeat kvd init restore with --to-time, --to-revision,
                 --to-index, --history or --snapshot.
                 """;
     }
@@ -54,10 +57,10 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
                 Shut off all other members. If a machine does not answer, cut its power or network.
                 Keep their data directories, which may have the only copy of the latest writes.""",
                 others.stream().map(shell::shutOff).toList()));
-        procedure.beforeCopying(Instruction.of("Stop " + name + ", and set its data aside:",
+        procedure.beforeCopying(Instruction.of("Stop " + name + ", and move its data aside:",
                 shell.setDataAside(survivor)));
         procedure.install(survivor);
-        procedure.afterCopying(Instruction.of("Make a new cluster from that data:",
+        procedure.afterCopying(Instruction.of("Create a new cluster from the old data:",
                 shell.writeData(survivor, "recover --from " + shell.oldData(survivor)
                         + " --config-file " + shell.installed(survivor, "kvd.yml"))));
         procedure.afterCopying(
@@ -76,10 +79,11 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         List<String> deletions = shell.cluster().revokedUsers().stream()
                 .map(user -> shell.kvsh("user delete " + user)).toList();
         if (!deletions.isEmpty()) {
-            procedure.afterCopying(new Instruction("Delete the revoked users, whom the data may"
-                    + " have brought back. Ignore \"user name not found\":", deletions));
+            procedure.afterCopying(new Instruction("Delete the revoked users, because the restored"
+                    + " data may still contain them.\nIgnore \"user name not found\":",
+                    deletions));
         }
-        procedure.afterCopying(Instruction.of("Former passwords may work again. Give root a new"
+        procedure.afterCopying(Instruction.of("Old passwords may work again. Give root a new"
                 + " password:", shell.kvsh("user passwd root")));
     }
 }

@@ -67,14 +67,16 @@ final class RestoreSourceOptions {
     /// Tells the operator what the commands restore.
     String explanation() {
         if (snapshot.isPresent()) {
-            return "These commands restore a snapshot. Delete its copies at the members later.\n";
+            return "These commands restore a snapshot. Afterwards, delete the snapshot's copies"
+                    + " on the members.\n";
         }
         if (moment.isGiven()) {
             return "These commands restore the same moment at every member.\n";
         }
         return """
-                These commands restore the backup up to now, by this machine's clock. If a member
-                still runs, stop it and repeat kvd init restore, or its later writes are left out.
+                These commands restore the backup up to now, according to this machine's clock.
+                If a member is still running, stop that member and run kvd init restore again.
+                Otherwise the restore omits all writes made from now on.
                 """;
     }
 }

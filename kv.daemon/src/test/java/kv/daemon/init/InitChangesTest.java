@@ -220,7 +220,7 @@ class InitChangesTest {
     void anExpiredOrLostAuthorityCanBeReplaced() throws IOException {
         init.run(0, "m1=10.0.0.1");
         assertHas(new InitRunner(root, init.now().plus(Duration.ofDays(3_600))).run(0, "renew"),
-                "No certificate outlasts the authority");
+                "stop working when the CA expires");
         var late = new InitRunner(root, init.now().plus(Duration.ofDays(3_700)));
         assertHas(late.run(1, "renew"), "has expired", "kvd init authority");
         Files.delete(root.resolve("authorities/ca.key"));
@@ -318,13 +318,13 @@ class InitChangesTest {
         assertHas(text("users/app/run"), "KVD_RUN");
 
         String said = init.run(0, "revoke root");
-        assertHas(said, "only a new authority is certain", "restart these members");
+        assertHas(said, "did not record its certificates", "restart these members");
         assertFalse(said.contains("Warning") || text(CONFIG).contains("compaction"), said);
         assertTrue(init.files().containsValue(before.get("admin/user.key")));
         assertEquals(2, Certificates.revoked(
                 new TlsFile("the list", root.resolve("members/m1/ca.crl"))).size());
         Stream.of("trust", "issue", "drop").forEach(step -> init.run(0, "authority " + step));
-        assertFalse(init.run(0, "revoke app").contains("is certain"));
+        assertFalse(init.run(0, "revoke app").contains("did not record"));
     }
 
     @Test
