@@ -1,6 +1,7 @@
 // Users, roles and permissions, and what a user may do.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { askUser, confirmed } from "../frame/dialog.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { parameter } from "../frame/key.js";
@@ -87,7 +88,7 @@ const userColumns = [
 function permissionsOf(role) {
   if (role.name === "root") return "do everything";
   if (access.roles.indexOf(role) >= access.detailed) return "not read; see kvsh role get";
-  return [...role.permissions.map(grant => element("span", { class: "role" }, describe(grant),
+  return [...role.permissions.map(grant => element("span", { class: "role" }, markBlanks(describe(grant)),
     button("×", () => removePermission(role, grant),
       { class: "writes", "aria-label": "Remove from " + role.name + ": " + describe(grant) }))),
   button("Add permission", () => addPermission(role), { class: "writes", "aria-label": "Add permission to " + role.name })];
@@ -130,7 +131,7 @@ const roleColumns = [
 /** @type {import("../frame/table.js").Column<Grant>[]} */
 const grantColumns = [
   { title: "Role", cell: grant => grant.role },
-  { title: "Allows to", cell: describe }
+  { title: "Allows to", cell: grant => markBlanks(describe(grant)) }
 ];
 
 const refresh = keepFresh(async () => {
@@ -151,7 +152,7 @@ onSubmit("test", async () => {
   const answer = await ask("access/test",
     { user: input("tester").value, key: input("key").value, prefix: input("prefix").checked });
   at("answer").dataset.level = answer.read || answer.write ? "healthy" : "degraded";
-  say("answer", answer.sentence);
+  fill("answer", markBlanks(answer.sentence));
   at("answer").hidden = false;
   at("grants").hidden = answer.grants.length === 0;
   drawTable(at("grants"), grantColumns, answer.grants,

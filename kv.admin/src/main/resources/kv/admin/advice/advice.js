@@ -1,6 +1,7 @@
 // What an operator should change, the most urgent first, with the command or the page that does it.
 
 import { ask } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { element, fill, say } from "../frame/dom.js";
 import { count } from "../frame/format.js";
 import { keepFresh } from "../cluster/page.js";
@@ -14,7 +15,7 @@ const LEVELS = /** @type {Record<string, string>} */ ({ problem: "degraded", war
 function draw(finding) {
   const item = element("li", { class: "card", "data-level": LEVELS[finding.level] },
     element("span", { class: "level" }, finding.level),
-    element("strong", {}, finding.sentence), element("p", {}, finding.remedy));
+    element("strong", {}, markBlanks(finding.sentence)), element("p", {}, finding.remedy));
   if (finding.commands.length > 0) {
     item.append(element("pre", { class: "command", tabindex: "0" },
       finding.commands.map(command => "kvsh " + command).join("\n")));

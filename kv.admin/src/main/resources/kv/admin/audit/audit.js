@@ -1,6 +1,7 @@
 // Slow requests and audit records of all members, and the log of one member.
 
 import { ask } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, explain, input, say } from "../frame/dom.js";
 import { moment, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
@@ -22,8 +23,14 @@ let trail = { records: [], lost: 0, unknown: [] };
 
 /** @param {Entry} entry */
 function details(entry) {
-  return element("dl", { class: "details" }, ...Object.entries(entry.details).map(([name, value]) =>
-    element("div", {}, element("dt", {}, name), element("dd", {}, value.length > MAX_DETAIL ? value.slice(0, MAX_DETAIL) + " …" : value))));
+  const list = element("dl", { class: "details" });
+  for (const [name, value] of Object.entries(entry.details)) {
+    const text = value.length > MAX_DETAIL ? value.slice(0, MAX_DETAIL) + " …" : value;
+    // A warning can contain a stack trace, which marks would clutter.
+    const content = entry.kind === "warning" ? text : markBlanks(text);
+    list.append(element("div", {}, element("dt", {}, name), element("dd", {}, content)));
+  }
+  return list;
 }
 
 /** @type {import("../frame/table.js").Column<Entry>[]} */

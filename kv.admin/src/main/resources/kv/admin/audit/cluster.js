@@ -1,5 +1,6 @@
 // The slow requests and the audit records of all members.
 
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, say } from "../frame/dom.js";
 import { count, millis, moment, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
@@ -52,7 +53,7 @@ function stages({ stageMillis, totalMillis }) {
 export function drawSlow({ groups, dropped }, wanted) {
   const found = groups.filter(wanted);
   drawTable(at("slow"), [
-    { title: "Request", type: "wide", cell: group => [group.call + " ", element("span", { class: "code" }, group.prefix),
+    { title: "Request", type: "wide", cell: group => [group.call + " ", element("span", { class: "code" }, markBlanks(group.prefix)),
       element("small", {}, [group.user, group.address, "at " + group.members.join(", ")].filter(Boolean).join(" · "))] },
     { title: "Count", type: "number", cell: group => number(group.count) },
     { title: "Mean", type: "number", cell: group => millis(group.totalMillis / group.count) },
@@ -68,7 +69,7 @@ export function drawSlow({ groups, dropped }, wanted) {
 /** @param {Audited} record */
 function change(record) {
   const keys = record.keys.slice(0, MOST_KEYS).join(", ") + (record.keys.length > MOST_KEYS ? ", …" : "");
-  return [record.call + " ", element("span", { class: "code" }, [keys, record.detail].filter(Boolean).join(" ")),
+  return [record.call + " ", element("span", { class: "code" }, markBlanks([keys, record.detail].filter(Boolean).join(" "))),
     element("small", {}, record.who + " · at " + record.member),
     record.result === "ok" ? "" : element("small", { class: "fault" }, record.result)];
 }

@@ -1,6 +1,7 @@
 // Who uses the cluster, by user, address and key prefix, and the limits that slow a client down.
 
 import { ask, change } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
 import { at, button, element, run, say } from "../frame/dom.js";
 import { bytes, millis, number, rate } from "../frame/format.js";
@@ -51,7 +52,7 @@ function columns() {
   const others = (/** @type {Row} */ row) => [view === "users" ? "" : row.user, view === "addresses" ? "" : row.address,
     row.members.length > 0 ? "at " + row.members.join(", ") : ""].filter(Boolean).join(" · ");
   return [
-    { title, type: "wide", cell: row => [element("span", { class: row.name ? "code" : "empty" }, row.name || nameless),
+    { title, type: "wide", cell: row => [element("span", { class: row.name ? "code" : "empty" }, markBlanks(row.name) || nameless),
       element("small", {}, others(row))] },
     { title: "Requests", type: "number", cell: row => rate(row.requests) },
     { title: "Received", type: "number", cell: row => bytes(row.receivedBytes) },

@@ -1,6 +1,7 @@
 // The timeline of the cluster.
 
 import { ask } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, input, say } from "../frame/dom.js";
 import { moment, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
@@ -20,7 +21,7 @@ function draw() {
   drawTable(at("events"), [
     { title: "Time", cell: event => element("time", { datetime: event.time }, moment(event.time)) },
     { title: "Kind", type: "unbroken", cell: event => element("span", { class: "role", "data-role": event.trouble ? "warning" : "" }, event.kind) },
-    { title: "Event", type: "wide", cell: event => event.sentence },
+    { title: "Event", type: "wide", cell: event => markBlanks(event.sentence) },
     { title: "Seen by", type: "witnesses", cell: event => event.seenBy.join(", ") }
   ], found.slice(0, MOST), { key: event => event.time + event.sentence,
     none: events.length > 0 ? "No event matches." : "No member has reported an event." });

@@ -1,5 +1,6 @@
 // Questions that users must answer before they continue.
 
+import { markBlanks } from "./blanks.js";
 import { element } from "./dom.js";
 
 /** @typedef {import("./dom.js").Content} Content */
@@ -15,7 +16,7 @@ import { element } from "./dom.js";
 export function askUser(title, content, { accept, danger = false, ready = () => true }) {
   const accepts = element("button", { class: danger ? "danger" : "main" }, accept);
   const cancels = element("button", { type: "button" }, "Cancel");
-  const form = element("form", { method: "dialog" }, element("h2", { id: "dialog-title" }, title),
+  const form = element("form", { method: "dialog" }, element("h2", { id: "dialog-title" }, markBlanks(title)),
     ...content, element("p", { class: "buttons" }, accepts, cancels));
   const dialog = element("dialog", { "aria-labelledby": "dialog-title" }, form);
   const check = () => { accepts.disabled = !ready(); };
@@ -46,7 +47,7 @@ export function askUser(title, content, { accept, danger = false, ready = () => 
  */
 export function offer(title, choices) {
   const list = element("div", { class: "choices" }, ...choices, element("button", { type: "button" }, "Cancel"));
-  const dialog = element("dialog", { "aria-label": title }, element("h2", { class: "key" }, title), list);
+  const dialog = element("dialog", { "aria-label": title }, element("h2", { class: "key" }, markBlanks(title)), list);
   list.addEventListener("click", () => dialog.close(), { capture: true });
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
@@ -59,9 +60,9 @@ export function offer(title, choices) {
  */
 export function confirmed({ question, typed, sample }) {
   /** @type {Content[]} */
-  const content = [element("p", {}, question)];
+  const content = [element("p", {}, markBlanks(question))];
   if (sample.length > 0) {
-    content.push(element("ul", { class: "sample" }, ...sample.map(name => element("li", {}, name))));
+    content.push(element("ul", { class: "sample" }, ...sample.map(name => element("li", {}, markBlanks(name)))));
   }
   const field = element("input", { name: "typed", autocomplete: "off", spellcheck: "false", autofocus: "" });
   if (typed !== "") {

@@ -1,5 +1,6 @@
 // Shows two texts side by side. Removed lines are on the left, added ones on the right.
 
+import { markBlanks } from "./blanks.js";
 import { element } from "./dom.js";
 
 /** @typedef {{kind: "same" | "removed" | "added", text: string}} Line */
@@ -18,7 +19,7 @@ export function difference(left, right, parts) {
     body.append(element("tr", {}, element("td", { colspan: "2", class: "empty" }, "no difference")));
   }
   return element("table", { class: "difference" }, element("thead", {}, element("tr", {},
-    element("th", { scope: "col" }, left), element("th", { scope: "col" }, right))), body);
+    element("th", { scope: "col" }, markBlanks(left)), element("th", { scope: "col" }, right))), body);
 }
 
 /** @param {Line | undefined} line */

@@ -1,5 +1,6 @@
 // Keys and values from the server. They may be any bytes: text, or base64 if they are not UTF-8.
 
+import { markBlanks } from "./blanks.js";
 import { element } from "./dom.js";
 
 /** @typedef {{text?: string, base64?: string, bytes?: number, cut?: boolean, title?: string}} Blob */
@@ -48,5 +49,5 @@ export function fromFragment() {
 
 /** A link to a key on the page /keys. @param {Blob} key */
 export function keyLink(key) {
-  return element("a", { href: "keys" + fragment(key), class: "code" }, shown(key));
+  return element("a", { href: "keys" + fragment(key), class: "code" }, markBlanks(shown(key)));
 }

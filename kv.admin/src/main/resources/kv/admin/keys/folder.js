@@ -1,6 +1,7 @@
 // What can be done with all keys of a folder.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { askUser, offer } from "../frame/dialog.js";
 import { button, element, fill, report } from "../frame/dom.js";
 import { count } from "../frame/format.js";
@@ -41,7 +42,7 @@ export async function deleteAll(prefix) {
   const done = await changeIfConfirmed("keys/delete-all", { ...parameter("prefix", prefix), revision });
   if (!done) return;
   report("Deleted " + count(done.deleted, "key") + ".");
-  fill("undo", "The keys of " + shown(prefix) + " were deleted at revision " + done.revision + ". ",
+  fill("undo", "The keys of ", markBlanks(shown(prefix)), " were deleted at revision " + done.revision + ". ",
     element("a", { href: `history?from=${done.revision - 1}&to=${done.revision}` + fragment(prefix) }, "Undo it"));
   window.dispatchEvent(new Event("folder"));
 }

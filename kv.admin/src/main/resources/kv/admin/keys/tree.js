@@ -1,6 +1,7 @@
 // The keys as a tree, or the matches of a search. A folder is read when it is opened, so that a large
 // cluster does not slow the page.
 
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, explain, input, run } from "../frame/dom.js";
 import { number } from "../frame/format.js";
 import { isDenied } from "../frame/http.js";
@@ -146,7 +147,7 @@ function ending(name, prefix) {
 function leaf(name, prefix) {
   return { id: fragment(name), create: () => createRow(element("a", {
     href: fragment(name), ...(same(name, fromFragment()) && { "aria-current": "true" })
-  }, ending(name, prefix))) };
+  }, markBlanks(ending(name, prefix)))) };
 }
 
 /** @param {Blob} name @param {Blob} prefix @returns {Row} */
@@ -155,7 +156,7 @@ function folder(name, prefix) {
   return { id, create: () => {
     const list = element("ul", { id, role: "group" });
     const menu = element("button", { type: "button", class: "actions", tabindex: "-1", "aria-label": "Actions for " + shown(name) });
-    const item = element("div", { "aria-expanded": "false", "aria-owns": id }, ending(name, prefix), " ", createCount(name), menu);
+    const item = element("div", { "aria-expanded": "false", "aria-owns": id }, markBlanks(ending(name, prefix)), " ", createCount(name), menu);
     const row = createRow(item, list);
     item.addEventListener("click", event => {
       item.focus();

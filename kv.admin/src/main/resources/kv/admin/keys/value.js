@@ -2,6 +2,7 @@
 // elements, so that a newer value takes neither the focus nor a click.
 
 import { change } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, button, explain, fill, run, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
 import { isDenied, isTemporary } from "../frame/http.js";
@@ -41,7 +42,7 @@ let awaited;
 export async function showKey(key) {
   const mine = ++turn;
   view = awaited = undefined;
-  say("placeholder", "Reading " + shown(key) + " …");
+  fill("placeholder", markBlanks("Reading " + shown(key) + " …"));
   let value;
   try {
     if (key.text !== "") value = await read("keys/value", parameter("key", key));
@@ -79,7 +80,7 @@ export function showNewKey(key) {
 /** @param {Blob} key @param {any} value */
 function begin(key, value) {
   view = { key, latest: value, seen: value, value };
-  say("key", shown(key));
+  fill("key", markBlanks(shown(key)));
   say("newer", "");
   at("watch").setAttribute("href", "watch?" + new URLSearchParams(parameter("key", key)));
   markWritable(at("entry"), key);

@@ -2,6 +2,7 @@
 // hour.
 
 import { changeIfConfirmed, follow } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, explain, fill, input, report, run, say } from "../frame/dom.js";
 import { bytes, count, duration, millis, number, rate, zonedMoment } from "../frame/format.js";
 import { request, urlOf } from "../frame/http.js";
@@ -108,12 +109,12 @@ const isDenied = cluster => cluster.readFailure?.includes("permission denied");
 function drawVerdict(verdict) {
   const commands = verdict.commands ?? [];
   at("verdict").dataset.level = verdict.level;
-  say("sentence", verdict.sentence);
+  fill("sentence", markBlanks(verdict.sentence));
   say("advice", verdict.advice);
   at("advice").hidden = verdict.advice === "";
   fill("commands", ...commands.map(command => element("li", {}, element("code", {}, "kvsh " + command))));
   at("commands").hidden = commands.length === 0;
-  say("notes", (verdict.notes ?? []).join(" "));
+  fill("notes", markBlanks((verdict.notes ?? []).join(" ")));
   at("notes").hidden = !verdict.notes?.length;
   document.title = MARKS[verdict.level] + (self ? self + " – " : "") + "kvd console";
 }
@@ -304,7 +305,7 @@ async function findEvents() {
 async function refreshDeletion() {
   const { sentence, prefix, revision } = await mayKnowClients() && await request(urlOf("history/deletion"));
   at("deleted").hidden = !sentence;
-  say("deletion", sentence ?? "");
+  fill("deletion", markBlanks(sentence ?? ""));
   at("undo").setAttribute("href", "history?from=" + (revision - 1) + "&to=" + revision + fragment({ text: prefix }));
 }
 

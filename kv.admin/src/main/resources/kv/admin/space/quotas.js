@@ -1,6 +1,7 @@
 // The prefix quotas with their usage, and the dialog that sets a quota.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
 import { at, button, element, run, say } from "../frame/dom.js";
 import { bytes, number } from "../frame/format.js";
@@ -54,7 +55,7 @@ const usage = (format, used, limit) => [format(used), element("small", {}, limit
 /** @param {Quota[]} quotas */
 function draw(quotas) {
   drawTable(at("quotas"), [
-    { title: "Prefix", type: "wide", cell: quota => [element("a", { href: fragment(quota.prefix), class: "code" }, shown(quota.prefix) || "(empty)"),
+    { title: "Prefix", type: "wide", cell: quota => [element("a", { href: fragment(quota.prefix), class: "code" }, markBlanks(shown(quota.prefix)) || "(empty)"),
       quota.problem ? element("small", { class: "fault" }, "invalid: " + quota.problem) : element("small", {}, quota.state)] },
     { title: "Size", type: "number", cell: quota => usage(bytes, quota.usedBytes, quota.maxBytes) },
     { title: "Keys", type: "number", cell: quota => usage(number, quota.usedKeys, quota.maxKeys) },

@@ -1,6 +1,7 @@
 // Where the bytes are: current values and history for each folder. The fragment of the URL is the prefix.
 
 import { ask } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { bytes, count, number } from "../frame/format.js";
 import { fragment, fromFragment, keyLink, parameter, shown } from "../frame/key.js";
@@ -23,7 +24,7 @@ function draw(usage) {
   const all = usage.total.values + usage.total.history;
   summarize(usage);
   drawTable(at("folders"), [
-    { title: "Folder", type: "wide", cell: folder => element("a", { href: fragment(folder.name), class: "code" }, shown(folder.name)) },
+    { title: "Folder", type: "wide", cell: folder => element("a", { href: fragment(folder.name), class: "code" }, markBlanks(shown(folder.name))) },
     { title: "Keys", type: "number", cell: folder => number(folder.keys) },
     { title: "Current values", type: "number", cell: folder => bytes(folder.values) },
     { title: "History", type: "number", help: "Replaced and deleted values since the last compaction.", cell: folder => bytes(folder.history) },

@@ -1,6 +1,7 @@
 // A form for transactions. Trying one shows what it would do.
 
 import { change, changeIfConfirmed } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, button, element, run } from "../frame/dom.js";
 import { count, number } from "../frame/format.js";
 import { keyLink, shown } from "../frame/key.js";
@@ -92,7 +93,7 @@ function effectOf({ what, keys, sample, value }) {
       element("ins", {}, shown(value ?? {}))];
   }
   const names = sample.map(pair => shown(pair.key)).join(", ");
-  return count(keys, "key") + (keys === 0 ? "" : ": " + names + (keys > sample.length ? ", …" : ""));
+  return markBlanks(count(keys, "key") + (keys === 0 ? "" : ": " + names + (keys > sample.length ? ", …" : "")));
 }
 
 async function execute() {

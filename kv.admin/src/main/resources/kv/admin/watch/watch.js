@@ -2,7 +2,8 @@
 // so that no change is missed.
 
 import { follow } from "../frame/api.js";
-import { at, element, explain, input, onSubmit, say } from "../frame/dom.js";
+import { markBlanks } from "../frame/blanks.js";
+import { at, element, explain, fill, input, onSubmit, say } from "../frame/dom.js";
 import { count, number } from "../frame/format.js";
 import { keyLink, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
@@ -67,7 +68,7 @@ function receive(event) {
 function draw() {
   const filter = input("filter").value;
   if (running && next > 0) {
-    say("state", (key ? "Watching " + shown(key) : "Watching") + ". " + count(received, "change")
+    fill("state", markBlanks(key ? "Watching " + shown(key) : "Watching"), ". " + count(received, "change")
       + " up to revision " + number(next - 1)
       + (received > MOST ? "; the newest " + MOST + " are shown." : "."));
   }

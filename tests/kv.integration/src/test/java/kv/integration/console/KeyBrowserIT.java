@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,6 +42,15 @@ class KeyBrowserIT {
     private static final String ANY_PORT = "http://127.0.0.1:0";
     /// The call with which each round of updates begins.
     private static final String ROUND = "keys/revision";
+    /// Returns the text of each element, with visible marks in place of their blanks.
+    private static final String DRAWN_TEXTS = """
+            elements => elements.map(function drawn(node) {
+              if (node instanceof Text) return node.data;
+              if (node.dataset.mark && getComputedStyle(node, "::before").content !== "none") {
+                return node.dataset.mark;
+              }
+              return [...node.childNodes].map(drawn).join("");
+            })""";
 
     @AutoClose
     private final HttpClient http = HttpClient.newHttpClient();
@@ -241,6 +251,52 @@ class KeyBrowserIT {
         delete("/lost/a");
         tab.shows("#facts", "There is no such key.");
         assertThat(at("#key")).isFocused();
+    }
+
+    @Test
+    void marksBlanksButCopiesAndEditsTheRealKey() {
+        List<String> names = List.of("a b", " a b", "a b ", "a b  ", "a  b", "a\tb", "a\nb",
+                "a\u00a0b", "a \u200bb", "a \ufeffb");
+        for (String name : names) {
+            byte[] key = ("/blank/" + name).getBytes(StandardCharsets.UTF_8);
+            api.change("keys/save", "{'key64':'%s','value':'old','modified':0}"
+                    .formatted(Base64.getEncoder().encodeToString(key)));
+        }
+        open("/blank/a%20b%20");
+        Locator rows = at("#names a[href^='#%2Fblank']");
+        assertThat(rows).hasCount(names.size());
+        assertEquals(List.of("␣a b", "a\\tb", "a\\nb", "a ␣b", "a b", "a b␣", "a b␣␣", "a U+200Bb",
+                "a U+FEFFb", "aU+00A0b"), rows.evaluateAll(DRAWN_TEXTS));
+        assertEquals(List.of("/blank/a b␣"), at("#key").evaluateAll(DRAWN_TEXTS));
+
+        at("#edit").click();
+        at("#key").selectText();
+        tab.page().keyboard().press("ControlOrMeta+c");
+        at("#edited").clear();
+        at("#edited").press("ControlOrMeta+v");
+        tab.click("Save");
+        tab.shows("#value", "/blank/a b");
+        assertEquals("/blank/a b ", api.value("/blank/a b ").get("text").getAsString());
+        assertEquals("old", api.value("/blank/a b").get("text").getAsString());
+
+        tab.enter("#prefix", "/blank/a b ");
+        at("#delete-all").click();
+        assertThat(at("dialog p .blank")).hasCount(1);
+        assertEquals(List.of("/blank/a b␣", "/blank/a b␣␣"),
+                at("dialog li").evaluateAll(DRAWN_TEXTS));
+        tab.open(console.resolve("/history#/blank/a%09"));
+        assertThat(at("td a .blank")).hasAttribute("data-mark", "\\t");
+    }
+
+    @Test
+    void copiesEachKindOfBlankInAKey() {
+        String key = " a\t\u00a0\u200b\n  b ";
+        open(URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20"));
+        assertThat(at("#key .blank")).hasCount(8);
+        at("#key").selectText();
+        tab.page().keyboard().press("ControlOrMeta+c");
+        tab.page().context().grantPermissions(List.of("clipboard-read"));
+        assertEquals(key, tab.page().evaluate("navigator.clipboard.readText()"));
     }
 
     @Test
