@@ -122,6 +122,18 @@ class HostLimitsIT {
 
     @Test
     @ExtendWith(IsolatedNetwork.class)
+    void needsNoMacAddressOnAHostWithOnlyLoopback(@TempDir Path folder) throws IOException {
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("m")).start()) {
+            String output = ExternalCommand.of("sh", "-c", "exec \"$@\" 2>&1", "-",
+                    LinkedImage.BUILT.resolve("bin/kvd"), "snapshot", "save",
+                    folder.resolve("snapshot.db"), "--endpoints", member.clientUrl()).succeed();
+            assertFalse(output.contains("hardware address"), output);
+            assertFalse(member.log().contains("hardware address"), member::log);
+        }
+    }
+
+    @Test
+    @ExtendWith(IsolatedNetwork.class)
     void waitsForAnAddressIfAskedToButNeverForAPort(@TempDir Path folder) throws IOException {
         ExternalCommand server =
                 LinkedImage.BUILT.kvd().with("--listen-client-urls=http://192.0.2.1:2379",
