@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     "Compares two keys or two folders, or one at two revisions, in a file or in another cluster.",
     "Prints the lines that differ. The exit code is 1 if there are any."},
         footer = {"Examples:", "  diff /app/a /app/b", "  diff /app/a @12 @15",
-            "  diff /app/ @10m", "  diff /staging/ /production/", "  diff --file app.jsonl",
+            "  diff /app/ @10m", "  diff /staging/ /production/", "  diff --file app.json",
             "  diff /app/ --dest http://10.0.0.2:2379"})
 public final class DiffCommand implements Callable<Integer> {
 

@@ -46,10 +46,11 @@ public final class FileCommands {
 
     /// The command `export [PREFIX [FILE]]`.
     @Command(name = "export", description = {
-        "Writes all keys that start with PREFIX to a file, or prints them. The file is text, with"
-                + " a line for each key, in JSON.",
+        "Writes all keys that start with PREFIX to a file, or prints them. The file has a JSON"
+                + " object for each key. An object can span several lines; for JSON Lines, use"
+                + " get --prefix -w jsonl.",
         "All keys have the values of one revision."},
-            footer = "Example: export /app/ app.jsonl")
+            footer = "Example: export /app/ app.json")
     public static final class Save implements Callable<Integer> {
 
         private final Invocation kvsh;
@@ -150,7 +151,7 @@ public final class FileCommands {
         "Puts the keys of a file that export or get -w json has written.",
         "Existing keys with other values are kept. After an interruption, the same command"
                 + " completes the import."},
-            footer = "Example: import app.jsonl --dry-run")
+            footer = "Example: import app.json --dry-run")
     public static final class Load implements Callable<Integer> {
 
         private final Invocation kvsh;
