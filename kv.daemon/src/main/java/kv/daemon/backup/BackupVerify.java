@@ -36,6 +36,7 @@ final class BackupVerify implements Callable<Integer> {
     private final PrintStream err;
     private final ProgressLines progress;
     private boolean foundDamage;
+    private boolean failedToDecrypt;
 
     @Mixin
     private final TargetOptions source = new TargetOptions.RequiredUrl();
@@ -74,7 +75,8 @@ final class BackupVerify implements Callable<Integer> {
                     CommandErrors.text(failed) + ". Next: verify again when the target works.");
         }
         if (foundDamage) {
-            throw SnapshotFailure.because("only the moments marked ok can be restored. Next: if"
+            throw SnapshotFailure.because("only the moments marked ok can be restored. Next: "
+                    + (failedToDecrypt ? "check --backup-key-file. If the key is right and" : "if")
                     + " the cluster still runs, order a snapshot with kvsh snapshot order.");
         }
         return 0;
@@ -182,6 +184,7 @@ final class BackupVerify implements Callable<Integer> {
 
     private void report(DamagedPiece damage, boolean expired) {
         foundDamage |= !expired;
+        failedToDecrypt |= damage.failedToDecrypt();
         out.println((expired ? "  expired meanwhile: " : "  error: ") + damage.getMessage());
     }
 }

@@ -210,6 +210,12 @@ class BackupProgramTest {
     }
 
     @Test
+    void aWrongKeyIsNamedBeforeANewSnapshot() throws IOException {
+        Path key = Files.writeString(temp.resolve("key"), "A".repeat(43) + "=");
+        assertHas(run(1, "verify", "--backup-key-file=" + key), "Next: check --backup-key-file");
+    }
+
+    @Test
     void namesAMissingPieceAndTheMomentBeforeIt() throws IOException {
         Files.delete(middleLog);
         assertHas(run(0, "list"), "missing: entries 11 to 20");
