@@ -212,6 +212,10 @@ public final class InitCommand implements Callable<Integer> {
             Step next = Optional.ofNullable(shell.cluster().issued())
                     .map(IssuedCertificates::nextStep).orElse(Step.TRUST);
             out.println("First check that the earlier steps are done: " + shell.init("check"));
+            if (next == Step.TRUST) {
+                out.println("If the check passes, no CA rotation is in progress. Continue only to"
+                        + " begin a new rotation.");
+            }
             out.print(new CertificateSteps(shell, new Procedure(shell)).next(next));
         } else {
             change(changes -> changes.replaceAuthorities(step));

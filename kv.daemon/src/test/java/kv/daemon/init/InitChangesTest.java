@@ -132,6 +132,15 @@ class InitChangesTest {
     }
 
     @Test
+    void aFinishedRotationAsksForNoFurtherRotation() {
+        init.run(0, "m1=10.0.0.1");
+        for (String step : List.of("trust", "issue", "drop")) {
+            init.run(0, "authority " + step);
+            assertEquals(step.equals("drop"), init.run(0, "authority").contains("new rotation"));
+        }
+    }
+
+    @Test
     void newKeysAreInstalledBeforeTheLists() {
         init.run(0, "m1=10.0.0.1");
         assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy", "ca.crl");
