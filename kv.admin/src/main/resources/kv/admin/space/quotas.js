@@ -33,7 +33,7 @@ function exactSize(size) {
 async function setQuota(quota, isNew) {
   const prefix = element("input", { name: "prefix", value: quota.prefix.text ?? "", placeholder: "/tenant-a/", autocomplete: "off", spellcheck: "false" });
   const size = element("input", { name: "bytes", value: exactSize(quota.maxBytes), placeholder: "no limit", autocomplete: "off",
-    pattern: "[0-9]+ ?([kKmMgGtT]i?B?)?", title: "A whole number, such as 1500MiB or 2GiB" });
+    pattern: "[0-9]+ ?([kKmMgGtT][iI]?[bB]?)?", title: "A whole number, such as 1500MiB or 2GiB" });
   const keys = element("input", { name: "keys", type: "number", min: "0", value: String(quota.maxKeys ?? ""), placeholder: "no limit" });
   const warnOnly = element("input", { name: "warnOnly", type: "checkbox" });
   warnOnly.checked = quota.warnOnly ?? false;

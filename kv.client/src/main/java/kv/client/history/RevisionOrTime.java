@@ -77,9 +77,7 @@ public sealed interface RevisionOrTime {
             });
         }
         String age = text.startsWith("-") ? text.substring(1) : text;
-        Duration ago = age.matches("[0-9]{1,4}d")
-                ? Duration.ofDays(Long.parseLong(age.replace("d", "")))
-                : Duration.ofNanos(GoDuration.parseNs(age).orElse(-1));
+        Duration ago = Duration.ofNanos(GoDuration.parseNsWithDays(age).orElse(-1));
         return ago.isNegative() ? Optional.empty() : Optional.of(now -> now.minus(ago));
     }
 

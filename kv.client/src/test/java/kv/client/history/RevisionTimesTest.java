@@ -46,7 +46,7 @@ class RevisionTimesTest {
 
     @ParameterizedTest
     @CsvSource({"7,7", "0s,12", "35m,9", "-35m,9", "40m0.5s,5", "2:25,9", "02:30:00,12",
-        "1970-01-01T02:25,9", "1970-01-01T01:25Z,9", "1970-01-01T00:25-01:00,9"})
+        "1970-01-01T02:25,9", "1970-01-01T01:25Z,9", "1970-01-01T00:25-01:00,9", "0.02d6m,9"})
     void findsTheLastRevisionThatWasCertainlyMade(String moment, long revision) {
         assertEquals(revision, revision(moment, AWAY, PRESENT));
     }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
 import kv.api.KvException;
 import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.StorageException;
@@ -32,6 +33,11 @@ public final class CommandErrors {
 
     private static int refuse(ParameterException failure, PrintStream err) {
         err.println("Error: " + failure.getMessage());
+        if (failure.getArgSpec() != null
+                && failure.getMessage().matches(".* is not (an int|a long)")) {
+            err.println("Use a whole number without a unit, such as "
+                    + Objects.toString(failure.getArgSpec().defaultValue(), "30") + ".");
+        }
         failure.getCommandLine().usage(err);
         return 1;
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import kv.daemon.init.IssuedCertificates.Step;
 import kv.daemon.init.MemberEntry.FirstStart;
+import kv.server.flags.FileLines;
 
 /// What each command changes in the description. Each method adds the operator's steps to the
 /// procedure, and returns the text that precedes the steps.
@@ -191,7 +192,9 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
 
     /// @param settings an empty value removes a setting
     String set(Map<String, String> settings) {
-        cluster.settings().putAll(settings);
+        // After a rollback, kvd 0.7.0 must still be able to renew and revoke certificates.
+        settings.forEach((name, text) ->
+                cluster.settings().put(name, FileLines.withoutUnits(name, text)));
         cluster.settings().values().removeIf(String::isEmpty);
         return "The members share these settings: " + cluster.settings().keySet() + "\n";
     }

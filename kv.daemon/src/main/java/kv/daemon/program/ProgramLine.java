@@ -79,6 +79,9 @@ final class ProgramLine {
         if (flag.kind() == Kind.DURATION) {
             return "\nUse a duration without days, such as 30s or 24h.";
         }
+        if (flag.kind() == Kind.NUMBER && flag.name().endsWith("ttl")) {
+            return "\nUse a whole number of seconds, such as 60.";
+        }
         return isSize(flag) ? "\nUse a whole number of bytes, or a size such as 4MiB." : "";
     }
 

@@ -56,6 +56,14 @@ class InitChangesTest {
     }
 
     @Test
+    void theFolderHasNoUnitsThatTheReleaseBeforeRefuses() throws IOException {
+        init.run(0, "m1=10.0.0.1");
+        init.run(0, "set quota-backend-bytes=8GiB verify-files-interval=2d");
+        assertHas(text("cluster.json"), "\"8589934592\"");
+        assertHas(text("cluster.json"), "\"48h0m0s\"");
+    }
+
+    @Test
     void aLaterMemberGetsTheSharedSettings() throws IOException {
         init.run(0, "m1=10.0.0.1 --backup-url=s3://bucket/a");
         assertHas(init.run(0, "set auto-compaction-retention=1 max-learners=0x2 pre-vote=t"

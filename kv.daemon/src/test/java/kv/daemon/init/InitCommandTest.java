@@ -174,6 +174,7 @@ class InitCommandTest {
             set backup-ulr=x        | not defined
             set cert-file=x         | cert-file
             --data-dir=x user app   | only for a new cluster
+            renew --days=90d        | without a unit, such as 30
             renew --days=0          | --days must
             lst                     | neither a command nor a member
             a=b --peer-port=2379    | ports must differ

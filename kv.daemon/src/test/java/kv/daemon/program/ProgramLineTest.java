@@ -70,6 +70,9 @@ class ProgramLineTest {
             --max-bytes=1.5g     | invalid argument "1.5g" for "--max-bytes" flag: \
             strconv.ParseInt: parsing "1.5g": invalid syntax~\
             Use a whole number of bytes, or a size such as 4MiB.
+            --ttl=60s            | invalid argument "60s" for "--ttl" flag: \
+            strconv.ParseInt: parsing "60s": invalid syntax~\
+            Use a whole number of seconds, such as 60.
             --streams=-1         | invalid argument "-1" for "--streams" flag: \
             strconv.ParseUint: parsing "-1": invalid syntax
             --insecure=maybe     | invalid argument "maybe" for "--insecure" flag: \

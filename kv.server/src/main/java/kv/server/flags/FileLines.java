@@ -36,6 +36,11 @@ public final class FileLines {
                 + "\n").collect(Collectors.joining());
     }
 
+    /// Converts a size to a plain number, and days to hours. Any other text is returned unchanged.
+    public static String withoutUnits(String name, String text) {
+        return FileKeys.flag(name).map(flag -> FlagUnits.toEtcdFormat(flag, text)).orElse(text);
+    }
+
     private static String value(String name, String text) {
         Flag flag = FileKeys.flag(name).orElseThrow(() -> RefusedStart.because(BadValue.REFUSAL,
                 name + " is no key at the top level of a configuration file"));

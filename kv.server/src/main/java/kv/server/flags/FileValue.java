@@ -100,8 +100,11 @@ record FileValue(Flag flag, String key, Node node) {
         if (!is(Node.Kind.TEXT)) {
             return whole(requirement);
         }
-        return FlagUnits.convertSize(flag, text(node, requirement))
-                .orElseThrow(() -> bad(node, requirement));
+        String text = text(node, requirement);
+        if (text.matches("[0-9]+")) {
+            throw bad(node, "a whole number without quotes");
+        }
+        return FlagUnits.convertSize(flag, text).orElseThrow(() -> bad(node, requirement));
     }
 
     private String whole(String requirement) {

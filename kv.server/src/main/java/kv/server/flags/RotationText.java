@@ -40,7 +40,9 @@ final class RotationText {
         } catch (JsonParseException | IllegalStateException e) {
             throw refused("improperly formatted log rotation config: " + e.getMessage());
         } catch (NumberFormatException | UnsupportedOperationException e) {
-            throw refused("invalid log rotation config: " + e.getMessage());
+            throw refused("invalid log rotation config: " + e.getMessage())
+                    .advise("give maxsize in megabytes and maxage in days, such as"
+                            + " {\"maxsize\": 100, \"maxage\": 7}");
         }
     }
 

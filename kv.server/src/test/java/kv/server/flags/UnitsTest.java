@@ -62,6 +62,29 @@ class UnitsTest {
         assertTrue(fromFlag(name, example) instanceof Flags.Request.Run);
     }
 
+    @ParameterizedTest
+    @CsvSource({"election-timeout, 5s, milliseconds", "auth-token-ttl, 30m, seconds",
+        "self-signed-cert-validity, 90d, years",
+        "auto-compaction-retention, -1h, revisions to keep"})
+    void theRefusalOfAPlainNumberNamesItsUnit(String name, String text, String unit) {
+        assertTrue(assertThrows(RefusedStart.class, () -> fromVariable(name, text))
+                .nextStep().orElseThrow().contains(" " + unit + ", such as"));
+    }
+
+    @Test
+    void theRefusalOfALogRotationNamesTheUnits() {
+        List<String> flags = List.of("--enable-log-rotation", "--log-outputs=kvd.log",
+                "--log-rotation-config-json={\"maxsize\":\"100MiB\"}");
+        assertTrue(assertThrows(RefusedStart.class, () -> Flags.read(flags, Map.of()))
+                .nextStep().orElseThrow().contains("maxsize in megabytes"));
+    }
+
+    @Test
+    void theRefusalOfAQuotedNumberBlamesTheQuotes() {
+        assertTrue(assertThrows(RefusedStart.class, () -> fromFile("quota-backend-bytes", "'1024'"))
+                .reason().endsWith("without quotes"));
+    }
+
     @Test
     void durationsOfEtcdRefuseDays() {
         for (String name : List.of("corrupt-check-time", "auto-compaction-retention")) {

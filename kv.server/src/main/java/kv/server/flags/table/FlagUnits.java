@@ -65,7 +65,19 @@ public final class FlagUnits {
         if (countsMegabytes(flag)) {
             return "a whole number of megabytes, or a size such as 100MiB";
         }
-        return "a whole number, such as " + (flag.standard().isEmpty() ? "1" : flag.standard());
+        return "a whole number" + timeUnit(flag) + ", such as "
+                + (flag.standard().isEmpty() ? "1" : flag.standard());
+    }
+
+    private static String timeUnit(Flag flag) {
+        return switch (flag.name()) {
+            case "heartbeat-interval", "election-timeout", "proxy-failure-wait",
+                    "proxy-refresh-interval", "proxy-dial-timeout", "proxy-write-timeout",
+                    "proxy-read-timeout" -> " of milliseconds";
+            case "auth-token-ttl" -> " of seconds";
+            case "self-signed-cert-validity" -> " of years";
+            default -> "";
+        };
     }
 
     private static boolean countsBytes(Flag flag) {

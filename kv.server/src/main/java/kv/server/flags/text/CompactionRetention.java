@@ -56,6 +56,7 @@ public final class CompactionRetention {
 
     private static RefusedStart refused(String text, String why) {
         return RefusedStart.because(BadValue.REFUSAL,
-                "--auto-compaction-retention " + text + " " + why);
+                "--auto-compaction-retention " + text + " " + why)
+                .advise("give the number of hours or revisions to keep, such as 24");
     }
 }

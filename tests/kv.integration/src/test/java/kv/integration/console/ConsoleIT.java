@@ -364,7 +364,7 @@ class ConsoleIT {
         open("space");
         tab.click("Add a quota");
         tab.fill("dialog [name=prefix]", "/<b>/");
-        tab.enter("dialog [name=bytes]", "2 GiB");
+        tab.enter("dialog [name=bytes]", "2 gb");
         tab.click("Change the quota of /<b>/");
         assertThat(at("dialog [name=bytes]")).hasValue("2GiB");
         tab.enter("dialog [name=keys]", "1");

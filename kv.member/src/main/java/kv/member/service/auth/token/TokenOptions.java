@@ -95,6 +95,6 @@ public final class TokenOptions {
         LOG.warn("failed to create token provider", "error", reason);
         return RefusedStart.because("discovery failed", reason)
                 .advise("Check --auth-token: simple, or jwt,sign-method=METHOD,priv-key=FILE"
-                        + "[,pub-key=FILE][,ttl=DURATION].");
+                        + "[,pub-key=FILE][,ttl=DURATION]. The duration takes no days: ttl=24h.");
     }
 }

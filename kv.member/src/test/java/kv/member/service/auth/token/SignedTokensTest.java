@@ -299,5 +299,6 @@ class SignedTokensTest {
                 new AuthConfig(option, 0, 4, false, Optional.empty()),
                 clock, new Random(1), 0));
         assertEquals(reason, refusal.reason());
+        assertTrue(refusal.nextStep().orElseThrow().contains("ttl=24h"));
     }
 }
