@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
 /// the files of etcd, limits, times of revisions, audit records, the origin of an alarm, the proof
-/// of a founding, and exports.
+/// of a founding, quotas, revocations, and exports.
 @Timeout(180)
 class ReleasedFeaturesIT {
 
@@ -43,10 +43,11 @@ class ReleasedFeaturesIT {
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
     private static final String FOUNDER = "data/72695def/rocksdb-founder";
+    private static final String QUOTAS = "data/2be7e620/rocksdb-quotas";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES =
-            Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE, FOUNDER);
+            Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE, FOUNDER, QUOTAS);
 
     @TempDir
     private Path folder;
@@ -174,6 +175,27 @@ class ReleasedFeaturesIT {
             assertEquals(429, statusOfKeyCall(url, "", "range", "k0001"));
             report(url, "lift-all-limits");
             ServedState.assertMatchesRecording(LIMITS, server);
+        }
+    }
+
+    /// The member starts without its revocation list, so it must report the revocation as lost.
+    @Test
+    void quotasEventsAndRevocationsAreKept() throws Exception {
+        JsonObject recorded = Released.json(QUOTAS);
+        try (ProcessMember server = Released.start(QUOTAS, folder)) {
+            URI url = server.clientUrl();
+            Await.until("38 bytes and 3 keys are counted",
+                    () -> server.metric("kvd_prefix_quota_used") == 38 + 3);
+            assertEquals(recorded.get("quotas"), report(url, "quotas").get("quotas"));
+            assertTrue(report(url, "events").getAsJsonArray("events").asList()
+                    .containsAll(recorded.getAsJsonArray("events").asList()));
+            assertEquals(1, server.metric("kvd_tls_lost_revocations"));
+
+            assertEquals(429, statusOfKeyCall(url, "", "put", "/full/new"));
+            ServedState.assertMatchesRecording(QUOTAS, server);
+            assertEquals(200, statusOfKeyCall(url, "", "put", "/warned/new"));
+            Released.assertOffered("surface/quota-metrics.txt", Surface.metrics(server).stream()
+                    .filter(metric -> metric.contains("prefix_quota")).collect(Collectors.toSet()));
         }
     }
 

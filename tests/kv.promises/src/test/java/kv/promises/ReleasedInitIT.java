@@ -69,6 +69,26 @@ class ReleasedInitIT {
         }
     }
 
+    @Test
+    void replicaAndTlsProviderOutlastChanges() throws IOException {
+        Path cluster = Released.unpack("init/2be7e620", folder.resolve("kvd-cluster"));
+        ExternalCommand init = LinkedImage.BUILT.kvd().inDirectory(folder).with("init");
+        init.succeed("renew");
+        init.succeed("set", "max-txn-ops=200");
+        List<String> settings = Files.readAllLines(cluster.resolve("members/s1/kvd.yml"));
+        assertTrue(settings.containsAll(List.of("replica: true", "tls-provider: \"boringssl\"",
+                "quota-backend-bytes: 8589934592", "max-txn-ops: 200")), settings::toString);
+
+        // With a replica, an empty m1 would wait to join its cluster, which does not exist here.
+        Path file = cluster.resolve("members/m1/kvd.yml");
+        Files.writeString(file, Files.readString(file).replaceAll("(?m)^join.*\n", ""));
+        try (ReservedPorts ports = new ReservedPorts();
+                RunningProcess member = start(cluster, ports)) {
+            URI endpoint = member.awaitReady().listeners("client").getFirst();
+            kvsh(cluster.resolve("users/app"), endpoint).succeed("put", "key", "value");
+        }
+    }
+
     /// Starts m1 with its recorded configuration, but in the test's folder and on free ports.
     private RunningProcess start(Path cluster, ReservedPorts ports) throws IOException {
         Path file = cluster.resolve("members/m1/kvd.yml");

@@ -59,6 +59,12 @@ class ChartUpgradeIT {
         upgradeAndRollBack(RenderedChart.FOURTH_CHART, directory);
     }
 
+    @Test
+    @ExtendWith(IsolatedNetwork.class)
+    void upgradesTheFifthChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(RenderedChart.FIFTH_CHART, directory);
+    }
+
     /// Right after a release, the image is older than this chart, so no value may need a new flag.
     @Test
     @ExtendWith(IsolatedNetwork.class)
