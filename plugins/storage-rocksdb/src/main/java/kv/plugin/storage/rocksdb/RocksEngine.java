@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.EngineGate;
@@ -29,6 +30,8 @@ import org.rocksdb.WriteOptions;
 /// - After a failure every call throws it again.
 final class RocksEngine implements StorageEngine {
 
+    private static final String MEMORY_TABLE_BYTES = "rocksdb.cur-size-all-mem-tables";
+
     private final RocksSettings settings;
     private final RocksReads reads;
     private final int[] familyIds = new int[Table.values().length];
@@ -39,6 +42,9 @@ final class RocksEngine implements StorageEngine {
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final SpaceReclaimer upkeep;
     private final LargeBatch.RowBuffer rowBuffer = new LargeBatch.RowBuffer();
+    private final long emptyMemoryTableBytes;
+    /// The bytes of the commits since the last sync.
+    private final AtomicLong unsyncedBytes = new AtomicLong();
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
@@ -54,6 +60,7 @@ final class RocksEngine implements StorageEngine {
         }
         byte[] stored = reads.get(families.getFirst(), read, BatchBytes.POINT_KEY);
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
+        emptyMemoryTableBytes = property(MEMORY_TABLE_BYTES);
         perform(reads.files()::requireWhole);
         if (!settings.readOnly()) {
             perform(() -> upkeep.start(point));
@@ -77,6 +84,7 @@ final class RocksEngine implements StorageEngine {
             upkeep.onBeforeCommit(batch);
             try (org.rocksdb.WriteBatch one = copy(batch)) {
                 reads.db().write(write, one);
+                unsyncedBytes.addAndGet(one.getDataSize());
             }
         });
         point = new CommitPoint(batch.sequence(), batch.consistentIndex());
@@ -91,6 +99,7 @@ final class RocksEngine implements StorageEngine {
     public CommitPoint sync() {
         perform(() -> {
             flush();
+            unsyncedBytes.set(0);
             if (!settings.readOnly()) {
                 upkeep.onSync(point);
             }
@@ -167,7 +176,9 @@ final class RocksEngine implements StorageEngine {
     /// deletions are merged with them; see [DeletedBytesEstimator].
     @Override
     public Sizes sizes() {
-        long memory = property("rocksdb.cur-size-all-mem-tables");
+        // RocksDB counts the blocks that it has reserved, which is 1 MiB for a table with few rows.
+        long memory = Math.min(
+                property(MEMORY_TABLE_BYTES), emptyMemoryTableBytes + unsyncedBytes.get());
         long total = property("rocksdb.total-sst-files-size")
                 + property("rocksdb.total-blob-file-size") + memory;
         long[] inUse = {memory};
