@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.EngineGate;
@@ -14,12 +13,10 @@ import kv.api.spi.storage.StorageSnapshot;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteOptions;
 
 /// An open RocksDB database. Commits, syncs and snapshots come from one thread at a time
 /// (`kvd-engine`), reads from any.
@@ -30,21 +27,14 @@ import org.rocksdb.WriteOptions;
 /// - After a failure every call throws it again.
 final class RocksEngine implements StorageEngine {
 
-    private static final String MEMORY_TABLE_BYTES = "rocksdb.cur-size-all-mem-tables";
-
     private final RocksSettings settings;
     private final RocksReads reads;
-    private final int[] familyIds = new int[Table.values().length];
-    private final WriteOptions write = new WriteOptions().setDisableWAL(true);
+    private final RocksWrites writes;
     private final ReadOptions read = new ReadOptions();
     private final ReadOptions cached = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final SpaceReclaimer upkeep;
-    private final LargeBatch.RowBuffer rowBuffer = new LargeBatch.RowBuffer();
-    private final long emptyMemoryTableBytes;
-    /// The bytes of the commits since the last sync.
-    private final AtomicLong unsyncedBytes = new AtomicLong();
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
@@ -55,12 +45,9 @@ final class RocksEngine implements StorageEngine {
         this.reads = new RocksReads(
                 db, families, new CacheOdds(), new ConcurrentGets(System::nanoTime));
         this.upkeep = new SpaceReclaimer(reads, room, this::rewrite);
-        for (Table table : Table.values()) {
-            familyIds[table.ordinal()] = reads.family(table).getID();
-        }
+        this.writes = new RocksWrites(reads);
         byte[] stored = reads.get(families.getFirst(), read, BatchBytes.POINT_KEY);
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
-        emptyMemoryTableBytes = property(MEMORY_TABLE_BYTES);
         perform(reads.files()::requireWhole);
         if (!settings.readOnly()) {
             perform(() -> upkeep.start(point));
@@ -82,25 +69,16 @@ final class RocksEngine implements StorageEngine {
         }
         perform(() -> {
             upkeep.onBeforeCommit(batch);
-            try (org.rocksdb.WriteBatch one = copy(batch)) {
-                reads.db().write(write, one);
-                unsyncedBytes.addAndGet(one.getDataSize());
-            }
+            writes.write(batch);
         });
         point = new CommitPoint(batch.sequence(), batch.consistentIndex());
-    }
-
-    private org.rocksdb.WriteBatch copy(WriteBatch batch) throws RocksDBException {
-        org.rocksdb.WriteBatch large = LargeBatch.of(batch, reads, rowBuffer);
-        return large != null ? large : new org.rocksdb.WriteBatch(BatchBytes.of(batch, familyIds));
     }
 
     @Override
     public CommitPoint sync() {
         perform(() -> {
-            flush();
-            unsyncedBytes.set(0);
             if (!settings.readOnly()) {
+                writes.flush();
                 upkeep.onSync(point);
             }
         });
@@ -176,9 +154,9 @@ final class RocksEngine implements StorageEngine {
     /// deletions are merged with them; see [DeletedBytesEstimator].
     @Override
     public Sizes sizes() {
-        // RocksDB counts the blocks that it has reserved, which is 1 MiB for a table with few rows.
+        // RocksDB counts the blocks that it has reserved: 1 MiB even for a table with few rows.
         long memory = Math.min(
-                property(MEMORY_TABLE_BYTES), emptyMemoryTableBytes + unsyncedBytes.get());
+                property("rocksdb.cur-size-all-mem-tables"), writes.maxUnflushedBytes());
         long total = property("rocksdb.total-sst-files-size")
                 + property("rocksdb.total-blob-file-size") + memory;
         long[] inUse = {memory};
@@ -270,8 +248,8 @@ final class RocksEngine implements StorageEngine {
         snapshots.clear();
         reads.gets().close();
         try {
-            if (failure == null) {
-                flush();
+            if (failure == null && !settings.readOnly()) {
+                writes.flush();
             }
         } catch (RocksDBException e) {
             failure = reads.broken(e);
@@ -280,24 +258,12 @@ final class RocksEngine implements StorageEngine {
             reads.db().close();
             read.close();
             cached.close();
-            write.close();
+            writes.close();
             settings.close();
         }
         if (failure != null) {
             // A try with resources may be ending with `failure`, which cannot suppress itself.
             throw new StorageException(failure.getMessage(), failure);
-        }
-    }
-
-    /// Flushes all tables. It may block writers, which is harmless, because it runs on the only
-    /// thread that writes.
-    private void flush() throws RocksDBException {
-        if (settings.readOnly()) {
-            return;
-        }
-        try (FlushOptions options = new FlushOptions()) {
-            options.setWaitForFlush(true).setAllowWriteStall(true);
-            reads.db().flush(options, reads.families());
         }
     }
 
