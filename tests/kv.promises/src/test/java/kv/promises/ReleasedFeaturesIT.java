@@ -43,7 +43,7 @@ class ReleasedFeaturesIT {
     private static final String LIMITS = "data/d9b154be/rocksdb-limits";
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
     private static final String FOUNDER = "data/72695def/rocksdb-founder";
-    private static final String QUOTAS = "data/2be7e620/rocksdb-quotas";
+    private static final String QUOTAS = "data/be833971/rocksdb-quotas";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES =

@@ -71,7 +71,7 @@ class ReleasedInitIT {
 
     @Test
     void replicaAndTlsProviderOutlastChanges() throws IOException {
-        Path cluster = Released.unpack("init/2be7e620", folder.resolve("kvd-cluster"));
+        Path cluster = Released.unpack("init/be833971", folder.resolve("kvd-cluster"));
         ExternalCommand init = LinkedImage.BUILT.kvd().inDirectory(folder).with("init");
         init.succeed("renew");
         init.succeed("set", "max-txn-ops=200");

@@ -16,7 +16,7 @@ record RenderedChart(List<ManifestPart> objects) {
     static final Path THIRD_CHART = released("420b4f05");
     static final Path FOURTH_CHART = released("a5dbaf4e");
     static final Path FIFTH_CHART = released("72695def");
-    static final Path NEWEST_CHART = released("2be7e620");
+    static final Path NEWEST_CHART = released("be833971");
     static final List<Path> RELEASED_CHARTS = List.of(
             FIRST_CHART, SECOND_CHART, THIRD_CHART, FOURTH_CHART, FIFTH_CHART, NEWEST_CHART);
 
