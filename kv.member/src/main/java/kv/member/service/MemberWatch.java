@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
@@ -49,8 +51,19 @@ public final class MemberWatch implements WatchService {
         this.reportsToAll = reportsToAll;
         this.feed = feed;
         this.context = context;
-        shared = new WatchHub.Shared(
-                context.pool().threads(ReadLane.WATCH), clock::nowNs, limits);
+        shared = new WatchHub.Shared(context.pool().threads(ReadLane.WATCH), clock::nowNs,
+                (loop, delayNs, task) -> schedule(clock, loop, delayNs, task), limits);
+    }
+
+    /// Netty's event loops have timers, which end with the loop. The event loop of a plugin or a
+    /// simulation may be a plain executor.
+    private static void schedule(Clock clock, Executor loop, long delayNs, Runnable task) {
+        if (loop instanceof ScheduledExecutorService timers) {
+            // The future of a scheduled task would hide an exception from the log.
+            timers.schedule(() -> loop.execute(task), delayNs, TimeUnit.NANOSECONDS);
+        } else {
+            clock.after(TimeUnit.NANOSECONDS.toMillis(delayNs) + 1, () -> loop.execute(task));
+        }
     }
 
     /// Creates the limits of a server.

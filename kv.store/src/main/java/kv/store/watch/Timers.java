@@ -3,17 +3,17 @@ package kv.store.watch;
 import java.util.Comparator;
 import java.util.TreeSet;
 
-/// The timers of a hub's loop. Confined to the loop except [#dueNs], which tells kvd-apply when to
-/// wake the hub.
+/// The timers of a hub. Confined to the hub's event loop, which also waits for them.
+///
+/// Only the earliest timer needs a scheduled task of the event loop, called a *wake-up*. Wake-ups
+/// are never canceled, because a needless wake-up only finds that nothing is due.
 final class Timers {
-
-    private static final long NEVER = Long.MAX_VALUE;
 
     private final TreeSet<Timer> timers = new TreeSet<>(
             Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
-    private final Runnable sooner;
+    private final TreeSet<Long> wakeUpTimesNs = new TreeSet<>();
+    private final WatchHub hub;
     private long count;
-    private volatile long dueNs = NEVER;
 
     /// An action and the time at which it runs.
     ///
@@ -21,46 +21,47 @@ final class Timers {
     record Timer(long dueNs, long number, Runnable action) {
     }
 
-    /// @param sooner called when a new timer is earlier than all others
-    Timers(Runnable sooner) {
-        this.sooner = sooner;
-    }
-
-    /// The time of the next timer; [Long#MAX_VALUE] if there is none. Any thread.
-    long dueNs() {
-        return dueNs;
+    Timers(WatchHub hub) {
+        this.hub = hub;
     }
 
     /// Schedules an action.
     Timer at(long timeNs, Runnable action) {
         Timer timer = new Timer(timeNs, count++, action);
         timers.add(timer);
-        if (timers.first() == timer) {
-            dueNs = timeNs;
-            sooner.run();
-        }
+        scheduleWakeUp();
         return timer;
     }
 
     /// Cancels a timer; null is ignored.
     void cancel(Timer timer) {
-        if (timer != null && timers.remove(timer)) {
-            next();
+        if (timer != null) {
+            timers.remove(timer);
         }
     }
 
-    /// Runs the actions that are due.
-    void run(long nowNs) {
-        if (nowNs < dueNs) {
+    private void scheduleWakeUp() {
+        if (timers.isEmpty()) {
             return;
         }
-        while (!timers.isEmpty() && timers.first().dueNs() <= nowNs) {
-            timers.pollFirst().action().run();
+        long dueNs = timers.first().dueNs();
+        if (wakeUpTimesNs.floor(dueNs) == null) {
+            wakeUpTimesNs.add(dueNs);
+            hub.schedule(Math.max(0, dueNs - hub.nowNs()), () -> onWakeUp(dueNs));
         }
-        next();
     }
 
-    private void next() {
-        dueNs = timers.isEmpty() ? NEVER : timers.first().dueNs();
+    private void onWakeUp(long scheduledNs) {
+        long nowNs = hub.nowNs();
+        try {
+            while (!timers.isEmpty() && timers.first().dueNs() <= nowNs) {
+                timers.pollFirst().action().run();
+            }
+        } finally {
+            // An action throws if its stream is broken. The other timers must go on.
+            wakeUpTimesNs.remove(scheduledNs);
+            scheduleWakeUp();
+            hub.wake();
+        }
     }
 }

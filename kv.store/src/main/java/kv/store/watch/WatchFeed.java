@@ -41,7 +41,6 @@ public final class WatchFeed {
     private final AtomicReference<WatchHub[]> hubs = new AtomicReference<>(NO_HUBS);
     private final WatchCounts counts = new WatchCounts();
     private final AtomicLong streams = new AtomicLong();
-    private volatile Runnable timerCall = () -> { };
     private long published;
     private long compactRevision;
     private boolean news;
@@ -99,42 +98,21 @@ public final class WatchFeed {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    /// Wakes all hubs if there are new events, otherwise only those with a due timer. Called on
-    /// kvd-apply after each batch of entries, and at [#nextDeadlineNs].
+    /// Wakes all hubs if there are new events. Called on kvd-apply after each batch of entries.
     public void turn(long nowNs) {
         ring.expire(nowNs);
-        boolean all = news;
-        news = false;
-        for (WatchHub hub : hubs.get()) {
-            if (all || hub.dueNs() - nowNs <= 0) {
+        if (news) {
+            news = false;
+            for (WatchHub hub : hubs.get()) {
                 hub.wake();
             }
         }
-    }
-
-    /// The time at which [#turn] must be called even if nothing is published; [Long#MAX_VALUE] for
-    /// never.
-    public long nextDeadlineNs() {
-        long earliest = Long.MAX_VALUE;
-        for (WatchHub hub : hubs.get()) {
-            earliest = Math.min(earliest, hub.dueNs());
-        }
-        return earliest;
     }
 
     /// Whether a watcher needs history below a revision, and its client is not to blame. Any
     /// thread.
     public boolean needsHistoryBelow(long revision) {
         return Arrays.stream(hubs.get()).anyMatch(hub -> hub.neededRevision() < revision);
-    }
-
-    /// Sets the callback that wakes kvd-apply when a hub has set an earlier timer.
-    public void onTimer(Runnable call) {
-        timerCall = call;
-    }
-
-    void timerSet() {
-        timerCall.run();
     }
 
     /// Returns the number of a new stream. It determines how the times of progress notifications

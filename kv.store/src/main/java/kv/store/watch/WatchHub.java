@@ -22,10 +22,9 @@ import kv.store.watch.event.PrevValues;
 /// The hub has a revision: its synced watchers have received every event up to it. A turn
 ///
 /// 1. delivers the batches that were published since then, from the feed's ring;
-/// 2. runs the timers that are due;
-/// 3. catches up some of the watchers that are behind;
-/// 4. responds to progress requests that have waited for these;
-/// 5. sends some of the due [ProgressReports].
+/// 2. catches up some of the watchers that are behind;
+/// 3. responds to progress requests that have waited for these;
+/// 4. sends some of the due [ProgressReports].
 public final class WatchHub {
 
     private static final int BATCHES_PER_TURN = 64;
@@ -49,7 +48,16 @@ public final class WatchHub {
     ///
     /// @param reads runs reads from storage
     /// @param nowNs the clock
-    public record Shared(Executor reads, LongSupplier nowNs, WatchLimits limits) {
+    public record Shared(
+            Executor reads, LongSupplier nowNs, Scheduler scheduler, WatchLimits limits) {
+    }
+
+    /// Runs tasks on event loops after a delay.
+    @FunctionalInterface
+    public interface Scheduler {
+
+        /// Called on the event loop.
+        void schedule(Executor loop, long delayNs, Runnable task);
     }
 
     /// A revision that is pinned for reading: compaction keeps the history from it on.
@@ -74,7 +82,7 @@ public final class WatchHub {
         this.shared = shared;
         delivery = new Delivery(table, feed.headers());
         catchUps = new CatchUps(this, feed);
-        timers = new Timers(feed::timerSet);
+        timers = new Timers(this);
     }
 
     /// Opens the stream of a client.
@@ -119,7 +127,6 @@ public final class WatchHub {
     private void turn() {
         called.set(false);
         boolean more = deliverNew(BATCHES_PER_TURN);
-        timers.run(nowNs());
         more |= catchUps.run();
         catchUps.settleProgress();
         more |= table.reports.send(REPORTS_PER_TURN);
@@ -355,9 +362,8 @@ public final class WatchHub {
         }
     }
 
-    /// The time of the next timer; [Long#MAX_VALUE] if a turn is already scheduled. Any thread.
-    long dueNs() {
-        return called.get() ? Long.MAX_VALUE : timers.dueNs();
+    void schedule(long delayNs, Runnable task) {
+        shared.scheduler().schedule(loop, delayNs, task);
     }
 
     WatcherTable table() {

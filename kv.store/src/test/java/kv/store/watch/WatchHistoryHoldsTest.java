@@ -186,7 +186,7 @@ class WatchHistoryHoldsTest {
     void anEventLoopThatHasEndedHoldsNothing() {
         WatchHub hub = new WatchHub(world.store.watch(), runnable -> {
             throw new RejectedExecutionException();
-        }, new WatchHub.Shared(Runnable::run, () -> 0, WatchedStore.LIMITS));
+        }, world.shared(WatchedStore.LIMITS));
         hub.open(new TestClient()).create(1, TestClient.options("mine", "", 0));
         world.put("mine", "new");
         world.compact(2);

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.spi.storage.Slice;
@@ -342,8 +341,6 @@ class WatchHubTest {
         assertThrows(ArithmeticException.class, world.readTasks.poll()::run);
         world.run();
         world.pass(101);
-        slow.feed.turn(TimeUnit.SECONDS.toNanos(1));
-        world.run();
         assertEquals(List.of("a@2"), client.events(0));
     }
 

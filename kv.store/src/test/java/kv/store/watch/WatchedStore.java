@@ -3,8 +3,10 @@ package kv.store.watch;
 import com.google.protobuf.ByteString;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -36,8 +38,12 @@ final class WatchedStore {
     final Queue<Runnable> loopTasks = new ArrayDeque<>();
     final Queue<Runnable> readTasks = new ArrayDeque<>();
     private final Executor loop = loopTasks::add;
+    final Queue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::dueNs));
     private long index;
     private long nowNs;
+
+    record WakeUp(long dueNs, Runnable task) {
+    }
 
     WatchedStore(long ringBytes) {
         this(ringBytes, new HeapEngine(HeapState.EMPTY));
@@ -63,13 +69,16 @@ final class WatchedStore {
     }
 
     WatchHub hub(WatchLimits limits) {
-        return new WatchHub(
-                store.watch(), loop, new WatchHub.Shared(readTasks::add, () -> nowNs, limits));
+        return new WatchHub(store.watch(), loop, shared(limits));
     }
 
     WatchHub hub(WatchFeed feed) {
-        return new WatchHub(feed, loop, new WatchHub.Shared(readTasks::add,
-                () -> nowNs, LIMITS));
+        return new WatchHub(feed, loop, shared(LIMITS));
+    }
+
+    WatchHub.Shared shared(WatchLimits limits) {
+        return new WatchHub.Shared(readTasks::add, () -> nowNs,
+                (on, delayNs, task) -> wakeUps.add(new WakeUp(nowNs + delayNs, task)), limits);
     }
 
     /// Applies one log entry.
@@ -156,6 +165,9 @@ final class WatchedStore {
     void pass(long ms) {
         nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
         store.watch().turn(nowNs);
+        while (!wakeUps.isEmpty() && wakeUps.peek().dueNs() <= nowNs) {
+            loopTasks.add(wakeUps.remove().task());
+        }
         run();
     }
 

@@ -86,7 +86,6 @@ public final class ApplyLoop implements Loop {
         this.committed = new ApplyQueue(wakeup);
         this.confirmed = new Mailbox<>(wakeup);
         this.tasks = new Mailbox<>(wakeup);
-        store.watch().onTimer(wakeup::wake);
         cluster.onLateLearner(id -> raft.accept(new RaftEvent.ConfChanged(
                 ConfChange.single(ConfChange.Kind.ADD_LEARNER, id))));
     }
@@ -152,8 +151,7 @@ public final class ApplyLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        long nextNs = Math.min(store.watch().nextDeadlineNs(), nextCompactionNs);
-        return unsealed ? Math.min(nextSealNs, nextNs) : nextNs;
+        return unsealed ? Math.min(nextSealNs, nextCompactionNs) : nextCompactionNs;
     }
 
     @Override
