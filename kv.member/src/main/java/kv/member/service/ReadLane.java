@@ -15,6 +15,8 @@ public enum ReadLane {
     HUGE("kvd-scan", 2),
     /// Reads of past events, for watchers that are behind.
     WATCH("kvd-watch", 2),
+    /// Reads of previous key-value pairs, for watchers that are synced.
+    PREVIOUS("kvd-prev", 2),
     /// Hashes of the whole state.
     HASH("kvd-hash", 1),
     /// Computation of password hashes, which are slow by design.

@@ -32,6 +32,11 @@ public final class RowSource {
         return listed == pending;
     }
 
+    /// Returns a source of the committed rows, which keeps no pending batch in memory.
+    public RowSource withoutBatches() {
+        return new RowSource(List.of(), cache, engine);
+    }
+
     /// Finds the encoded KeyValue of a revision; null if there is none. May read from disk.
     public Slice find(long main, long sub) {
         Slice near = findInMemory(main, sub);

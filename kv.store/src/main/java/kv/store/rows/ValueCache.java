@@ -15,7 +15,8 @@ import kv.store.schema.RevisionKey;
 public final class ValueCache {
 
     private static final int STRIPES = 16;
-    private static final int MIN_STRIPE_BYTES = 4096;
+    /// Too small for any row, so a cache of size 0 stays empty.
+    private static final int MIN_STRIPE_BYTES = 64;
 
     private final Stripe[] stripes = new Stripe[STRIPES];
 

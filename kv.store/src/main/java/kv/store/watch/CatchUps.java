@@ -14,6 +14,7 @@ import kv.store.watch.event.EventCollector;
 import kv.store.watch.event.EventFilter;
 import kv.store.watch.event.HistoryScan;
 import kv.store.watch.event.KeySet;
+import kv.store.watch.event.PrevReader;
 import kv.store.watch.event.PrevValues;
 import kv.store.watch.ranges.RangeIndex;
 
@@ -32,6 +33,7 @@ final class CatchUps {
 
     private final WatchHub hub;
     private final WatchFeed feed;
+    private final PrevReader prevReader;
     private final ArrayDeque<WatchStream> queue = new ArrayDeque<>();
     /// The watchers of the pass whose events are being delivered.
     private final RangeIndex index;
@@ -40,9 +42,10 @@ final class CatchUps {
     private boolean gathering;
     private int awaitingMemory;
 
-    CatchUps(WatchHub hub, WatchFeed feed) {
+    CatchUps(WatchHub hub, WatchFeed feed, PrevReader prevReader) {
         this.hub = hub;
         this.feed = feed;
+        this.prevReader = prevReader;
         index = new RangeIndex(hub.table().keys);
     }
 
@@ -185,14 +188,14 @@ final class CatchUps {
         return gathering.build(last);
     }
 
-    /// Delivers events from the ring. If a watcher needs a previous key-value pair that is not in
-    /// memory, the next pass reads its events from storage.
+    /// Delivers events from the ring. If a watcher needs more previous key-value pairs than
+    /// [PrevValues] gives an event loop, the next pass reads its events from storage.
     private void deliverRecent(List<Watcher> watchers, EventBatch batch) {
         KeyReads reads = feed.reads();
         long before = batch.firstRevision() - 1;
         boolean pinned = reads.pins().pin(before);
         try {
-            deliver(watchers, batch, new PrevValues(batch, reads, false));
+            deliver(watchers, batch, new PrevValues(batch, reads, prevReader));
         } finally {
             if (pinned) {
                 reads.pins().unpin(before);

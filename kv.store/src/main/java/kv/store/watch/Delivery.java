@@ -58,6 +58,7 @@ final class Delivery {
             }
             touched.clear();
             receivers.clear();
+            prevs.releaseState();
         }
     }
 

@@ -3,6 +3,7 @@ package kv.store.watch;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.ReplyStream;
 import kv.store.watch.event.EventsResponse;
+import kv.store.watch.event.Selection;
 
 /// A response of a stream that is sent now, or queued until the client is ready.
 ///
@@ -26,6 +27,16 @@ record Outgoing(WatchResponse control, EventsResponse events, Watcher watcher, b
     Outgoing detached() {
         return events == null || !whole
                 ? this : new Outgoing(null, events.detached(), watcher, true);
+    }
+
+    /// Whether the response has previous pairs from disk, read or not.
+    boolean needsDisk() {
+        return events != null && events.events().diskRead() != null;
+    }
+
+    /// Whether the response cannot be sent yet, see [Selection#lacksPrevs].
+    boolean lacksPrevs() {
+        return events != null && events.events().lacksPrevs();
     }
 
     int sizeBytes() {

@@ -10,8 +10,8 @@ import kv.store.watch.Watcher.Flag;
 /// last revision that it was told. Without a notification, that revision would be compacted for a
 /// key that rarely changes. Confined to the hub's event loop.
 ///
-/// A notification is never queued, so a slow client costs no memory per watcher. The watcher keeps
-/// the flag [Flag#REPORT_DUE] until it is synced and its client has accepted all earlier responses.
+/// A notification is not queued for a slow client, so that client costs no memory per watcher. The
+/// watcher keeps the flag [Flag#REPORT_DUE] until it is synced and its client is ready.
 final class ProgressReports {
 
     /// The streams with due reports, each with the next watcher to look at.
@@ -81,7 +81,7 @@ final class ProgressReports {
             return stream.watchers().first();
         }
         if (watcher.has(Flag.REPORT_DUE) && watcher.state() == Watcher.State.SYNCED) {
-            if (!stream.canSendAtOnce()) {
+            if (!stream.takesReport()) {
                 blocked.put(stream, watcher);
                 return null;
             }

@@ -14,6 +14,7 @@ import kv.api.service.ReplyStream;
 import kv.store.range.Pins;
 import kv.store.watch.event.EventBatch;
 import kv.store.watch.event.EventRing;
+import kv.store.watch.event.PrevReader;
 import kv.store.watch.event.PrevValues;
 
 /// The watchers of all connections of one event loop. Everything here runs on that event loop,
@@ -46,10 +47,12 @@ public final class WatchHub {
 
     /// What all hubs share.
     ///
-    /// @param reads runs reads from storage
+    /// @param reads runs the scans of watchers that are behind
+    /// @param catchUpPrevs reads previous pairs for watchers that catch up from the ring
+    /// @param livePrevs reads previous pairs for synced watchers, on threads that no catch-up uses
     /// @param nowNs the clock
-    public record Shared(
-            Executor reads, LongSupplier nowNs, Scheduler scheduler, WatchLimits limits) {
+    public record Shared(Executor reads, PrevReader catchUpPrevs, PrevReader livePrevs,
+            LongSupplier nowNs, Scheduler scheduler, WatchLimits limits) {
     }
 
     /// Runs tasks on event loops after a delay.
@@ -81,7 +84,7 @@ public final class WatchHub {
         this.loop = loop;
         this.shared = shared;
         delivery = new Delivery(table, feed.headers());
-        catchUps = new CatchUps(this, feed);
+        catchUps = new CatchUps(this, feed, shared.catchUpPrevs());
         timers = new Timers(this);
     }
 
@@ -115,7 +118,8 @@ public final class WatchHub {
         }
     }
 
-    private void execute(Runnable task) {
+    /// Runs a task on the event loop, unless that has ended. Any thread.
+    void execute(Runnable task) {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException stopped) {
@@ -186,7 +190,7 @@ public final class WatchHub {
             if (batch == null) {
                 skipLost(ring.lastRevision());
             } else {
-                PrevValues prevs = new PrevValues(batch, feed.reads(), false);
+                PrevValues prevs = new PrevValues(batch, feed.reads(), shared.livePrevs());
                 delivery.deliver(table.synced, batch, prevs, 0);
                 revision = batch.lastRevision();
             }

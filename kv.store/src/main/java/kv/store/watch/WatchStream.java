@@ -17,8 +17,9 @@ import kv.store.watch.ranges.WatchedKeys;
 /// One client's watch stream, with its watchers and the responses that the client has not accepted
 /// yet. Confined to its hub's event loop.
 ///
-/// Responses are sent in order. If the client applies backpressure, they are queued here up to a
-/// limit. Above the limit the watchers fall behind, and only their next revisions are kept.
+/// Responses are sent in order. If the client applies backpressure, or previous key-value pairs are
+/// being read from disk, responses are queued here up to a limit. Above the limit the watchers fall
+/// behind, and only their next revisions are kept.
 public final class WatchStream {
 
     private static final int QUEUED_RESPONSES = 128;
@@ -189,9 +190,19 @@ public final class WatchStream {
         }
     }
 
-    /// Whether a response without events would be sent now, and not queued.
-    boolean canSendAtOnce() {
-        return waiting.isEmpty() && ready();
+    /// Whether a response without events would not have to wait for the client.
+    boolean takesReport() {
+        return waiting.isEmpty() ? ready() : waitsOnlyForDisk() && hasRoom();
+    }
+
+    /// A ready client gets each queued response as soon as its previous pairs are read.
+    private boolean waitsOnlyForDisk() {
+        return ready() && !waiting.isEmpty() && waiting.peek().needsDisk();
+    }
+
+    /// The memory that is left for the queued responses of all streams.
+    long freeQueueBytes() {
+        return limits.waitingBytes() - hub.counts().waitingBytes();
     }
 
     StreamWatchers watchers() {
@@ -245,7 +256,7 @@ public final class WatchStream {
     public boolean hasRoom() {
         return waiting.size() < QUEUED_RESPONSES + QUEUED_PER_WATCHER * watchers.size()
                 && waitingBytes < QUEUED_BYTES
-                && (hub.counts().waitingBytes() < limits.waitingBytes() || ready());
+                && (freeQueueBytes() > 0 || ready());
     }
 
     private boolean ready() {
@@ -263,6 +274,10 @@ public final class WatchStream {
     ///
     /// @return the first revision for which there was no room; 0 if all were sent or queued
     long send(Watcher watcher, Selection events, EncodedHeaders headers) {
+        if (events.lacksPrevs()) {
+            events.diskRead().whenComplete((done, failure) ->
+                    hub.execute(failure == null ? this::drain : this::onFailedRead));
+        }
         for (int from = events.from(); from < events.to() && !closed;) {
             int to = endOfResponse(events, from);
             Selection part = events.part(from, to);
@@ -278,8 +293,8 @@ public final class WatchStream {
 
     /// Whether these events fit into the queues of all streams, or can be sent without queueing.
     private boolean takes(Selection events) {
-        return hub.counts().waitingBytes() < limits.waitingBytes()
-                || waiting.isEmpty() && reply.ready()
+        return freeQueueBytes() > 0
+                || waiting.isEmpty() && reply.ready() && !events.lacksPrevs()
                         && turn.tryAcquire(RESPONSE_HEAD_BYTES + events.sizeBytes());
     }
 
@@ -341,7 +356,7 @@ public final class WatchStream {
         if (closed) {
             return;
         }
-        if (waiting.isEmpty() && reply.ready() && turn.tryAcquire(response.sizeBytes())) {
+        if (waiting.isEmpty() && tryAdmit(response)) {
             transmit(response);
         } else {
             waiting.add(response.detached());
@@ -350,15 +365,19 @@ public final class WatchStream {
         }
     }
 
+    /// Whether a response can be sent now. If only memory is missing, the stream waits for that.
+    private boolean tryAdmit(Outgoing response) {
+        return reply.ready() && !response.lacksPrevs() && turn.tryAcquire(response.sizeBytes());
+    }
+
     /// Sends a response. A failure ends the stream, because its client may have missed events.
     private void transmit(Outgoing response) {
         try {
             response.sendTo(reply);
             turn.onSent();
         } catch (RuntimeException failure) {
-            close();
             hub.wake(); // the exception ends the delivery to the other streams
-            reply.fail(new KvException(StatusCode.UNAVAILABLE, "kvd: could not send a response"));
+            fail("kvd: could not send a response");
             throw failure;
         }
     }
@@ -369,9 +388,9 @@ public final class WatchStream {
         hub.counts().pending(sign * response.eventCount(), bytes);
     }
 
-    /// Called when the client is ready for more responses.
+    /// Called when the client is ready for more responses, or previous pairs have been read.
     private void drain() {
-        while (!waiting.isEmpty() && reply.ready() && turn.tryAcquire(waiting.peek().sizeBytes())) {
+        while (!waiting.isEmpty() && tryAdmit(waiting.peek())) {
             Outgoing response = waiting.poll();
             account(response, -1);
             transmit(response);
@@ -379,6 +398,19 @@ public final class WatchStream {
         }
         hub.table().reports.onClientReady(this);
         requestCatchUp();
+    }
+
+    /// Called if previous pairs cannot be read, as when a snapshot has replaced the engine and the
+    /// old engine was closed. The client resumes its watches after the last event that it has.
+    private void onFailedRead() {
+        if (!closed) {
+            fail("kvd: could not read a previous key-value pair; watch again");
+        }
+    }
+
+    private void fail(String message) {
+        close();
+        reply.fail(new KvException(StatusCode.UNAVAILABLE, message));
     }
 
     boolean isWaiting() {
@@ -389,7 +421,7 @@ public final class WatchStream {
     /// fall behind. The remaining fragments of a partly sent response are kept, and so are
     /// `created` and `canceled` responses.
     void dropEvents() {
-        if (turn.isWaiting()) {
+        if (turn.isWaiting() || waitsOnlyForDisk()) {
             return; // it is not the client that delays them
         }
         boolean begun = false;

@@ -45,7 +45,7 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         CLIENT_KNOWS_NEXT,
         /// It has received events since the last time for progress notifications.
         ACTIVE,
-        /// It needs previous key-value pairs that are not in memory.
+        /// It needs previous key-value pairs that are left to a scan.
         FROM_DISK,
         /// It must catch up separately, because the events of its group were too large.
         ALONE,
@@ -154,7 +154,7 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
     }
 
     /// Sends the watcher's events of a batch. If the stream's queue is full or a previous key-value
-    /// pair is not in memory, the watcher falls behind instead.
+    /// pair is left to a scan, the watcher falls behind instead.
     ///
     /// @param events the events in the watcher's range
     /// @param prevs the previous key-value pairs of the events
@@ -166,7 +166,7 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         }
         if (!mine.isEmpty()) {
             boolean room = stream.hasRoom();
-            mine = room && has(Flag.PREV_KV) ? mine.with(prevs) : mine;
+            mine = room && has(Flag.PREV_KV) ? mine.with(prevs, stream.freeQueueBytes()) : mine;
             if (!room || mine == null) {
                 set(Flag.FROM_DISK, room);
                 skipTo(events.batch().firstRevision());

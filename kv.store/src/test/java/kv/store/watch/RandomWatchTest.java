@@ -28,12 +28,12 @@ class RandomWatchTest {
         return given == null ? List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L) : List.of(given);
     }
 
-    private final WatchedStore world = new WatchedStore(3_000);
+    private WatchedStore world;
     private final List<Change> history = new ArrayList<>();
     private final Map<String, Long> living = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<Client> gone = new ArrayList<>();
-    private final WatchHub[] hubs = {world.hub(), world.hub()};
+    private WatchHub[] hubs;
     private Random random;
 
     /// A change of a key. `before` is the revision of the previous value, 0 if there was none.
@@ -60,6 +60,8 @@ class RandomWatchTest {
     @MethodSource("seeds")
     void watchersReceiveAllEventsOnceAndInOrder(long seed) {
         random = new Random(seed);
+        world = seed % 2 == 0 ? new WatchedStore(3_000) : new WatchedStore(3_000, new ColdDisk());
+        hubs = new WatchHub[] {world.hub(), world.hub()};
         for (int step = 0; step < STEPS; step++) {
             step();
         }
@@ -122,7 +124,8 @@ class RandomWatchTest {
     }
 
     private void turn() {
-        Queue<Runnable> tasks = random.nextInt(3) == 0 ? world.readTasks : world.loopTasks;
+        Queue<Runnable> reads = random.nextBoolean() ? world.readTasks : world.liveReadTasks;
+        Queue<Runnable> tasks = random.nextInt(3) == 0 ? reads : world.loopTasks;
         if (!tasks.isEmpty()) {
             tasks.poll().run();
         }

@@ -22,37 +22,43 @@ class ReplacedStateTest {
     private final WatchedStore world = new WatchedStore();
     private final TestClient client = new TestClient();
 
-    /// Offers the second change of a key to a watcher with `prev_kv`.
-    ///
-    /// @param pinned whether the pairs are read as by a scan, which has a pin and may wait
-    private void offerFromTheOldState(boolean pinned) {
+    @Test
+    void aScanStillFindsThePreviousPair() {
+        ColdDisk disk = new ColdDisk();
+        WatchedStore cold = new WatchedStore(1 << 20, disk);
+        cold.put("a", "1");
+        cold.put("a", "2");
+        cold.settle();
+        cold.publish();
+        disk.onRead = () -> cold.replaceBy(storeWithTwoChanges());
+        cold.hub().open(client).create(1, TestClient.withPrev(TestClient.options("a", "", 3)));
+        cold.run();
+        assertEquals(1, disk.readRowCount);
+        assertEquals(List.of("a@3<2"), client.events(1));
+    }
+
+    @Test
+    void anEventLoopReadsItFromTheNewState() {
         WatchHub hub = world.hub();
         world.put("a", "1");
         hub.open(client).create(1, TestClient.withPrev(TestClient.all()));
         world.put("a", "2");
         EventBatch batch = world.store.watch().ring().find(3);
         KeyReads old = world.store.watch().reads();
+        world.replaceBy(storeWithTwoChanges());
+
+        hub.table().at(0).offer(new Selection(batch, new int[] {0}, null, 0, 1),
+                new PrevValues(batch, old, null), new EncodedHeaders(hub::header, 0));
+        world.run();
+        assertEquals(List.of("a@3<2"), client.events(1));
+    }
+
+    private static WatchedStore storeWithTwoChanges() {
         WatchedStore other = new WatchedStore();
         other.put("a", "1");
         other.put("a", "2");
         other.settle();
-        world.replaceBy(other);
-
-        hub.table().at(0).offer(new Selection(batch, new int[] {0}, null, 0, 1),
-                new PrevValues(batch, old, pinned), new EncodedHeaders(hub::header, 0));
-    }
-
-    @Test
-    void aScanStillFindsThePreviousPair() {
-        offerFromTheOldState(true);
-        assertEquals(List.of("a@3<2"), client.events(1));
-    }
-
-    @Test
-    void anEventLoopReadsItFromTheNewState() {
-        offerFromTheOldState(false);
-        world.run();
-        assertEquals(List.of("a@3<2"), client.events(1));
+        return other;
     }
 
     /// The event loop must not wait for the new state. It pins that one as soon as it is there,

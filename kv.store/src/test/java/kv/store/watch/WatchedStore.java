@@ -24,6 +24,7 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
 import kv.store.restore.LoadingIndexBuilder;
+import kv.store.watch.event.PrevReader;
 
 /// A store and event loops that run in single steps on the thread of the test.
 final class WatchedStore {
@@ -33,10 +34,13 @@ final class WatchedStore {
             new WatchLimits(1000, 2000, 1 << 20, 1 << 20, TimeUnit.SECONDS.toNanos(10),
                     new MemoryBudget(1L << 40), new MemoryBudget(1L << 40));
 
-    private final HeapEngine engine;
+    private final StorageEngine engine;
     final MvccStore store;
     final Queue<Runnable> loopTasks = new ArrayDeque<>();
     final Queue<Runnable> readTasks = new ArrayDeque<>();
+    final Queue<Runnable> liveReadTasks = new ArrayDeque<>();
+    private final PrevReader catchUpPrevs = new PrevReader(readTasks::add);
+    private final PrevReader livePrevs = new PrevReader(liveReadTasks::add);
     private final Executor loop = loopTasks::add;
     final Queue<WakeUp> wakeUps = new PriorityQueue<>(Comparator.comparingLong(WakeUp::dueNs));
     private long index;
@@ -53,10 +57,20 @@ final class WatchedStore {
         this(MvccOptions.defaults().withWatchRingBytes(ringBytes), engine);
     }
 
+    /// Creates a store without any cache.
+    WatchedStore(long ringBytes, ColdDisk disk) {
+        this(MvccOptions.defaults().withWatchRingBytes(ringBytes),
+                disk.under(new HeapEngine(HeapState.EMPTY)), 0);
+    }
+
     WatchedStore(MvccOptions options, HeapEngine engine) {
+        this(options, engine, 1 << 16);
+    }
+
+    private WatchedStore(MvccOptions options, StorageEngine engine, long cacheBytes) {
         this.engine = engine;
         store = MvccStore.open(
-                engine, options.withValueCacheBytes(1 << 16), Headers.REVISION_ONLY);
+                engine, options.withValueCacheBytes(cacheBytes), Headers.REVISION_ONLY);
         index = store.appliedIndex();
     }
 
@@ -77,7 +91,7 @@ final class WatchedStore {
     }
 
     WatchHub.Shared shared(WatchLimits limits) {
-        return new WatchHub.Shared(readTasks::add, () -> nowNs,
+        return new WatchHub.Shared(readTasks::add, catchUpPrevs, livePrevs, () -> nowNs,
                 (on, delayNs, task) -> wakeUps.add(new WakeUp(nowNs + delayNs, task)), limits);
     }
 
@@ -173,8 +187,9 @@ final class WatchedStore {
 
     /// Runs all pending work of event loops and readers.
     void run() {
-        while (!loopTasks.isEmpty() || !readTasks.isEmpty()) {
-            Queue<Runnable> next = loopTasks.isEmpty() ? readTasks : loopTasks;
+        while (!loopTasks.isEmpty() || !readTasks.isEmpty() || !liveReadTasks.isEmpty()) {
+            Queue<Runnable> reads = liveReadTasks.isEmpty() ? readTasks : liveReadTasks;
+            Queue<Runnable> next = loopTasks.isEmpty() ? reads : loopTasks;
             next.poll().run();
         }
     }

@@ -165,8 +165,8 @@ public final class EventBatch {
     }
 
     /// Encoded size of an event together with its previous key-value pair, in bytes.
-    int eventBytes(int event, Slice prev) {
-        int body = bodyBytes(event) + fieldBytes(prev.length());
+    int eventBytes(int event, int prevBytes) {
+        int body = bodyBytes(event) + fieldBytes(prevBytes);
         return 1 + Varints.size(body) + body;
     }
 

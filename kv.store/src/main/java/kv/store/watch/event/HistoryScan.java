@@ -146,7 +146,7 @@ public final class HistoryScan {
     }
 
     private Result withPrevs(EventBatch batch) {
-        PrevValues prevs = new PrevValues(batch, reads, true);
+        PrevValues prevs = new PrevValues(batch, reads, null);
         long bytes = 0;
         long bytesBefore = 0;
         long current = -1;

@@ -2,6 +2,7 @@ package kv.store.watch.event;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import kv.api.spi.storage.Slice;
 
@@ -9,17 +10,29 @@ import kv.api.spi.storage.Slice;
 /// events. Immutable.
 ///
 /// @param events the indexes of events in the batch
-/// @param prevs the events' previous key-value pairs, already loaded; null if the response contains
-///     none
+/// @param prevs the events' previous key-value pairs; null if the response contains none
 /// @param from the first selected element of `events`
 /// @param to the element of `events` after the last selected one
-public record Selection(EventBatch batch, int[] events, PrevValues prevs, int from, int to) {
+/// @param diskRead the read of the previous pairs that are on disk; null if no pair is. Sizes are
+///     known at once, but the events can be written only after that read
+public record Selection(EventBatch batch, int[] events, PrevValues prevs, int from, int to,
+        CompletableFuture<Void> diskRead) {
 
     /// Size of a batch in bytes up to which a queued response always shares the batch's bytes.
     private static final int MAX_HELD_BYTES = 4096;
     /// A queued response shares the bytes of a batch above [#MAX_HELD_BYTES] only if the batch is
     /// at most this many times as large as the selected events. Otherwise the events are copied.
     private static final long MAX_HELD_SHARE = 4;
+
+    /// Creates a selection that waits for no read.
+    public Selection(EventBatch batch, int[] events, PrevValues prevs, int from, int to) {
+        this(batch, events, prevs, from, to, null);
+    }
+
+    /// Whether previous pairs are missing, because their read is running or has failed.
+    public boolean lacksPrevs() {
+        return diskRead != null && (!diskRead.isDone() || diskRead.isCompletedExceptionally());
+    }
 
     /// Whether the selection contains no events.
     public boolean isEmpty() {
@@ -44,7 +57,7 @@ public record Selection(EventBatch batch, int[] events, PrevValues prevs, int fr
     /// Returns a part of this selection.
     public Selection part(int partFrom, int partTo) {
         return partFrom == from && partTo == to ? this
-                : new Selection(batch, events, prevs, partFrom, partTo);
+                : new Selection(batch, events, prevs, partFrom, partTo, diskRead);
     }
 
     /// Returns the events from a revision on.
@@ -75,19 +88,29 @@ public record Selection(EventBatch batch, int[] events, PrevValues prevs, int fr
                 kept[count++] = events[i];
             }
         }
-        return count == size() ? this : new Selection(batch, kept, prevs, 0, count);
+        return count == size() ? this : new Selection(batch, kept, prevs, 0, count, diskRead);
     }
 
-    /// Returns the same events with their previous key-value pairs.
+    /// Returns the same events with their previous key-value pairs, and starts to read the pairs
+    /// that are on disk.
     ///
-    /// @return null if a pair can only be read from disk
-    public Selection with(PrevValues values) {
+    /// @param queueBytes the memory for events that have to wait for that read
+    /// @return null if the events are left to a scan
+    public Selection with(PrevValues values, long queueBytes) {
+        boolean needsDisk = false;
         for (int i = from; i < to; i++) {
             if (!values.look(events[i])) {
                 return null;
             }
+            needsDisk |= values.isOnDisk(events[i]);
         }
-        return new Selection(batch, events, values, from, to);
+        Selection found = new Selection(batch, events, values, from, to);
+        if (!needsDisk) {
+            return found;
+        }
+        CompletableFuture<Void> read =
+                found.sizeBytes() <= queueBytes ? values.startReads(events, from, to) : null;
+        return read == null ? null : new Selection(batch, events, values, from, to, read);
     }
 
     /// Returns a selection for a response that waits in a queue. A selection keeps its whole batch
@@ -102,13 +125,14 @@ public record Selection(EventBatch batch, int[] events, PrevValues prevs, int fr
         }
         EventBatch own = batch.copy(events, from, to, batch.lastRevision());
         return new Selection(own, IntStream.range(0, size()).toArray(),
-                prevs == null ? null : prevs.copy(own, events, from), 0, size());
+                prevs == null ? null : prevs.copy(own, events, from), 0, size(), diskRead);
     }
 
     /// Encoded size of one event in the response, in bytes.
     public int eventBytes(int at) {
-        Slice prev = prevs == null ? null : prevs.get(events[at]);
-        return prev == null ? batch.eventBytes(events[at]) : batch.eventBytes(events[at], prev);
+        int prevBytes = prevs == null ? 0 : prevs.sizeBytes(events[at]);
+        return prevBytes == 0
+                ? batch.eventBytes(events[at]) : batch.eventBytes(events[at], prevBytes);
     }
 
     /// Encoded size of all events in the response, in bytes.

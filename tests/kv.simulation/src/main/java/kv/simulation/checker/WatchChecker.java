@@ -10,7 +10,8 @@ import kv.simulation.world.World;
 /// Checks the events of one watcher over all its connections. It must receive every change of its
 /// keys exactly once and in order, starting at its first revision. No event may be missing when it
 /// gets a progress notification or learns that history was compacted. A progress notification
-/// never goes back, and never names a future revision.
+/// never goes back, and never names a future revision. An event has the key's previous version if
+/// the watcher asks for that, unless the version was compacted.
 ///
 /// Confined to the simulation's thread.
 public final class WatchChecker {
@@ -41,13 +42,16 @@ public final class WatchChecker {
     }
 
     /// Called when the watcher receives a response.
-    public void hears(WatchResponse response) {
+    ///
+    /// @param withPrevs whether the watcher has asked for previous key-value pairs
+    public void hears(WatchResponse response, boolean withPrevs) {
         if (response.getCompactRevision() > 0) {
             compacted(response.getCompactRevision());
             return;
         }
         for (Event event : response.getEventsList()) {
             sees(event);
+            checkPrev(event, withPrevs);
         }
         if (response.getEventsCount() > 0) {
             next = response.getEvents(response.getEventsCount() - 1).getKv().getModRevision() + 1;
@@ -68,6 +72,16 @@ public final class WatchChecker {
                         : Keys.same(expected, event.getKv()));
         require(same, () -> name + " sees " + event.getType() + " " + Keys.text(event.getKv())
                 + ", not " + Keys.text(expected));
+    }
+
+    private void checkPrev(Event event, boolean wanted) {
+        long before = event.getKv().getModRevision() - 1;
+        Model.Version expected = wanted ? model.at(event.getKv().getKey(), before) : null;
+        boolean right = event.hasPrevKv()
+                ? expected != null && Keys.same(expected, event.getPrevKv())
+                : expected == null || before < model.compacted();
+        require(right, () -> name + " sees " + Keys.text(event.getKv()) + " after "
+                + Keys.text(event.getPrevKv()) + ", not after " + Keys.text(expected));
     }
 
     /// Fails unless the watcher has received all changes up to this revision.

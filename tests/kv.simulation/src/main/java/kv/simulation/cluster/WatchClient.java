@@ -86,11 +86,12 @@ final class WatchClient {
             stream.fail(atLearner);
             return;
         }
+        stream.withPrevs = random.nextBoolean();
         stream.sink.next(WatchRequest.newBuilder().setCreateRequest(
                 WatchCreateRequest.newBuilder()
                         .setKey(only.isEmpty() ? ZERO : only)
                         .setRangeEnd(only.isEmpty() ? ZERO : ByteString.EMPTY)
-                        .setPrevKv(random.nextBoolean())
+                        .setPrevKv(stream.withPrevs)
                         .setProgressNotify(true)
                         .setStartRevision(checker.next())).build());
     }
@@ -103,6 +104,7 @@ final class WatchClient {
         private RequestSink<WatchRequest> sink;
         private Runnable action = () -> { };
         private boolean listens = true;
+        private boolean withPrevs;
         private boolean ended;
 
         SimulatedCall call(Machine at) {
@@ -137,7 +139,7 @@ final class WatchClient {
             if (ended) {
                 return;
             }
-            checker.hears(message);
+            checker.hears(message, withPrevs);
             ended |= message.getCanceled();
         }
 

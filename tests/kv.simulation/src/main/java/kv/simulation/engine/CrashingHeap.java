@@ -2,6 +2,7 @@ package kv.simulation.engine;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -98,9 +99,10 @@ public final class CrashingHeap implements StorageProvider {
             return engine.get(table, key);
         }
 
+        /// Half of the rows are only on disk.
         @Override
         public byte[] getIfCached(Table table, byte[] key) {
-            return engine.getIfCached(table, key);
+            return Arrays.hashCode(key) % 2 == 0 ? engine.getIfCached(table, key) : null;
         }
 
         @Override
