@@ -83,7 +83,7 @@ public final class ThreadedMember implements RunningMember {
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
         openedNs = world.clock().nowNs();
-        readThreads = new ReadThreads(world.clock(), failure::complete);
+        readThreads = new ReadThreads(world.memory().plan(), world.clock(), failure::complete);
         raftThread = newLoopThread("kvd-raft", world);
         walThread = newLoopThread("kvd-wal", world);
         applyThread = newLoopThread("kvd-apply", world);

@@ -5,6 +5,7 @@ package kv.member.config;
 /// @param quotaBytes database size at which writes are rejected; 0 or negative for no limit
 /// @param memoryBytes the memory that the member may use; `Long.MAX_VALUE` for that of its process
 /// @param watcherMemoryPercent the percentage of the heap for watchers
+/// @param maxEventLoops maximum number of threads that serve the connections of clients
 /// @param maxRequestBytes maximum size of a replicated request
 /// @param maxTxnOps maximum number of operations in a transaction
 /// @param maxConcurrentStreams maximum number of streams on an HTTP/2 connection, unsigned 32 bits
@@ -15,6 +16,7 @@ public record LimitConfig(
         long quotaBytes,
         long memoryBytes,
         int watcherMemoryPercent,
+        int maxEventLoops,
         int maxRequestBytes,
         int maxTxnOps,
         long maxConcurrentStreams,

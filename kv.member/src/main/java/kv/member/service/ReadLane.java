@@ -1,37 +1,52 @@
 package kv.member.service;
 
 import java.util.concurrent.Executor;
+import kv.store.memory.MemoryPlan;
 import kv.store.range.RangeSize;
 
 /// The kinds of work that run outside the event loops. Each kind has its own threads, so that long
-/// reads cannot delay short ones or watchers. Idle threads end after a while.
+/// reads cannot delay short ones or watchers. The lanes that clients can fill grow with the
+/// machine. Idle threads end after a while.
 public enum ReadLane {
 
     /// Reads that take milliseconds: few keys, pieces of a snapshot, health checks.
-    SHORT("kvd-read", 2),
+    SHORT("kvd-read", 1),
     /// Ranges and transactions that may read thousands of rows, and pieces of ranges.
     LARGE("kvd-range", 2),
     /// Ranges and transactions that may read millions of rows.
-    HUGE("kvd-scan", 2),
+    HUGE("kvd-scan", 8),
     /// Reads of past events, for watchers that are behind.
-    WATCH("kvd-watch", 2),
+    WATCH("kvd-watch", 16),
     /// Reads of previous key-value pairs, for watchers that are synced.
-    PREVIOUS("kvd-prev", 2),
+    PREVIOUS("kvd-prev", 4),
     /// Hashes of the whole state.
-    HASH("kvd-hash", 1),
+    HASH("kvd-hash"),
     /// Computation of password hashes, which are slow by design.
-    PASSWORD("kvd-password", 2),
+    PASSWORD("kvd-password", 4),
     /// Saving of the key index.
-    INDEX("kvd-index", 1),
+    INDEX("kvd-index"),
     /// Defragmentations, which may take minutes.
-    UPKEEP("kvd-upkeep", 1);
+    UPKEEP("kvd-upkeep");
 
     private final String threads;
-    private final int size;
+    private final int minSize;
+    private final int processorsPerThread;
 
-    ReadLane(String threads, int size) {
+    /// Creates a lane that runs one task at a time.
+    ReadLane(String threads) {
+        this(threads, 1, Integer.MAX_VALUE);
+    }
+
+    /// @param processorsPerThread higher for work that takes much memory, or that must leave most
+    ///     processors to other work
+    ReadLane(String threads, int processorsPerThread) {
+        this(threads, 2, processorsPerThread);
+    }
+
+    ReadLane(String threads, int minSize, int processorsPerThread) {
         this.threads = threads;
-        this.size = size;
+        this.minSize = minSize;
+        this.processorsPerThread = processorsPerThread;
     }
 
     /// Selects the lane for a range or a transaction.
@@ -66,8 +81,9 @@ public enum ReadLane {
         return threads;
     }
 
-    int size() {
-        return size;
+    /// The number of threads.
+    int size(MemoryPlan plan) {
+        return Math.max(minSize, plan.threadCount() / processorsPerThread);
     }
 
     /// How many tasks may wait. A password takes so long that few make a long wait.

@@ -29,9 +29,9 @@ final class ReadLaneScheduler {
     private final List<String> runningClients = new ArrayList<>();
     private boolean closed;
 
-    /// @param threads must be able to run one task more at once than the lane's size
-    ReadLaneScheduler(ReadLane lane, Executor threads, Clock clock) {
-        this.threadCount = lane.size();
+    /// @param threads must be able to run one task more at once than `threadCount`
+    ReadLaneScheduler(ReadLane lane, int threadCount, Executor threads, Clock clock) {
+        this.threadCount = threadCount;
         this.maxWaiting = lane.maxWaiting();
         this.threads = threads;
         this.clock = clock;

@@ -12,9 +12,10 @@ import java.util.function.Consumer;
 import kv.api.spi.storage.StorageException;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
+import kv.store.memory.MemoryPlan;
 
 /// The threads that read from the storage engine. They are platform threads, because a native call
-/// of the engine would block the carrier of a virtual thread. Each [ReadLane] has a fixed number of
+/// of the engine would block the carrier of a virtual thread. Each [ReadLane] has its own
 /// threads and a bounded queue, which clients share fairly ([ReadLaneScheduler]).
 public final class ReadThreads implements Executor, AutoCloseable {
 
@@ -28,17 +29,17 @@ public final class ReadThreads implements Executor, AutoCloseable {
 
     /// @param onFailure called when a task finds that the stored data is unreadable, or when a
     ///     thread cannot be started; stops the member
-    public ReadThreads(Clock clock, Consumer<Throwable> onFailure) {
+    public ReadThreads(MemoryPlan plan, Clock clock, Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
         for (ReadLane lane : ReadLane.values()) {
-            pools.put(lane, threads(lane));
-            lanes.put(lane, new ReadLaneScheduler(lane, pools.get(lane), clock));
+            pools.put(lane, threads(lane, lane.size(plan) + 1));
+            lanes.put(lane, new ReadLaneScheduler(lane, lane.size(plan), pools.get(lane), clock));
         }
     }
 
-    private static ThreadPoolExecutor threads(ReadLane lane) {
+    private static ThreadPoolExecutor threads(ReadLane lane, int count) {
         AtomicInteger number = new AtomicInteger();
-        ThreadPoolExecutor threads = new ThreadPoolExecutor(lane.size() + 1, lane.size() + 1,
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(count, count,
                 IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
                 task -> Thread.ofPlatform().name(lane.threads() + "-" + number.incrementAndGet())
                         .unstarted(task));

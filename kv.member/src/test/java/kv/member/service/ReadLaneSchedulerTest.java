@@ -17,7 +17,7 @@ class ReadLaneSchedulerTest implements Clock {
 
     private final Queue<Runnable> threads = new ArrayDeque<>();
     private final ReadLaneScheduler lane =
-            new ReadLaneScheduler(ReadLane.LARGE, threads::add, this);
+            new ReadLaneScheduler(ReadLane.LARGE, 2, threads::add, this);
     private final List<String> served = new ArrayList<>();
     private long nowNs;
 
@@ -85,7 +85,7 @@ class ReadLaneSchedulerTest implements Clock {
 
     @Test
     void twoPasswordsAreHashedAtATimeAndAThousandWait() {
-        var passwords = new ReadLaneScheduler(ReadLane.PASSWORD, threads::add, this);
+        var passwords = new ReadLaneScheduler(ReadLane.PASSWORD, 2, threads::add, this);
         Runnable hash = () -> passwords.execute(
                 new ReadLane.Task(ReadLane.PASSWORD, ReadLane.Task.OWN, () -> served.add("hash")));
         for (int i = 0; i < 1_002; i++) {

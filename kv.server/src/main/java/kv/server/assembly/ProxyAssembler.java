@@ -45,7 +45,8 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         LOG.info("v2 API proxy starting");
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
-                EventLoops.open(ServerAssembler.memoryPlan(config).threadCount()));
+                EventLoops.open(ServerAssembler.memoryPlan(config)
+                        .eventLoopCount(config.limits().maxEventLoops())));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         var binding = new PortBinding(config, plugins, assembly, loops, tls, metrics.registry());
         List<Listener> listeners = binding.clients("listen-client-urls", config.listen().client());

@@ -127,8 +127,8 @@ final class ServerAssembler {
         metrics = OpenMetrics.open(config, plugins, assembly);
         memory = new MemberMemory(memoryPlan(config), SharedHeap.PROCESS);
         assembly.add(Part.ENGINE, memory.tenant());
-        EventLoops loops =
-                assembly.add(Part.EVENT_LOOPS, EventLoops.open(memory.plan().threadCount()));
+        EventLoops loops = assembly.add(Part.EVENT_LOOPS,
+                EventLoops.open(memory.plan().eventLoopCount(config.limits().maxEventLoops())));
         TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
         tls.bind(metrics.registry());
         if (!embedded) { // the warm-up needs the JVM options of bin/kvd

@@ -243,6 +243,7 @@ final class ConfigBuilder {
                 quota == 0 ? LimitConfig.DEFAULT_QUOTA_BYTES : quota,
                 memoryLimit(),
                 watcherMemoryPercent(),
+                maxEventLoops(),
                 (int) request,
                 (int) Math.min(Integer.MAX_VALUE, values.number("max-txn-ops")),
                 values.number("max-concurrent-streams"),
@@ -270,6 +271,15 @@ final class ConfigBuilder {
                     + " to " + MemoryPlan.MAX_WATCHER_PERCENT);
         }
         return (int) percent;
+    }
+
+    private int maxEventLoops() {
+        long count = values.number("max-event-loops");
+        if (count == 0) {
+            throw RefusedStart.because(BadValue.REFUSAL,
+                    "--max-event-loops 0 is out of range; use at least 1, or remove the flag");
+        }
+        return (int) Math.min(Integer.MAX_VALUE, count);
     }
 
     /// Reads `--max-learners`.

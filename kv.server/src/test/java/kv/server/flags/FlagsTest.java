@@ -340,6 +340,14 @@ class FlagsTest {
     }
 
     @Test
+    void aMemberNeedsAnEventLoop() {
+        assertEquals(1, config("--max-event-loops=1").limits().maxEventLoops());
+        assertEquals(Integer.MAX_VALUE,
+                config("--max-event-loops=4294967295").limits().maxEventLoops());
+        refusal("--max-event-loops=0");
+    }
+
+    @Test
     void watchersGetFromTwoToTwentyFivePercent() {
         assertEquals(2, config().limits().watcherMemoryPercent());
         assertEquals(25, config("--watcher-memory-percent=25").limits().watcherMemoryPercent());

@@ -143,7 +143,13 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
         return heap;
     }
 
-    /// The number of event loops, and the most threads of any other pool.
+    /// The number of event loops of a member. Each loop with watchers looks at every write, and
+    /// scans the history for its own watchers, so their number has a limit on any machine.
+    public int eventLoopCount(int maxEventLoops) {
+        return Math.min(threadCount(), maxEventLoops);
+    }
+
+    /// The most threads of a pool: one for each processor, as far as the memory allows.
     public int threadCount() {
         return Math.clamp(totalBytes / BYTES_PER_THREAD, 1, processors);
     }

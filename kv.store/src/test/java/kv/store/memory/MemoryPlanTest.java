@@ -43,6 +43,8 @@ class MemoryPlanTest {
     void threadsFollowTheMemoryAndTheProcessors() {
         assertEquals(2, plan(256).threadCount());
         assertEquals(64, plan(1 << 20).threadCount());
+        assertEquals(2, plan(256).eventLoopCount(8));
+        assertEquals(8, plan(1 << 20).eventLoopCount(8));
     }
 
     @Test

@@ -100,6 +100,8 @@ final class OperationFlags {
                     + " that of the machine or container if empty."),
             served("watcher-memory-percent", UINT32, "2", "Percentage of the heap for watchers,"
                     + " from 2 to 25. The memory for data shrinks by what the watchers gain."),
+            served("max-event-loops", UINT32, "8", "Most threads that serve the connections of"
+                    + " clients. Each thread with watchers adds to the CPU time of a write."),
             served("leader-priority", UINT32, "", "A leader hands over to a healthy voter with a"
                     + " higher number; 0 is the lowest. Members without the flag take no part."),
             served("watch-progress-notify-all", BOOL, "false", "At compactions and at a clean stop,"
