@@ -138,12 +138,12 @@ final class Cluster {
     }
 
     /// Returns small random limits, so that new log segments, split messages, reads of old log
-    /// entries, revisions in parts, values on disk and saved key indexes occur often.
+    /// entries, revisions in parts and saved key indexes occur often.
     private static InternalLimits limits(SplittableRandom random) {
         int scale = random.nextInt(8);
         long tailBytes = 2_000L << random.nextInt(6);
-        return new InternalLimits(16_000L << scale, tailBytes, tailBytes,
-                scale % 2 == 0 ? 1 << 16 : 0, 1L << 3 * scale, tailBytes / 16,
+        return new InternalLimits(16_000L << scale, tailBytes, tailBytes, 1 << 16, 1L << 3 * scale,
+                tailBytes / 16,
                 new RaftConfig.Limits(1_000L << random.nextInt(11), 1 + random.nextInt(64),
                         1_000L << random.nextInt(11), 1_000L << random.nextInt(11),
                         Long.MAX_VALUE));

@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.service.MaintenanceService;
+import kv.member.InternalLimits;
 import kv.member.Member;
 import kv.member.call.InternalCall;
 import kv.member.consensus.RaftEvent;
@@ -48,8 +50,13 @@ public final class Simulation {
     private final List<Integer> hashes = new ArrayList<>();
 
     public Simulation(long seed, Settings settings) {
+        this(seed, settings, UnaryOperator.identity());
+    }
+
+    /// @param limits changes the limits that the seed selects
+    Simulation(long seed, Settings settings, UnaryOperator<InternalLimits> limits) {
         world = World.of(seed);
-        cluster = new Cluster(world, settings);
+        cluster = new Cluster(world, settings, limits);
         cluster.choosePast();
         for (Machine machine : cluster.machines()) {
             if (machine.provisioned()) {
