@@ -31,7 +31,6 @@ import kv.store.watch.WatchHub;
 import kv.store.watch.WatchLimits;
 import kv.store.watch.WatchOptions;
 import kv.store.watch.WatchStream;
-import kv.store.watch.event.PrevReader;
 
 /// `etcdserverpb.Watch`: decodes requests and passes them to the watch hub of the connection's
 /// event loop, which owns the watchers. Any event loop.
@@ -52,9 +51,11 @@ public final class MemberWatch implements WatchService {
         this.reportsToAll = reportsToAll;
         this.feed = feed;
         this.context = context;
-        shared = new WatchHub.Shared(context.pool().threads(ReadLane.WATCH),
-                new PrevReader(context.pool().threads(ReadLane.SHORT)),
-                new PrevReader(context.pool().threads(ReadLane.PREVIOUS)), clock::nowNs,
+        ReadPool pool = context.pool();
+        // A stream's live watchers wait for its catch-up from the ring, so that must not wait for
+        // the scans of other clients.
+        shared = new WatchHub.Shared(pool.threads(ReadLane.WATCH), pool.threads(ReadLane.SHORT),
+                pool.threads(ReadLane.PREVIOUS), clock::nowNs,
                 (loop, delayNs, task) -> schedule(clock, loop, delayNs, task), limits);
     }
 
