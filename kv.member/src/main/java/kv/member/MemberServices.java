@@ -254,6 +254,7 @@ public final class MemberServices {
     private ServiceGate newGate() {
         Clock clock = world.clock();
         long slowNs = config.process().slowRequestNs();
+        int loopCount = world.memory().plan().eventLoopCount(config.limits().maxEventLoops());
         return new ServiceGate(clock,
                 new CallAuthorizer(context.callers(), context.view(), context.reads()),
                 new ClientVersionCounter(world.metrics()),
@@ -263,7 +264,7 @@ public final class MemberServices {
                         config.process().audit().maxBytes(), clock, world.metrics()),
                 new RequestDurationMetrics(world.metrics()), new FailedCallCounter(world.metrics()),
                 new SlowCallLog(clock, slowNs), new WatchSendMetrics(world.metrics()),
-                new TrafficMeter(clock, world.memory().plan().threadCount(), slowNs),
+                new TrafficMeter(clock, loopCount, slowNs),
                 world.traces());
     }
 

@@ -52,6 +52,7 @@
 /// - Event loops: connections of clients, framing, short reads, and the watchers of their
 ///   connections.
 /// - `kvd-read`: short reads that may wait for the disk.
+/// - `kvd-prev`: reads of previous key-value pairs for synced watchers.
 /// - `kvd-range`, `kvd-scan`, `kvd-watch`, `kvd-hash` and `kvd-upkeep`: ranges of thousands of
 ///   keys, longer ranges, catch-ups of watchers, hashes and defragmentations. They are separate, so
 ///   that long reads do not delay short ones.
