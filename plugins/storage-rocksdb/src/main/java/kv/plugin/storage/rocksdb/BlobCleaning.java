@@ -16,7 +16,7 @@ import org.rocksdb.RocksDBException;
 /// only the oldest files, and it knows neither the free space nor a limit in bytes.
 ///
 /// @param targetBytes the size that the files should stay below
-record BlobCleaning(KeyFiles files, DiskHeadroom headroom, Defragmentation compactions,
+record BlobCleaning(FamilyFiles files, DiskHeadroom headroom, Defragmentation compactions,
         AtomicLong targetBytes) {
 
     /// Number of blob files that are tolerated however small they are. Each one stays open.

@@ -33,7 +33,7 @@ final class DeletedBytesEstimator implements WriteBatch.Visitor {
     private static final int LARGE_ROW_BYTES = 1 << 20;
 
     private final RocksReads reads;
-    private final KeyFiles files;
+    private final FamilyFiles files;
     private final AtomicLong targetBytes;
     private final SplittableRandom random = new SplittableRandom(1);
     private final AtomicLong flushedBytes = new AtomicLong();
@@ -60,7 +60,7 @@ final class DeletedBytesEstimator implements WriteBatch.Visitor {
     record DueMerge(long bytes, long sequence) {
     }
 
-    DeletedBytesEstimator(RocksReads reads, KeyFiles files, AtomicLong targetBytes) {
+    DeletedBytesEstimator(RocksReads reads, FamilyFiles files, AtomicLong targetBytes) {
         this.targetBytes = targetBytes;
         this.reads = reads;
         this.files = files;

@@ -22,7 +22,7 @@ import org.rocksdb.RocksDBException;
 final class SpaceReclaimer {
 
     private final RocksReads reads;
-    private final KeyFiles files;
+    private final FamilyFiles files;
     private final DiskHeadroom headroom;
     private final Defragmentation compactions = new Defragmentation();
     private final BlobCleaning cleaning;
@@ -43,7 +43,7 @@ final class SpaceReclaimer {
     SpaceReclaimer(RocksReads reads, DiskHeadroom headroom, Consumer<NativeCall> guard) {
         this.reads = reads;
         this.headroom = headroom;
-        files = new KeyFiles(reads.db(), reads.family(Table.KEY), headroom.scale());
+        files = new FamilyFiles(reads.db(), reads.family(Table.KEY), headroom.scale());
         cleaning = new BlobCleaning(files, headroom, compactions, new AtomicLong(Long.MAX_VALUE));
         deleted = new DeletedBytesEstimator(reads, files, cleaning.targetBytes());
         thread = new ReclaimerThread(woken -> {
@@ -53,7 +53,7 @@ final class SpaceReclaimer {
         });
     }
 
-    KeyFiles files() {
+    FamilyFiles files() {
         return files;
     }
 
@@ -125,7 +125,7 @@ final class SpaceReclaimer {
         // Checked first, because a compaction that ends during the turn may leave garbage.
         boolean unsettled = files.hasPendingCompaction();
         if (headroom.missingBytesFor(files.scale().fileBytes()) == 0) {
-            SmallFileMerger.merge(files);
+            SparseFileMerger.merge(files);
         }
         boolean settled = mergeDeletions() && !unsettled && !snapshotClosed.get();
         if (settled && !held) {

@@ -13,7 +13,7 @@ import org.rocksdb.TableProperties;
 
 /// Measures and rewrites the files of the table `key`, which has nearly all data and the only blob
 /// files. Any thread.
-record KeyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
+record FamilyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
 
     private static final int LAST_LEVEL = 6;
 

@@ -7,16 +7,16 @@ import org.rocksdb.SstFileMetaData;
 
 /// Merges the small table files that syncs leave under a light load. The keys of new rows ascend,
 /// so these files do not overlap, and RocksDB would keep each of them, and keep it open. Stateless.
-final class SmallFileMerger {
+final class SparseFileMerger {
 
     /// Number of small files that are merged into one.
     static final int FILES_PER_MERGE = 32;
 
-    private SmallFileMerger() {
+    private SparseFileMerger() {
     }
 
     /// Merges the files with the highest keys of a level, if enough of them are small.
-    static void merge(KeyFiles files) throws RocksDBException {
+    static void merge(FamilyFiles files) throws RocksDBException {
         long smallBytes = files.scale().smallFileBytes();
         for (LevelMetaData level : files.db().getColumnFamilyMetaData(files.family()).levels()) {
             List<String> small = level.files().reversed().stream()

@@ -11,9 +11,9 @@ import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SmallFileMergerTest {
+class SparseFileMergerTest {
 
-    private static final int SYNCS = 3 * SmallFileMerger.FILES_PER_MERGE;
+    private static final int SYNCS = 3 * SparseFileMerger.FILES_PER_MERGE;
 
     @Test
     void syncsOfFewRowsDoNotLeaveAFileEach(@TempDir Path place) {
@@ -26,7 +26,7 @@ class SmallFileMergerTest {
             for (byte row = 0; row < SYNCS; row++) {
                 assertArrayEquals(new byte[] {row}, engine.get(Table.KEY, new byte[] {row}));
             }
-            Polling.await(() -> tables(place) < 2 * SmallFileMerger.FILES_PER_MERGE,
+            Polling.await(() -> tables(place) < 2 * SparseFileMerger.FILES_PER_MERGE,
                     () -> tables(place) + " table files");
         }
     }
