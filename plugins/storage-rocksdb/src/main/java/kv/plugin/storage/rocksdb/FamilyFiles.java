@@ -5,17 +5,18 @@ import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.Status;
 import org.rocksdb.TableProperties;
 
-/// Measures and rewrites the files of the table `key`, which has nearly all data and the only blob
-/// files. Any thread.
+/// Measures and rewrites the files of one column family. That of the table `key` has nearly all
+/// data and the only blob files. Any thread.
 record FamilyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
 
-    private static final int LAST_LEVEL = 6;
+    static final int LAST_LEVEL = 6;
 
     long tableBytes() throws RocksDBException {
         return property("live-sst-files-size");
@@ -38,8 +39,8 @@ record FamilyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
         return Math.max(0, blobBytes() - garbage);
     }
 
-    /// Rows are never overwritten, so the tables of all levels count. RocksDB's own estimate leaves
-    /// out each file that overlaps a lower one, with its new rows.
+    /// Rows of `key` are never overwritten, so the tables of all levels count. RocksDB's own
+    /// estimate leaves out each file that overlaps a lower one, with its new rows.
     long inUseBytes() throws RocksDBException {
         return tableBytes() + liveBlobBytes();
     }
@@ -83,6 +84,11 @@ record FamilyFiles(RocksDB db, ColumnFamilyHandle family, FileSizeScale scale) {
     /// Whether RocksDB has automatic compactions pending or running.
     boolean hasPendingCompaction() throws RocksDBException {
         return property("compaction-pending") + property("num-running-compactions") > 0;
+    }
+
+    /// The levels in which the files are sorted by key, and do not overlap.
+    List<LevelMetaData> levelsBelow0() {
+        return db.getColumnFamilyMetaData(family).levels().subList(1, LAST_LEVEL + 1);
     }
 
     boolean isCompacting() {

@@ -1,6 +1,8 @@
 package kv.plugin.storage.rocksdb;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -13,6 +15,7 @@ import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import kv.plugin.storage.rocksdb.ReclaimerThread.NextTurn;
 import kv.plugin.storage.rocksdb.RocksEngine.NativeCall;
+import kv.plugin.storage.rocksdb.SparseFileMerger.Outcome;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 
@@ -124,17 +127,30 @@ final class SpaceReclaimer {
         dropReleasedRows();
         // Checked first, because a compaction that ends during the turn may leave garbage.
         boolean unsettled = files.hasPendingCompaction();
-        if (headroom.missingBytesFor(files.scale().fileBytes()) == 0) {
-            SparseFileMerger.merge(files);
-        }
+        Set<Outcome> merges = mergeSparseFiles(SparseFileMerger.BACKGROUND_FILE_COUNT);
         boolean settled = mergeDeletions() && !unsettled && !snapshotClosed.get();
         if (settled && !held) {
             deleted.onReleased(sync);
         }
         NextTurn next = clean();
         publishGarbage();
-        boolean waits = !settled || garbage.missingBytes() > 0;
+        if (merges.contains(Outcome.REWRITTEN)) {
+            return NextTurn.NOW;
+        }
+        boolean waits = !settled || garbage.missingBytes() > 0 || merges.contains(Outcome.BLOCKED);
         return next == NextTurn.REST && waits ? NextTurn.LATER : next;
+    }
+
+    /// Runs one step in each column family, if the disk has room for it.
+    private Set<Outcome> mergeSparseFiles(int minFileCount) throws RocksDBException {
+        Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
+        for (ColumnFamilyHandle family : reads.families()) {
+            if (!isCancelled() && headroom.missingBytesFor(files.scale().fileBytes()) == 0) {
+                FamilyFiles familyFiles = new FamilyFiles(files.db(), family, files.scale());
+                outcomes.add(new SparseFileMerger(familyFiles, minFileCount).runStep());
+            }
+        }
+        return outcomes;
     }
 
     /// Waits for RocksDB to merge the flushed deletions, which turns their values into garbage.
@@ -235,6 +251,10 @@ final class SpaceReclaimer {
             for (ColumnFamilyHandle family : reads.families()) {
                 compactions.run(files.db(), family);
             }
+            Set<Outcome> merges;
+            do {
+                merges = mergeSparseFiles(SparseFileMerger.DEFRAGMENT_FILE_COUNT);
+            } while (merges.contains(Outcome.REWRITTEN));
             cleanUpTo(files.blobReferences().newestWithGarbage());
             shortfallBytes = 0;
             publishGarbage();

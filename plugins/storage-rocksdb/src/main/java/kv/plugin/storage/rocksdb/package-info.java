@@ -29,4 +29,7 @@
 /// earlier and takes smaller steps (`DiskHeadroom`). If none fits, it reports that and keeps
 /// trying. It also begins earlier when the files near the target size, which the server derives
 /// from its quota.
+///
+/// In all tables, `SparseFileMerger` rewrites the files that RocksDB never merges because they
+/// overlap no others.
 package kv.plugin.storage.rocksdb;
