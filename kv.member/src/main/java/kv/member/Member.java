@@ -236,14 +236,13 @@ public final class Member {
             loops.peers().connect(bootstrap.others());
         }
         loops.peers().follow(known);
-        whenMembersChange(changed -> { });
+        state.cluster().listen(loops.peers()::follow);
     }
 
-    /// Sets a listener that is called on kvd-apply after each membership change, when the links are
+    /// Adds a listener that is called on kvd-apply after each membership change, when the links are
     /// already updated.
     void whenMembersChange(Consumer<Membership> others) {
-        Consumer<Membership> links = loops.peers()::follow;
-        state.cluster().listen(links.andThen(others));
+        state.cluster().listen(others);
     }
 
     /// See [CorruptionChecks#compareAtStart].

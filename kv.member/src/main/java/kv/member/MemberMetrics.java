@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageException;
-import kv.member.consensus.apply.Alarms;
 import kv.member.loop.LatencyBySuccess;
 import kv.member.loop.Stopwatch;
 import kv.member.service.lease.expiry.LeaseLoop;
@@ -60,13 +59,16 @@ final class MemberMetrics {
                 Map.of("server_id", Long.toHexString(state.id())), () -> 1);
         gauge(registry, "etcd_debugging_auth_revision", "The current revision of auth store.",
                 () -> state.store().view().users().revision());
-        state.alarms().onChange((alarm, active) -> registry.gauge("etcd_debugging_server_alarms",
-                "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for"
-                        + " 'alarm_type' label with type of this alarm",
-                Map.of("server_id", Long.toHexString(alarm.getMemberID()),
-                        "alarm_type", Alarms.name(alarm))).set(active));
+        alarms(registry, state);
         store(registry, state, loops);
         watch(registry, state.store().watch().counts());
+    }
+
+    private static void alarms(MetricRegistry registry, MemberState state) {
+        AlarmMetrics alarms = new AlarmMetrics(
+                registry, id -> state.cluster().membership().find(id).isPresent());
+        state.alarms().onChange(alarms::onAlarmChange);
+        state.cluster().listen(changed -> alarms.removeFormerMembers());
     }
 
     /// Registers the metric that tells whether the engine or the log has stopped the member.

@@ -1,6 +1,8 @@
 package kv.transport;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.DoubleSupplier;
@@ -20,9 +22,19 @@ public final class CountingMetrics implements MetricRegistry {
         return adder(name, labels).sum();
     }
 
+    /// The names and labels of all series that are registered, or have been counted.
+    public Set<String> series() {
+        return Set.copyOf(counts.keySet());
+    }
+
+    @Override
+    public void remove(String name, Map<String, String> labels) {
+        counts.remove(name + new TreeMap<>(labels));
+    }
+
     private DoubleAdder adder(String name, Map<String, String> labels) {
         return counts.computeIfAbsent(
-                name + new java.util.TreeMap<>(labels), key -> new DoubleAdder());
+                name + new TreeMap<>(labels), key -> new DoubleAdder());
     }
 
     @Override
@@ -38,18 +50,18 @@ public final class CountingMetrics implements MetricRegistry {
     @Override
     public void gauge(
             String name, String help, Map<String, String> labels, DoubleSupplier value) {
-        // gauges are ignored
+        adder(name, labels);
     }
 
     @Override
     public void counter(
             String name, String help, Map<String, String> labels, DoubleSupplier value) {
-        // gauges are ignored
+        adder(name, labels);
     }
 
     @Override
     public Histogram histogram(
             String name, String help, Map<String, String> labels, double... buckets) {
-        return value -> { };
+        return adder(name, labels)::add;
     }
 }

@@ -121,10 +121,10 @@ public final class Cluster {
         return storageVersion;
     }
 
-    /// Sets the callback for changes of members, which runs on kvd-apply. Must be called before any
+    /// Adds a callback for changes of members, which runs on kvd-apply. Must be called before any
     /// entry is applied.
     public void listen(Consumer<Membership> changed) {
-        listener = changed;
+        listener = listener.andThen(changed);
     }
 
     /// Sets the callback that is called when a refused learner turns out to be a member. It runs on

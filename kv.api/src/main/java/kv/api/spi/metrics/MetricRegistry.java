@@ -32,8 +32,8 @@ public interface MetricRegistry {
     /// @param buckets upper bounds in ascending order, without infinity
     Histogram histogram(String name, String help, Map<String, String> labels, double... buckets);
 
-    /// Removes a series whose value is read at each scrape, because its subject is gone. A registry
-    /// that does not implement this keeps the series.
+    /// Removes a series, because its subject is gone. Later updates through its metric are ignored.
+    /// A registry that does not implement this keeps the series.
     default void remove(String name, Map<String, String> labels) {
     }
 

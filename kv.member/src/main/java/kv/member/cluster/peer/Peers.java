@@ -5,9 +5,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.pb.raftpb.MessageType;
@@ -37,7 +35,6 @@ public final class Peers implements PeerEvents, AutoCloseable {
     private final CompletableFuture<Void> expelled = new CompletableFuture<>();
     private final MetricRegistry.Counter refused;
     private final MetricRegistry.Counter losses;
-    private final Set<Long> connected = ConcurrentHashMap.newKeySet();
     private PeerLinks links;
     private Snapshots snapshots;
 
@@ -88,12 +85,8 @@ public final class Peers implements PeerEvents, AutoCloseable {
     /// ones. Called at start, and on kvd-apply after each change of the membership.
     public void follow(Membership now) {
         connect(now.members());
-        for (long id : connected) {
-            if (now.wasRemoved(id)) {
-                connected.remove(id);
-                links.disconnect(id);
-            }
-        }
+        // Includes the members that the links know only as senders of messages.
+        now.removed().forEach(links::disconnect);
         if (now.wasRemoved(self)) {
             raft.accept(new RaftEvent.Removed(this::expelled));
         }
@@ -113,7 +106,6 @@ public final class Peers implements PeerEvents, AutoCloseable {
     /// Connects to members. They need not be in the applied membership yet.
     public void connect(List<MemberRow> members) {
         for (MemberRow member : members) {
-            connected.add(member.id());
             links.connect(member.id(), member.peerUrls().stream().map(URI::create).toList());
         }
     }

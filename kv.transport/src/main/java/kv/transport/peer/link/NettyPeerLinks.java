@@ -35,7 +35,7 @@ public final class NettyPeerLinks implements PeerLinks {
     private final EventLoops loops;
     private final MetricRegistry metrics;
     private final PeerContext.Shared shared;
-    private final SnapshotCounts.Table snapshotCounts;
+    private final SnapshotCounts.Directions strangerSnapshots;
     private final Set<Long> sendingTo = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<Long, RemotePeer> peers = new ConcurrentHashMap<>();
     private boolean closesClient;
@@ -64,7 +64,7 @@ public final class NettyPeerLinks implements PeerLinks {
         this.self = self;
         this.loops = loops;
         this.metrics = metrics;
-        this.snapshotCounts = new SnapshotCounts.Table(metrics);
+        this.strangerSnapshots = new SnapshotCounts.Directions(metrics, 0);
         this.shared = new PeerContext.Shared(events, client.dialer(), client, linkBytes,
                 new RefusalLog(System.getLogger(NettyPeerLinks.class.getName())));
         for (boolean outgoing : List.of(true, false)) {
@@ -81,7 +81,7 @@ public final class NettyPeerLinks implements PeerLinks {
         RequestCheck check = new RequestCheck(this, self, metrics);
         return List.of(new StreamHandler(this, self, check, shared.events()),
                 new PostHandler(self, check, shared.events(), metrics),
-                new SnapshotHandler(this, self, check, shared.events(), snapshotCounts),
+                new SnapshotHandler(this, self, check, shared.events()),
                 new ConnectionFaultHandler(this, check));
     }
 
@@ -89,10 +89,10 @@ public final class NettyPeerLinks implements PeerLinks {
         return shared.refusals();
     }
 
-    /// Whether messages to the member `id` can be sent: it is a known member, or an unknown sender
-    /// whose URLs are stored.
-    boolean knows(long id) {
-        return peers.containsKey(id);
+    /// The metrics of the snapshots from a sender. All unknown senders count under the id 0.
+    SnapshotCounts snapshotCountsFrom(long id) {
+        RemotePeer peer = member(id);
+        return (peer == null ? strangerSnapshots : peer.context().counts().snapshots()).received();
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class NettyPeerLinks implements PeerLinks {
         } else if (sendingTo.size() >= MAX_SNAPSHOTS || !sendingTo.add(id)) {
             snapshot.end(false, "as many snapshots are being sent as may be");
         } else {
-            new SnapshotPost(peer.context(), snapshot, snapshotCounts.to(id),
+            new SnapshotPost(peer.context(), snapshot, peer.context().counts().snapshots().sent(),
                     () -> sendingTo.remove(id)).begin();
         }
     }
@@ -160,15 +160,13 @@ public final class NettyPeerLinks implements PeerLinks {
     }
 
     private void add(long id, List<URI> urls, boolean member) {
-        PeerCounts counts = PeerCounts.of(metrics, self.memberId(), id);
+        // An unknown sender may never become a member, and then nothing would remove its metrics.
+        PeerCounts counts =
+                PeerCounts.of(member ? metrics : MetricRegistry.none(), self.memberId(), id);
         PeerStatus status = new PeerStatus(id, counts.disconnects()::increment);
         RemotePeer peer = new RemotePeer(new PeerContext(self, id, new UrlPicker(urls), status,
                 counts, shared, loops.group().next()), member);
-        if (member) {
-            PeerCounts.bindActive(metrics, self.memberId(), id,
-                    () -> activeSinceNs(id) != NEVER);
-            PeerCounts.bindKnown(metrics, self.memberId(), id, () -> peers.containsKey(id));
-        }
+        counts.bindGauges(self.memberId(), id, () -> activeSinceNs(id) != NEVER);
         peers.put(id, peer);
         peer.start();
     }
@@ -178,7 +176,7 @@ public final class NettyPeerLinks implements PeerLinks {
         RemotePeer peer = peers.remove(id);
         if (peer != null) {
             peer.stop();
-            PeerCounts.removeActive(metrics, self.memberId(), id);
+            peer.context().counts().registry().removeAll();
             LOG.log(System.Logger.Level.INFO, "removed remote peer " + Long.toHexString(id));
         }
     }

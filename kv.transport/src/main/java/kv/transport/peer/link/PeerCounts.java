@@ -13,15 +13,18 @@ import kv.api.spi.metrics.MetricRegistry;
 /// @param receiveFailures malformed frames and messages from the peer
 /// @param disconnects how often the peer became unreachable
 /// @param roundTripSeconds round-trip times of probes
+/// @param snapshots snapshots sent to the peer and received from it
+/// @param registry has all series of the peer
 record PeerCounts(
         MetricRegistry.Counter sentBytes,
         MetricRegistry.Counter receivedBytes,
         MetricRegistry.Counter sendFailures,
         MetricRegistry.Counter receiveFailures,
         MetricRegistry.Counter disconnects,
-        MetricRegistry.Histogram roundTripSeconds) {
+        MetricRegistry.Histogram roundTripSeconds,
+        SnapshotCounts.Directions snapshots,
+        PeerRegistry registry) {
 
-    private static final String ACTIVE = "etcd_network_active_peers";
     private static final double[] ROUND_TRIPS = new double[16];
 
     static {
@@ -30,7 +33,8 @@ record PeerCounts(
         }
     }
 
-    static PeerCounts of(MetricRegistry metrics, long local, long id) {
+    static PeerCounts of(MetricRegistry all, long local, long id) {
+        PeerRegistry metrics = new PeerRegistry(all);
         String peer = Long.toHexString(id);
         Map<String, String> to = Map.of("To", peer);
         Map<String, String> from = Map.of("From", peer);
@@ -46,25 +50,17 @@ record PeerCounts(
                 metrics.counter("etcd_network_disconnected_peers_total",
                         "The total number of disconnected peers.", pair(local, id)),
                 metrics.histogram("etcd_network_peer_round_trip_time_seconds",
-                        "Round-Trip-Time histogram between peers", to, ROUND_TRIPS));
+                        "Round-Trip-Time histogram between peers", to, ROUND_TRIPS),
+                new SnapshotCounts.Directions(metrics, id), metrics);
     }
 
-    /// Registers the gauge that shows whether the peer is reachable.
-    static void bindActive(
-            MetricRegistry metrics, long local, long id, BooleanSupplier active) {
-        metrics.gauge(ACTIVE, "The current number of active peer connections.", pair(local, id),
+    /// Registers the gauges that show that the peer is known, and whether it is reachable.
+    void bindGauges(long local, long id, BooleanSupplier active) {
+        registry.gauge("etcd_network_active_peers",
+                "The current number of active peer connections.", pair(local, id),
                 () -> active.getAsBoolean() ? 1 : 0);
-    }
-
-    /// Removes that gauge, because an alert on its value 0 would never end.
-    static void removeActive(MetricRegistry metrics, long local, long id) {
-        metrics.remove(ACTIVE, pair(local, id));
-    }
-
-    /// Registers the gauge that shows whether this member has links to the peer.
-    static void bindKnown(MetricRegistry metrics, long local, long id, BooleanSupplier known) {
-        metrics.gauge("etcd_network_known_peers", "The current number of known peers.",
-                pair(local, id), () -> known.getAsBoolean() ? 1 : 0);
+        registry.gauge("etcd_network_known_peers", "The current number of known peers.",
+                pair(local, id), () -> 1);
     }
 
     private static Map<String, String> pair(long local, long id) {

@@ -1,7 +1,6 @@
 package kv.transport.peer.link;
 
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.spi.metrics.MetricRegistry;
 
@@ -35,25 +34,31 @@ final class SnapshotCounts {
                 "Total number of inflight snapshot " + verb, peer, inflight::get);
     }
 
-    /// The metrics of all peers, created on first use.
-    static final class Table {
+    /// The metrics of one peer for both directions, each created on first use.
+    static final class Directions {
 
         private final MetricRegistry metrics;
-        private final ConcurrentHashMap<Long, SnapshotCounts> sent = new ConcurrentHashMap<>();
-        private final ConcurrentHashMap<Long, SnapshotCounts> received = new ConcurrentHashMap<>();
+        private final String peer;
+        private SnapshotCounts sent;
+        private SnapshotCounts received;
 
-        Table(MetricRegistry metrics) {
+        Directions(MetricRegistry metrics, long peerId) {
             this.metrics = metrics;
+            this.peer = Long.toHexString(peerId);
         }
 
-        SnapshotCounts to(long peer) {
-            return sent.computeIfAbsent(peer, id -> new SnapshotCounts(
-                    metrics, "send", "sends", Map.of("To", Long.toHexString(id))));
+        synchronized SnapshotCounts sent() {
+            if (sent == null) {
+                sent = new SnapshotCounts(metrics, "send", "sends", Map.of("To", peer));
+            }
+            return sent;
         }
 
-        SnapshotCounts from(long peer) {
-            return received.computeIfAbsent(peer, id -> new SnapshotCounts(
-                    metrics, "receive", "receives", Map.of("From", Long.toHexString(id))));
+        synchronized SnapshotCounts received() {
+            if (received == null) {
+                received = new SnapshotCounts(metrics, "receive", "receives", Map.of("From", peer));
+            }
+            return received;
         }
     }
 

@@ -30,16 +30,14 @@ final class SnapshotHandler implements StreamedHandler {
     private final PeerIdentity self;
     private final RequestCheck check;
     private final PeerEvents events;
-    private final SnapshotCounts.Table counts;
     private final Semaphore receptions = new Semaphore(MAX_RECEPTIONS);
 
     SnapshotHandler(NettyPeerLinks links, PeerIdentity self, RequestCheck check,
-            PeerEvents events, SnapshotCounts.Table counts) {
+            PeerEvents events) {
         this.links = links;
         this.self = self;
         this.check = check;
         this.events = events;
-        this.counts = counts;
     }
 
     @Override
@@ -62,9 +60,9 @@ final class SnapshotHandler implements StreamedHandler {
             refuse(exchange, 503, "too many snapshots are being received");
             return;
         }
-        long sender = RequestCheck.sender(exchange).filter(links::knows).orElse(0L);
+        long sender = RequestCheck.sender(exchange).orElse(0L);
         new SnapshotReception((ChannelExchange) exchange, self,
-                rows ? events::snapshotRows : events::snapshot, counts.from(sender),
+                rows ? events::snapshotRows : events::snapshot, links.snapshotCountsFrom(sender),
                 receptions::release).begin();
     }
 

@@ -259,6 +259,24 @@ class PeerLinksTest {
     }
 
     @Test
+    void removedMembersAndUnknownSendersLeaveNoMetrics() throws IOException {
+        try (var one = TestMember.open(1); var dead = reservePort()) {
+            var urls = List.of(URI.create("http://127.0.0.1:" + dead.getLocalPort()));
+            var before = one.metrics.series();
+            one.links().introduce(2, urls);
+            assertEquals(before, one.metrics.series());
+
+            one.links().connect(2, urls);
+            var snapshots = one.links().member(2).context().counts().snapshots();
+            snapshots.received();
+            assertEquals(before.size() + 12, one.metrics.series().size());
+            one.links().disconnect(2);
+            snapshots.sent(); // a snapshot that begins during the removal
+            assertEquals(before, one.metrics.series());
+        }
+    }
+
+    @Test
     void rejectsMembersOfAnotherCluster() throws IOException {
         try (var one = TestMember.open(1);
                 var two = new TestMember(2, 42, "http://127.0.0.1:0")) {

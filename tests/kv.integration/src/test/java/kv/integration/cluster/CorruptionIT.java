@@ -64,8 +64,7 @@ class CorruptionIT {
         assertEquals(0, odd.process().awaitExit(), odd.log());
         assertTrue(odd.log().contains("permanently removed from the cluster"), odd.log());
         assertTrue(odd.log().contains("keep the directory"), odd.log());
-        Await.until("it has left the metrics", () -> cluster.member(1).metrics().lines().noneMatch(
-                line -> line.startsWith("etcd_network_active_peers") && line.contains(hex)));
+        Await.until("it has left the metrics", () -> !cluster.member(1).metrics().contains(hex));
     }
 
     private static void showsItsPeers(ProcessMember member, ProcessMember other)

@@ -73,7 +73,13 @@ final class PrometheusRegistry implements MetricRegistry {
 
     @Override
     public synchronized void remove(String name, Map<String, String> labels) {
-        if (families.get(name) instanceof Family(var kind, var labelNames, SuppliedSeries series)) {
+        Family family = families.get(name);
+        if (family == null) {
+            return;
+        }
+        if (family.collector instanceof SimpleCollector<?> series) {
+            series.remove(family.labelNames.stream().map(labels::get).toArray(String[]::new));
+        } else if (family.collector instanceof SuppliedSeries series) {
             series.remove(labels);
         }
     }
