@@ -134,7 +134,9 @@ final class RocksSettings implements AutoCloseable {
                 // Lets the kernel read ahead where a file is read in order. RocksDB's own
                 // read-ahead of iterators does not reach blob files.
                 .setAdviseRandomOnOpen(false)
-                .setSkipStatsUpdateOnDbOpen(true)
+                // SparseFileMerger needs the numbers of deletions. RocksDB reads those of 20 files
+                // for each table when it opens, and of 20 more with each flush or compaction.
+                .setSkipStatsUpdateOnDbOpen(false)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

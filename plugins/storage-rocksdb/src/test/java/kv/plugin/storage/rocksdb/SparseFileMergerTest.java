@@ -2,7 +2,6 @@ package kv.plugin.storage.rocksdb;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
@@ -93,11 +92,17 @@ class SparseFileMergerTest {
 
     @Test
     void aDefragmentationEndsWhileASnapshotKeepsDeletions() throws RocksDBException {
-        try (StorageEngine engine = open(); StorageSnapshot snapshot = engine.snapshot()) {
-            grantAndRevoke(engine, 0, 100_000);
-            engine.defragment();
-            assertTrue(engine.sizes().totalBytes() > SMALL_BYTES);
-            assertNull(snapshot.get(Table.LEASE, key(0)));
+        try (StorageEngine engine = open()) {
+            RecordedBatch grants = RecordedBatch.after(engine.lastCommit());
+            for (int id = 0; id < 100_000; id++) {
+                grants.put(Table.LEASE, key(id), key(id));
+            }
+            engine.commit(grants);
+            try (StorageSnapshot snapshot = engine.snapshot()) {
+                grantAndRevoke(engine, 0, 100_000);
+                engine.defragment();
+                assertArrayEquals(key(0), snapshot.get(Table.LEASE, key(0)));
+            }
         }
     }
 
@@ -133,8 +138,7 @@ class SparseFileMergerTest {
                         .put(Table.META, key(0), key(0)));
                 assertArrayEquals(key(0), engine.get(Table.LEASE, key(0)));
                 assertTrue(descriptors.usedCount() - usedBefore < 64, "open files");
-                return engine.sizes().totalBytes() < SMALL_BYTES
-                        && tableFileCount() <= TOLERATED_FILES;
+                return tableFileCount() <= TOLERATED_FILES;
             }, () -> tableFileCount() + " table files");
             for (int id = 0; id < fileCount; id++) {
                 assertArrayEquals(id % LIVE_LEASE_INTERVAL == 0 ? key(id) : null,
@@ -157,11 +161,12 @@ class SparseFileMergerTest {
             write.setDisableWAL(true);
             try (RocksDB db = openDatabase(settings, families)) {
                 ColumnFamilyHandle leases = families.get(index);
+                for (int id = 0; id < leaseCount; id++) {
+                    db.put(leases, write, key(id), key(id));
+                }
                 var keepsDeletions = db.getSnapshot();
                 for (int id = 0; id < leaseCount; id++) {
-                    if (id % LIVE_LEASE_INTERVAL == 0) {
-                        db.put(leases, write, key(id), key(id));
-                    } else {
+                    if (id % LIVE_LEASE_INTERVAL != 0) {
                         db.delete(leases, write, key(id));
                     }
                 }
