@@ -64,6 +64,8 @@ class CorruptionIT {
         assertEquals(0, odd.process().awaitExit(), odd.log());
         assertTrue(odd.log().contains("permanently removed from the cluster"), odd.log());
         assertTrue(odd.log().contains("keep the directory"), odd.log());
+        // A later check may have raised the member's alarm again.
+        assertEquals(0, client.run("alarm", "disarm").exitCode());
         Await.until("it has left the metrics", () -> !cluster.member(1).metrics().contains(hex));
     }
 
