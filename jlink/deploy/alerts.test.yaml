@@ -352,7 +352,16 @@ tests:
       - {series: 'kvd_backup_failures_total{job="kvd", zone="good"}', values: 0 1x60}
       - {series: 'kvd_backup_gaps_total{job="kvd", instance="bad"}', values: 1x90}
       - {series: 'kvd_backup_gaps_total{job="kvd", instance="good"}', values: 0x90}
+      - {series: 'kvd_backup_cleanup_failing{job="kvd", zone="bad"}', values: 1x30 0 1x60}
+      - {series: 'kvd_backup_cleanup_failing{job="kvd", zone="good"}', values: 0x50 1x40}
     alert_rule_test:
+      - alertname: KvdBackupCleanupFailing
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: bad, severity: warning}
+            exp_annotations:
+              summary: Expired pieces of the backup are not deleted. Restores are not affected.
+              runbook: docs/alerts.md#kvdbackupcleanupfailing
       - alertname: KvdBackupFailing
         eval_time: 20m
         exp_alerts:

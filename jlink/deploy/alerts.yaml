@@ -305,6 +305,14 @@ groups:
           summary: A step of the backup keeps failing. kvsh status and the leader's log tell why.
           runbook: docs/alerts.md#kvdbackupfailing
 
+      - alert: KvdBackupCleanupFailing
+        expr: max without (instance, pod) (max_over_time(kvd_backup_cleanup_failing{job=~"kvd|.*etcd.*"}[5m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: Expired pieces of the backup are not deleted. Restores are not affected.
+          runbook: docs/alerts.md#kvdbackupcleanupfailing
+
       - alert: KvdBackupNotChecked
         # The leader reads the backup twice in each interval, and needs over an hour for a day's log.
         expr: >-

@@ -13,11 +13,15 @@ import java.util.Objects;
 /// @param snapshotTimeMs the time of the newest snapshot that was read back; 0 if there is none
 /// @param checkedTimeMs when that snapshot and the log after it were last read back; 0 if never
 /// @param error the error of a step that still fails, or empty
+/// @param cleanUpError why expired pieces cannot be deleted, or empty. Up to 0.8.0, a member
+///     reports that as `error`
 public record BackupReport(boolean writing, long ageMs, boolean ageUnknown, boolean differs,
-        long maxLagMs, long revision, long snapshotTimeMs, long checkedTimeMs, String error) {
+        long maxLagMs, long revision, long snapshotTimeMs, long checkedTimeMs, String error,
+        String cleanUpError) {
 
     /// Requires the field `error`, so that other JSON is not mistaken for a backup report.
     public BackupReport {
         Objects.requireNonNull(error);
+        cleanUpError = Objects.requireNonNullElse(cleanUpError, "");
     }
 }

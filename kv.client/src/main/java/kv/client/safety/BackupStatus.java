@@ -22,9 +22,10 @@ import kv.client.local.MemberCalls;
 /// @param dataDiffers whether the member stores no snapshots, because its data differs
 /// @param snapshotTime the time of the newest snapshot that was read back; empty if it is not known
 /// @param checkedTime when that snapshot and the log after it were last read back
+/// @param cleanUpError why expired pieces cannot be deleted; empty if they can
 public record BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
         String error, boolean dataDiffers, Optional<Instant> snapshotTime,
-        Optional<Instant> checkedTime) {
+        Optional<Instant> checkedTime, String cleanUpError) {
 
     /// How far the backup's age may exceed `maxLag` before it is a concern. A leader change or one
     /// slow request stays below this.
@@ -37,7 +38,7 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     public BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
             String error, boolean dataDiffers) {
         this(writing, age, maxLag, revision, error, dataDiffers, Optional.empty(),
-                Optional.empty());
+                Optional.empty(), "");
     }
 
     /// Orders the member that writes the backup to store a snapshot now.
@@ -53,7 +54,8 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
                 Optional.of(Duration.ofMillis(report.ageMs()))
                         .filter(duration -> !report.ageUnknown()),
                 Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
-                report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()));
+                report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()),
+                report.cleanUpError());
     }
 
     private static Optional<Instant> time(long unixMs) {
@@ -84,12 +86,18 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
             return concern("The backup gets no snapshots, because the leader's data differs: "
                     + state + ".", "Use move-leader, and then replace that member.");
         }
-        return age.get().compareTo(
-                maxLag.plus(revision == 0 ? FIRST_SNAPSHOT_TOLERANCE : LAG_TOLERANCE)) > 0
-                ? concern("The backup is behind: " + state + ".",
-                        "Check the speed of the target, and the leader's log.")
-                : new Verdict(Level.HEALTHY, "Backup: " + state + "." + readBackSentence(), "",
-                        List.of());
+        if (age.get().compareTo(
+                maxLag.plus(revision == 0 ? FIRST_SNAPSHOT_TOLERANCE : LAG_TOLERANCE)) > 0) {
+            return concern("The backup is behind: " + state + ".",
+                    "Check the speed of the target, and the leader's log.");
+        }
+        if (revision > 0 && !cleanUpError.isEmpty()) {
+            return concern("The backup is current, and only its clean-up fails: " + state + ".",
+                    "Expired pieces stay at the target. Allow deletions, or see Write-once buckets"
+                            + " in docs/backup.md: " + cleanUpError);
+        }
+        return new Verdict(Level.HEALTHY, "Backup: " + state + "." + readBackSentence(), "",
+                List.of());
     }
 
     private String readBackSentence() {

@@ -64,6 +64,16 @@ class DataSafetyTest {
     }
 
     @Test
+    void aFailingCleanUpIsReportedOnlyIfTheBackupIsCurrent() {
+        String denied = ", cleanUpError: 'denied'";
+        assertEquals(List.of("CONCERN The backup is current, and only its clean-up fails: it can be"
+                + " restored up to revision 7, 0s ago."), verdictTexts(reported(denied)));
+        for (String worse : List.of(", ageMs: 60000", ", error: 'full'", ", revision: 0")) {
+            assertEquals(verdictTexts(reported(worse)), verdictTexts(reported(worse + denied)));
+        }
+    }
+
+    @Test
     void anUnknownAgeAndALeaderWithDifferentDataAreConcerns() {
         assertEquals(List.of("CONCERN The age of the backup is unknown: the leader has not reached"
                 + " the target since its election."), verdictTexts(reported(", ageUnknown: true")));

@@ -16,10 +16,10 @@ public final class BackupMetrics {
     private static final double MS_PER_SECOND = 1000;
 
     private final Clock clock;
-    private final long maxLagMs;
-    private final long snapshotIntervalMs;
+    private final BackupConfig config;
     /// The activities that were tried since the election, each with its error if it still fails.
     private final Map<String, Optional<String>> errorsByActivity = new ConcurrentSkipListMap<>();
+    private volatile Optional<String> cleanUpError = Optional.empty();
     private volatile boolean writing;
     private volatile boolean ageKnown;
     private volatile boolean dataDiffers;
@@ -36,8 +36,7 @@ public final class BackupMetrics {
 
     BackupMetrics(Clock clock, BackupConfig config) {
         this.clock = clock;
-        maxLagMs = config.maxLagMs();
-        snapshotIntervalMs = config.snapshotIntervalMs();
+        this.config = config;
     }
 
     void bind(MetricRegistry registry, ByteCountingTarget target) {
@@ -47,13 +46,16 @@ public final class BackupMetrics {
                 "The age of the newest restorable moment; +Inf until a new leader has reached the"
                         + " target, 0 if this member does not write.", Map.of(), this::ageSeconds);
         registry.gauge("kvd_backup_max_lag_seconds", "The value of --backup-max-lag.", Map.of(),
-                () -> maxLagMs / MS_PER_SECOND);
+                () -> config.maxLagMs() / MS_PER_SECOND);
         registry.gauge("kvd_backup_revision",
                 "The newest restorable revision; 0 without a snapshot, or if this member does not"
                         + " write.", Map.of(), this::revision);
         bindReadBackMetrics(registry);
         registry.counter("kvd_backup_failures_total", "Steps of the backup that have failed.",
                 Map.of(), this::failureCount);
+        registry.gauge("kvd_backup_cleanup_failing",
+                "1 if this member writes the backup, and cannot delete its expired pieces.",
+                Map.of(), () -> writing && cleanUpError.isPresent() ? 1 : 0);
         registry.counter("kvd_backup_gaps_total",
                 "Histories that could not be continued, and losses of stored pieces.", Map.of(),
                 this::gapCount);
@@ -64,7 +66,7 @@ public final class BackupMetrics {
     private void bindReadBackMetrics(MetricRegistry registry) {
         registry.gauge("kvd_backup_snapshot_interval_seconds",
                 "The value of --backup-snapshot-interval.", Map.of(),
-                () -> snapshotIntervalMs / MS_PER_SECOND);
+                () -> config.snapshotIntervalMs() / MS_PER_SECOND);
         registry.gauge("kvd_backup_snapshot_timestamp_seconds",
                 "The time of the newest snapshot that was read back; 0 without one, or if this"
                         + " member does not write.", Map.of(),
@@ -82,9 +84,10 @@ public final class BackupMetrics {
     /// The response to the call `/kvd/backup`. It includes the error of a backup step that still
     /// fails.
     public BackupReport report() {
-        return new BackupReport(writing, ageMs(), isAgeUnknown(), writing && dataDiffers, maxLagMs,
-                revision(), lastReadBack().snapshotTimeMs(), lastReadBack().passTimeMs(),
-                writing ? error().orElse("") : "");
+        return new BackupReport(writing, ageMs(), isAgeUnknown(), writing && dataDiffers,
+                config.maxLagMs(), revision(), lastReadBack().snapshotTimeMs(),
+                lastReadBack().passTimeMs(), writing ? error().orElse("") : "",
+                writing ? cleanUpError.orElse("") : "");
     }
 
     /// The age of the newest restorable moment; 0 if this member does not write. While the age is
@@ -140,6 +143,7 @@ public final class BackupMetrics {
             dataDiffers = false;
             setReadBackTimes(0, 0);
             errorsByActivity.clear();
+            cleanUpError = Optional.empty();
         }
         writing = leads;
     }
@@ -165,6 +169,10 @@ public final class BackupMetrics {
 
     void setDataDiffers(boolean fromOthers) {
         dataDiffers = fromOthers;
+    }
+
+    void setCleanUpError(Optional<String> error) {
+        cleanUpError = error;
     }
 
     void onFailure(String activity, String error) {

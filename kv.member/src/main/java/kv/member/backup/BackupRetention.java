@@ -126,12 +126,13 @@ record BackupRetention(BackupArchive archive, PieceOrigin writer, long nowMs,
     }
 
     /// Whether a snapshot is known to be damaged.
-    boolean isDamaged(BackupPiece snapshot) {
+    private boolean isDamaged(BackupPiece snapshot) {
         return !intactBySnapshot.getOrDefault(snapshot, true);
     }
 
     private boolean isIntact(BackupPiece snapshot) throws IOException {
         if (!intactBySnapshot.containsKey(snapshot)) {
+            archive.testDeletionBeside(snapshot); // spares the download if deletions are denied
             Optional<DamagedPiece> damage = archive.damageOf(snapshot);
             damage.ifPresent(found -> LOG.warn(
                     "a snapshot of the backup is damaged, so older ones are kept",

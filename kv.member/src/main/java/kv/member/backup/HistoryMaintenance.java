@@ -3,14 +3,11 @@ package kv.member.backup;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.storage.StorageException;
 import kv.member.backup.archive.BackupHistory;
-import kv.member.backup.archive.BackupPiece;
 import kv.member.log.Log;
 
 /// Maintains one backup history in periodic rounds: lists the catalog, checks that the history is
@@ -20,7 +17,7 @@ import kv.member.log.Log;
 final class HistoryMaintenance {
 
     /// The name of this activity in log messages and in [BackupMetrics].
-    static final String ACTIVITY = "snapshots and retention";
+    static final String ACTIVITY = "snapshots";
     private static final Log LOG = Log.of(HistoryMaintenance.class);
     private static final long MAX_ROUND_INTERVAL_MS = TimeUnit.MINUTES.toMillis(10);
     private static final long MAX_RETRY_MS = TimeUnit.MINUTES.toMillis(1);
@@ -31,9 +28,9 @@ final class HistoryMaintenance {
     private final SnapshotWithdrawals withdrawals;
     private final HistoryNotes notes;
     private final RestorabilityCheck restorability;
-    private final Map<BackupPiece, Boolean> intactBySnapshot = new ConcurrentHashMap<>();
+    private final HistorySnapshots snapshots;
+    private final HistoryCleanUp cleanUp;
     private boolean foundForeignPieces;
-    private boolean snapshotRequested;
     private boolean roundRunning;
     private long nextRoundNs;
     private volatile boolean stopped;
@@ -47,6 +44,8 @@ final class HistoryMaintenance {
         retries = new RetryBackoff(dependencies, ACTIVITY, maxRetryMs);
         restorability =
                 new RestorabilityCheck(dependencies, notes, maxRetryMs, this::makeNextRoundDue);
+        snapshots = new HistorySnapshots(dependencies, shipping, notes, restorability);
+        cleanUp = new HistoryCleanUp(dependencies, notes);
         makeNextRoundDue();
     }
 
@@ -64,8 +63,11 @@ final class HistoryMaintenance {
         return foundForeignPieces;
     }
 
+    /// Also ends the pauses of failed steps, because the operator may have repaired the target.
     void requestSnapshot() {
-        snapshotRequested = true;
+        snapshots.request();
+        restorability.endPause();
+        cleanUp.endPause();
         makeNextRoundDue();
     }
 
@@ -113,14 +115,26 @@ final class HistoryMaintenance {
             throw new IllegalStateException(
                     "history " + end.historyId() + " has vanished from the target");
         }
-        return check(own.get(), end).thenCompose(done -> checkDataDiffers()).thenCompose(differs ->
-                withdrawals.update(catalog, own.get()).thenCompose(changed -> {
+        return listRecent(own.get()).thenCompose(recent -> {
+            CompletableFuture<Void> checked = restorability.check(own.get(), recent, end.index());
+            // A withdrawal must not wait until the newest snapshot can be read.
+            return checked.exceptionally(failure -> null)
+                    .thenCompose(done -> compareAndWithdraw(catalog, own.get()))
+                    .thenCombine(checked, (mayContinue, done) -> mayContinue);
+        }).thenCompose(mayContinue -> !mayContinue ? completedFuture(null)
+                : withdrawals.distrustsNewestSnapshot(own.get()).thenCompose(doubted ->
+                        snapshotAndDelete(catalog, own.get(), doubted)));
+    }
+
+    /// @return whether this round may store and delete snapshots
+    private CompletableFuture<Boolean> compareAndWithdraw(
+            List<BackupHistory> catalog, BackupHistory own) {
+        return checkDataDiffers().thenCompose(differs ->
+                withdrawals.update(catalog, own).thenApply(changed -> {
                     if (changed) {
                         makeNextRoundDue(); // the next round sees the change in the catalog
                     }
-                    return changed || differs || wouldBeWithdrawn() ? completedFuture(null)
-                            : withdrawals.distrustsNewestSnapshot(own.get()).thenCompose(doubted ->
-                                    snapshotAndDelete(catalog, own.get(), doubted));
+                    return !changed && !differs && !wouldBeWithdrawn();
                 }));
     }
 
@@ -132,18 +146,19 @@ final class HistoryMaintenance {
                 dependencies.source().view().appliedIndex());
     }
 
-    private CompletableFuture<Void> check(BackupHistory own, HistoryEnd end) {
+    /// Lists the pieces that no round has seen yet, and fails if a copy of the cluster wrote any.
+    private CompletableFuture<BackupHistory> listRecent(BackupHistory own) {
         long after = restorability.listedUpToIndex(own);
         return dependencies.jobs().run(() -> dependencies.archive().listSince(own, after))
                 .thenCompose(recent -> new ForeignPieceDetector(dependencies)
-                        .hasForeignPieces(recent).thenCompose(found -> {
+                        .hasForeignPieces(recent).thenApply(found -> {
                             foundForeignPieces = found;
                             if (found) {
                                 shipping.stop();
                                 throw new IllegalStateException(
                                         "a copy of this cluster writes to history " + own.id());
                             }
-                            return restorability.check(own, recent, end.index());
+                            return recent;
                         }));
     }
 
@@ -165,50 +180,27 @@ final class HistoryMaintenance {
 
     private CompletableFuture<Void> snapshotAndDelete(
             List<BackupHistory> catalog, BackupHistory own, boolean doubted) {
-        var retention = new BackupRetention(
-                dependencies.archive(), notes.origin(), dependencies.nowMs(), intactBySnapshot);
-        boolean wanted = snapshotRequested || doubted || !restorability.isRestorable()
-                || isSnapshotDue(own.snapshots().getLast());
+        long listedMs = dependencies.nowMs();
+        if (stopped || !doubted && !snapshots.isDue(own)) {
+            return deleteExpired(catalog, own, listedMs);
+        }
         CompletableFuture<Void> stored =
-                wanted && !stopped ? storeSnapshot() : completedFuture(null);
+                snapshots.store(() -> stopped).thenAccept(cleanUp::onSnapshotStored);
         // Delete expired pieces even if storing has failed, because the target may be full.
-        return stored.handle((done, e) -> null).thenCompose(done -> dependencies.jobs().run(() -> {
-            retention.apply(catalog, own);
-            return null;
-        })).thenCompose(result -> {
-            notes.checkedSnapshot().filter(retention::isDamaged)
-                    .filter(piece -> restorability.isRestorable()).ifPresent(snapshot -> {
-                        restorability.markBroken(snapshot, "its newest snapshot is damaged");
-                        makeNextRoundDue();
-                    });
-            return stored;
-        });
+        // Compare the members again before that, because a large upload takes hours.
+        return stored.exceptionally(failure -> null).thenCompose(done -> checkDataDiffers())
+                .thenCompose(differs -> differs || withdrawals.isDue() ? completedFuture(null)
+                        : deleteExpired(catalog, own, listedMs))
+                .thenCompose(done -> stored);
     }
 
-    private boolean isSnapshotDue(BackupPiece newest) {
-        return dependencies.nowMs() - newest.timeMs()
-                >= dependencies.settings().config().snapshotIntervalMs()
-                && dependencies.source().view().appliedIndex() > newest.lastIndex();
-    }
-
-    /// Stores a snapshot after the log up to its index is stored, so that a history always ends
-    /// with a log piece.
-    private CompletableFuture<Void> storeSnapshot() {
-        String history = shipping.end().historyId();
-        return dependencies.jobs().completeOnLoop(dependencies.source().snapshot())
-                .thenCompose(snapshot -> {
-                    SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot,
-                            notes.origin(), shipping.end().moment().timeMs(), () -> stopped);
-                    return shipping.whenStored(upload.index())
-                            .thenCompose(done -> dependencies.log().fingerprintAt(upload.index()))
-                            .thenCompose(print ->
-                                    dependencies.jobs().run(() -> upload.store(history, print)))
-                            .whenComplete((piece, failure) -> upload.close());
-                }).thenCompose(piece -> restorability.verifyNewSnapshot(piece).thenRun(() -> {
-                    snapshotRequested = false;
-                    intactBySnapshot.remove(piece);
-                    LOG.info("stored a snapshot in the backup", "history", history,
-                            "snapshot-index", piece.lastIndex(), "revision", piece.revision());
-                }));
+    private CompletableFuture<Void> deleteExpired(
+            List<BackupHistory> catalog, BackupHistory own, long listedMs) {
+        return cleanUp.run(catalog, own, listedMs).thenRun(() ->
+                notes.checkedSnapshot().filter(cleanUp::foundDamaged)
+                        .filter(piece -> restorability.isRestorable()).ifPresent(snapshot -> {
+                            restorability.markBroken(snapshot, "its newest snapshot is damaged");
+                            makeNextRoundDue();
+                        }));
     }
 }

@@ -22,6 +22,7 @@ final class RestorabilityCheck {
     private final BackupDependencies dependencies;
     private final HistoryNotes notes;
     private final RetryBackoff retries;
+    private final CircuitBreaker firstReadBreaker;
     private final Runnable onDamage;
     private boolean restorable;
     private boolean hasResult;
@@ -39,6 +40,7 @@ final class RestorabilityCheck {
         this.notes = notes;
         this.onDamage = onDamage;
         retries = new RetryBackoff(dependencies, "reading back", maxRetryMs);
+        firstReadBreaker = new CircuitBreaker(dependencies);
         nextReadNs = dependencies.clock().nowNs();
     }
 
@@ -81,16 +83,24 @@ final class RestorabilityCheck {
         boolean whole = recent.hasEntries(listedUpToIndex(history), endIndex)
                 && notes.checkedSnapshot()
                         .filter(lost -> lost.lastIndex() > newest.lastIndex()).isEmpty();
-        return dependencies.jobs().run(() -> !whole ? Optional.of("the target has lost pieces")
-                : read ? Optional.<String>empty() : findDamage(newest)).thenAccept(problem -> {
-                    hasResult = true;
-                    if (problem.isPresent()) {
-                        markBroken(newest, problem.get());
-                    } else if (!notes.isBroken(newest)) { // the pass may have ended meanwhile
-                        listedIndex = endIndex;
-                        markRestorable(newest, read ? notes.checkedMs() : 0);
-                    }
-                });
+        CompletableFuture<Optional<String>> found =
+                !whole ? completedFuture(Optional.of("the target has lost pieces"))
+                : read ? completedFuture(Optional.empty())
+                : firstReadBreaker.run(() -> dependencies.jobs().run(() -> findDamage(newest)));
+        return found.thenAccept(problem -> {
+            hasResult = true;
+            if (problem.isPresent()) {
+                markBroken(newest, problem.get());
+            } else if (!notes.isBroken(newest)) { // the pass may have ended meanwhile
+                listedIndex = endIndex;
+                markRestorable(newest, read ? notes.checkedMs() : 0);
+            }
+        });
+    }
+
+    /// Lets the next [#check] read the newest snapshot, however costly the last failure was.
+    void endPause() {
+        firstReadBreaker.reset();
     }
 
     private Optional<String> findDamage(BackupPiece snapshot) throws IOException {
@@ -136,13 +146,13 @@ final class RestorabilityCheck {
         if (pass == null || !pass.snapshot().equals(snapshot)) {
             boolean due = Math.abs(dependencies.nowMs() - notes.checkedMs())
                     >= dependencies.settings().config().snapshotIntervalMs() / 2;
-            pass = due ? new ReadBackPass(dependencies.archive(), snapshot, endIndex) : null;
+            pass = due ? new ReadBackPass(dependencies, snapshot, endIndex) : null;
             retries.onSuccess();
         }
         if (pass != null) {
             reading = true;
             nextReadNs = nowNs + TimeUnit.MILLISECONDS.toNanos(PendingMoments.STEP_MS);
-            dependencies.jobs().run(pass::readNextPiece).whenComplete(this::onPassStep);
+            pass.readNextPiece().whenComplete(this::onPassStep);
         }
     }
 

@@ -61,7 +61,8 @@ final class RetryBackoff {
         waiting = false;
     }
 
-    private static String text(Throwable failure) {
+    /// The message of a failure, for the log and the status.
+    static String text(Throwable failure) {
         return switch (failure) {
             case CompletionException error -> text(failure.getCause());
             case UncheckedIOException e -> text(failure.getCause());

@@ -7,6 +7,9 @@
 /// contradicted members. Their state is confined to the writer's loop; `BackupJobRunner` runs the
 /// calls of the target on other threads.
 ///
+/// A failed round is repeated within a minute, but each step that transfers a snapshot has a
+/// `CircuitBreaker`. A failure of `HistoryCleanUp` does not fail the round.
+///
 /// Nothing here needs a lock at the target. Only committed entries are written, so a deposed leader
 /// adds what its successor adds too. A piece is only deleted if a snapshot that was just read
 /// replaces it, and that stays true however late the deletion happens.

@@ -33,6 +33,8 @@ public final class BackupArchive {
     private static final int LIST_PAGE_SIZE = 50_000;
     /// Appended to a snapshot's name to form the name of the marker object that withdraws it.
     private static final String WITHDRAWN_SUFFIX = ".withdrawn";
+    /// Appended to a piece's name to form a name that no object has.
+    private static final String DELETION_TEST_SUFFIX = ".deletion-test";
     private static final Comparator<BackupMoment> MOMENT_ORDER =
             Comparator.comparingLong(BackupMoment::index).thenComparingLong(BackupMoment::timeMs);
 
@@ -373,6 +375,11 @@ public final class BackupArchive {
     /// Takes back the withdrawal of a snapshot, if there is one.
     public void reinstate(BackupPiece snapshot) throws IOException {
         target.delete(snapshot.name() + WITHDRAWN_SUFFIX);
+    }
+
+    /// Fails if the target denies all deletions in the folder of a piece. Deletes nothing.
+    public void testDeletionBeside(BackupPiece piece) throws IOException {
+        target.delete(piece.name() + DELETION_TEST_SUFFIX);
     }
 
     /// Deletes a piece, if it exists. A snapshot's withdrawal marker is deleted last, so that a

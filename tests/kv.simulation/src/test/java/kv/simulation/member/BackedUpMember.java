@@ -45,6 +45,8 @@ final class BackedUpMember implements BackupTarget, Network {
     /// Matches the names of the objects whose writes the target refuses.
     Predicate<String> refusedNames = _ -> false;
     boolean targetUnreachable;
+    /// Sees each request before the target does, and may delay or fail it.
+    RequestHook beforeRequest = (_, _) -> { };
     /// Whether reads fail because the objects need an encryption key.
     boolean encrypted;
     /// Runs while a snapshot is being stored.
@@ -54,6 +56,12 @@ final class BackedUpMember implements BackupTarget, Network {
 
     private final MapTarget stored;
     private final ArrayDeque<Runnable> jobs = new ArrayDeque<>();
+
+    enum Request { WRITE, READ, LIST, DELETE }
+
+    interface RequestHook {
+        void run(Request request, String name) throws IOException;
+    }
 
     /// @param startsAfter the time on the member's clock at its start
     BackedUpMember(MapTarget stored, Duration startsAfter, String... flags) throws Exception {
@@ -151,7 +159,8 @@ final class BackedUpMember implements BackupTarget, Network {
                         rows.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private MapTarget reachableTarget() throws IOException {
+    private MapTarget reachableTarget(Request request, String name) throws IOException {
+        beforeRequest.run(request, name);
         if (targetUnreachable) {
             throw new IOException("no route");
         }
@@ -166,7 +175,7 @@ final class BackedUpMember implements BackupTarget, Network {
         if (name.endsWith(".db.lz4")) {
             duringSnapshot.run();
         }
-        reachableTarget().write(name, content);
+        reachableTarget(Request.WRITE, name).write(name, content);
     }
 
     @Override
@@ -174,16 +183,16 @@ final class BackedUpMember implements BackupTarget, Network {
         if (encrypted && stored.objects().get(name).length > 0) {
             throw new UnreadableObject(name + " is encrypted");
         }
-        return reachableTarget().read(name);
+        return reachableTarget(Request.READ, name).read(name);
     }
 
     @Override
     public List<StoredObject> list(String prefix, String after, int limit) throws IOException {
-        return reachableTarget().list(prefix, after, limit);
+        return reachableTarget(Request.LIST, prefix).list(prefix, after, limit);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        reachableTarget().delete(name);
+        reachableTarget(Request.DELETE, name).delete(name);
     }
 }

@@ -1,0 +1,76 @@
+package kv.member.backup;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
+import kv.member.log.Log;
+
+/// Decides when one backup history needs a snapshot, and stores it. Confined to the writer's loop.
+final class HistorySnapshots {
+
+    private static final Log LOG = Log.of(HistorySnapshots.class);
+
+    private final BackupDependencies dependencies;
+    private final LogShipping shipping;
+    private final HistoryNotes notes;
+    private final RestorabilityCheck restorability;
+    private final CircuitBreaker breaker;
+    private boolean requested;
+
+    HistorySnapshots(BackupDependencies dependencies, LogShipping shipping, HistoryNotes notes,
+            RestorabilityCheck restorability) {
+        this.dependencies = dependencies;
+        this.shipping = shipping;
+        this.notes = notes;
+        this.restorability = restorability;
+        breaker = new CircuitBreaker(dependencies);
+    }
+
+    /// Makes a snapshot due, and ends the pause after failed uploads.
+    void request() {
+        requested = true;
+        breaker.reset();
+    }
+
+    boolean isDue(BackupHistory own) {
+        return requested || !restorability.isRestorable() || isOutdated(own.snapshots().getLast());
+    }
+
+    private boolean isOutdated(BackupPiece newest) {
+        return dependencies.nowMs() - newest.timeMs()
+                >= dependencies.settings().config().snapshotIntervalMs()
+                && dependencies.source().view().appliedIndex() > newest.lastIndex();
+    }
+
+    /// Stores a snapshot after the log up to its index is stored, so that a history always ends
+    /// with a log piece.
+    ///
+    /// @param canceled is polled by the thread that uploads
+    CompletableFuture<BackupPiece> store(BooleanSupplier canceled) {
+        return dependencies.jobs().completeOnLoop(dependencies.source().snapshot())
+                .thenCompose(snapshot -> {
+                    SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot,
+                            notes.origin(), shipping.end().moment().timeMs(), canceled);
+                    return shipping.whenStored(upload.index())
+                            .thenCompose(done -> dependencies.log().fingerprintAt(upload.index()))
+                            .thenCompose(print -> breaker.run(() -> uploadAndVerify(upload, print)))
+                            .whenComplete((piece, failure) -> upload.close());
+                });
+    }
+
+    private CompletableFuture<BackupPiece> uploadAndVerify(
+            SnapshotUpload upload, long fingerprint) {
+        String history = shipping.end().historyId();
+        return dependencies.jobs().run(() -> upload.store(history, fingerprint))
+                .thenCompose(piece -> {
+                    upload.close(); // lets the engine free deleted data during the read-back
+                    return restorability.verifyNewSnapshot(piece).thenApply(done -> piece);
+                }).thenApply(piece -> {
+                    requested = false;
+                    LOG.info("stored a snapshot in the backup", "history", history,
+                            "snapshot-index", piece.lastIndex(), "revision", piece.revision());
+                    return piece;
+                });
+    }
+}
