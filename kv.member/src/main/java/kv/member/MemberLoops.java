@@ -136,7 +136,7 @@ public final class MemberLoops {
         List<String> urls = config.cluster().advertisePeer().stream().map(URI::toString).toList();
         PeerLinks links = world.network().links(new PeerIdentity(state.clusterId(), state.id(),
                 Version.ETCD, urls), peers);
-        peers.open(links, snapshots(install, links, state));
+        peers.open(links, snapshots(install, links, state, world.clock()));
         long electionNs = TimeUnit.MILLISECONDS.toNanos(timing.electionMs());
         outputs.timeouts = new TimeoutReason(
                 recoveredLog.memberId(), state.cluster()::membership, links, electionNs);
@@ -177,9 +177,10 @@ public final class MemberLoops {
     }
 
     private Peers.Snapshots snapshots(
-            SnapshotInstall install, PeerLinks links, MemberState state) {
+            SnapshotInstall install, PeerLinks links, MemberState state, Clock clock) {
         SnapshotSender sender = new SnapshotSender(
-                apply, state.store(), state.cluster()::membership, links, raft::tell, snapshotGate);
+                new SnapshotSender.State(apply, state.store(), state.cluster()::membership),
+                links, raft::tell, snapshotGate, clock);
         return new Peers.Snapshots() {
             @Override
             public void send(Message.InstallSnapshot wish) {

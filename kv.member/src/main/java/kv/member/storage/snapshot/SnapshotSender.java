@@ -14,6 +14,7 @@ import kv.member.cluster.peer.WireSnapshots;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.log.Log;
+import kv.member.loop.Clock;
 import kv.raft.model.ConfState;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
@@ -40,22 +41,34 @@ public final class SnapshotSender {
     private final PeerLinks links;
     private final Consumer<RaftEvent> raft;
     private final SnapshotGate gate;
+    private final SnapshotBackoff backoff;
 
+    /// The state of which snapshots are sent.
+    ///
     /// @param membership returns the membership after the newest applied entry
+    public record State(ApplyLoop apply, MvccStore store, Supplier<Membership> membership) {
+    }
+
     /// @param links sends the snapshots
     /// @param raft receives an event with the result
-    public SnapshotSender(ApplyLoop apply, MvccStore store, Supplier<Membership> membership,
-            PeerLinks links, Consumer<RaftEvent> raft, SnapshotGate gate) {
+    public SnapshotSender(State state, PeerLinks links, Consumer<RaftEvent> raft,
+            SnapshotGate gate, Clock clock) {
         this.gate = gate;
-        this.apply = apply;
-        this.store = store;
-        this.membership = membership;
+        apply = state.apply();
+        store = state.store();
+        membership = state.membership();
+        backoff = new SnapshotBackoff(membership, links::reaches, clock);
         this.links = links;
         this.raft = raft;
     }
 
     /// Sends a snapshot if the gate admits it, and reports to the Raft core whether it arrived.
     public void send(Message.InstallSnapshot request) {
+        if (backoff.isPaused(request)) {
+            // The core asks again after the next heartbeat, and keeps no log for this snapshot.
+            raft.accept(new RaftEvent.SnapshotSent(request.to(), false));
+            return;
+        }
         gate.admits(request.to()).thenAccept(admitted -> apply.run(() -> {
             // While the gate has compared, another leader's entries may have been applied.
             if (!admitted || store.view().term() > request.term()) {
@@ -170,6 +183,7 @@ public final class SnapshotSender {
         public void end(boolean arrived, String reason) {
             snapshot.close();
             if (arrived) {
+                backoff.onArrived(request);
                 LOG.info("sent database snapshot to writer", "bytes", sizeBytes);
                 LOG.info("sent database snapshot", "snapshot-index",
                         header.getSnapshot().getMetadata().getIndex(),
@@ -178,6 +192,7 @@ public final class SnapshotSender {
                 LOG.warn("failed to send database snapshot", "snapshot-index",
                         header.getSnapshot().getMetadata().getIndex(),
                         "remote-peer-id", Long.toHexString(request.to()), "error", reason);
+                backoff.onFailed(request, sizeBytes);
             }
             raft.accept(new RaftEvent.SnapshotSent(request.to(), arrived));
         }
