@@ -16,8 +16,10 @@ import kv.raft.model.Entry;
 ///   cheaper. That holds also for a member that responds, as one with a hanging disk does.
 /// - For a member that neither advances nor responds, that limit is two segments lower. So a small
 ///   store keeps nothing for it, as in etcd: a snapshot of such a store takes about a second.
-/// - All this takes at most [#MAX_BYTES], and at most half of the disk space that would otherwise
-///   be free. So the log shrinks when the member needs the space itself.
+/// - All this takes at most [#MAX_BYTES], or half of the stored data if that is more: the snapshot
+///   of a large store takes long, and is useless without the entries that are written meanwhile.
+/// - It also takes at most half of the disk space that would otherwise be free. So the log shrinks
+///   when the member needs the space itself.
 public final class LogRetention {
 
     static final long MAX_BYTES = 4L << 30;
@@ -86,7 +88,7 @@ public final class LogRetention {
         ends = status.peers().stream()
                 .collect(Collectors.toMap(Status.Peer::id, LogRetention::probableEnd));
         long keepAfter = Math.max(needed - sizes.catchUpEntries(),
-                affordableAfter(index, base, sync.freeBytes()));
+                affordableAfter(index, base, sync));
         forgetBefore(keepAfter);
         return keepAfter;
     }
@@ -102,12 +104,13 @@ public final class LogRetention {
         return peer.flow() == Status.Flow.REPLICATE ? peer.match() : peer.next() - 1;
     }
 
-    private long affordableAfter(long index, long base, long freeBytes) {
+    private long affordableAfter(long index, long base, RaftEvent.Synced sync) {
+        long maxBytes = Math.max(MAX_BYTES, sync.storedBytes() / 2);
         long keptBytes = bytesUpTo(index) - bytesUpTo(base);
-        long spareBytes = Math.min(freeBytes, Long.MAX_VALUE - keptBytes) + keptBytes
+        long spareBytes = Math.min(sync.freeBytes(), Long.MAX_VALUE - keptBytes) + keptBytes
                 - RESERVED_SEGMENTS * sizes.segmentBytes();
         long from = bytesUpTo(index)
-                - Math.clamp(spareBytes / 2, sizes.segmentBytes() / PARTS_OF_MINIMUM, MAX_BYTES);
+                - Math.clamp(spareBytes / 2, sizes.segmentBytes() / PARTS_OF_MINIMUM, maxBytes);
         return marks.entrySet().stream().filter(mark -> mark.getValue() >= from)
                 .findFirst().map(Map.Entry::getKey).filter(first -> first <= index).orElse(0L);
     }

@@ -110,8 +110,15 @@ class LogRetentionTest {
 
     @Test
     void neverKeepsMoreThanTheLimit() {
-        storedBytes = 100 * LogRetention.MAX_BYTES;
+        storedBytes = 2 * LogRetention.MAX_BYTES;
         assertEquals(5_000 - LogRetention.MAX_BYTES / MIB, cut(5_000, Flow.SNAPSHOT, 0, 1));
+    }
+
+    @Test
+    void aLargeStoreKeepsUpToHalfOfItsSizeDuringASnapshot() {
+        storedBytes = 100_000L * MIB;
+        assertEquals(0, cut(40_000, Flow.SNAPSHOT, 0, 1));
+        assertEquals(10_000, cut(60_000, Flow.SNAPSHOT, 0, 1));
     }
 
     @Test
