@@ -109,7 +109,7 @@ public final class Member {
                         failed == null ? SoleFounding.duplicateCluster() : failed.getCause());
         services = new MemberServices(config, world, state, loops, pool, wakeups.leases());
         context = services.context();
-        corruption = new CorruptionChecks(state.id(), state.store(), peers);
+        corruption = new CorruptionChecks(state.id(), state.store(), peers, this::storedBytes);
         integrity = newIntegrity();
         keyComparison = newKeyComparison();
         state.store().hashCompactionsWhile(
@@ -157,12 +157,16 @@ public final class Member {
         return loops.leadingTerm() != 0 && state.cluster().membership().voters().size() == 1;
     }
 
+    private long storedBytes() {
+        return loops.engine().sizes().inUseBytes();
+    }
+
     private IntegrityChecks newIntegrity() {
         var files = new FileVerification.Dependencies(state.store()::view,
                 config.member().dataDirectory(),
                 WalDirectory.of(world.files(), config.member().walDirectory()), world.clock(),
                 (step, again) -> context.pool().run(ReadLane.HASH, step, failure -> again.run()),
-                world.memory().plannedBytes(MemoryShare.RECOVERY) / 4);
+                world.memory().plannedBytes(MemoryShare.RECOVERY) / 4, this::storedBytes);
         return new IntegrityChecks(config.corruption(), quarantine,
                 () -> loops.leadingTerm() != 0, files, loops.engine(), world.metrics());
     }

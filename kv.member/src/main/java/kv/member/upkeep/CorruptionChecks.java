@@ -25,7 +25,9 @@ import kv.store.mvcc.MvccStore;
 /// Connects one member to etcd's three checks that all members have the same data.
 ///
 /// @param peers fetches the hashes of the other members
-public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
+/// @param storedBytes returns the space in use in the storage engine
+public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers,
+        LongSupplier storedBytes) {
 
     private static final Log LOG = Log.of(CorruptionChecks.class);
 
@@ -44,14 +46,16 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers) {
         });
         store.committer().finishBatches(durableIndex);
         MemberHash held = own.join();
-        InitialCheck.compare(selfId, held, peers.ask(held.hash().revision()).join());
+        // No time is added for the data: members that start together would all wait that long.
+        InitialCheck.compare(selfId, held, peers.ask(held.hash().revision(), 0).join());
     }
 
     /// Creates the loops that compare the data periodically, while this member leads.
     public List<Loop> loops(CorruptionConfig config, BooleanSupplier leads,
             MaintenanceService maintenance, Reads reads, Proposer proposer) {
         return new CorruptionMonitor(config, new CorruptionMonitor.Parts(selfId, leads,
-                revision -> localHash(maintenance, revision), peers, reads::catchUp,
+                revision -> localHash(maintenance, revision),
+                revision -> peers.ask(revision, storedBytes.getAsLong()), reads::catchUp,
                 () -> store.committer().hashes().comparable(),
                 id -> raiseCorruptAlarm(id, proposer))).loops();
     }

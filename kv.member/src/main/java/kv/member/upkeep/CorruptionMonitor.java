@@ -38,7 +38,7 @@ public final class CorruptionMonitor {
             long selfId,
             BooleanSupplier leads,
             LongFunction<CompletableFuture<MemberHash>> own,
-            PeerHashes peers,
+            LongFunction<CompletableFuture<List<PeerHash>>> peers,
             Supplier<CompletableFuture<Void>> confirm,
             Supplier<List<KvHash>> compactions,
             LongConsumer alarm) {
@@ -73,7 +73,7 @@ public final class CorruptionMonitor {
 
     private CompletableFuture<Void> checkAll() {
         return parts.own().apply(0).thenCompose(before ->
-                parts.peers().ask(before.hash().revision()).thenCompose(peers ->
+                parts.peers().apply(before.hash().revision()).thenCompose(peers ->
                         parts.confirm().get().thenCompose(nothing -> parts.own().apply(0))
                                 .thenAccept(after -> PeriodicCheck
                                         .firstInconsistent(parts.selfId(), before, after, peers)
@@ -96,7 +96,7 @@ public final class CorruptionMonitor {
             return CompletableFuture.completedFuture(null);
         }
         KvHash own = hashes.get(checked);
-        return parts.peers().ask(own.revision()).thenCompose(peers -> {
+        return parts.peers().apply(own.revision()).thenCompose(peers -> {
             if (peers.isEmpty()) {
                 return checkCompactions(hashes, checked + 1);
             }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.Log;
@@ -22,7 +23,9 @@ import kv.store.wal.WalDirectory;
 public final class FileVerification implements Loop {
 
     private static final Log LOG = Log.of(FileVerification.class);
-    private static final int STEP_BYTES = 1 << 20;
+    private static final int MIN_STEP_BYTES = 1 << 20;
+    /// A shorter interval makes passes more frequent, but not faster.
+    private static final long MIN_PACED_INTERVAL_NS = TimeUnit.DAYS.toNanos(1);
     private static final long STEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /// The delay of the first pass, because a member that has just started needs its disk to catch
     /// up.
@@ -49,8 +52,10 @@ public final class FileVerification implements Loop {
     /// @param readRunner runs a step (its first argument) on a thread that may block. If the step
     ///     is refused or has to be repeated, it runs the second argument
     /// @param memoryBytes the most heap that a pass may hold
+    /// @param storedBytes returns the space in use in the storage engine
     public record Dependencies(Supplier<ReadView> view, Path dataDirectory, WalDirectory log,
-            Clock clock, BiConsumer<Runnable, Runnable> readRunner, long memoryBytes) {
+            Clock clock, BiConsumer<Runnable, Runnable> readRunner, long memoryBytes,
+            LongSupplier storedBytes) {
     }
 
     private record Pass(RowScrubber rows, SegmentScrubber segments) {
@@ -112,11 +117,21 @@ public final class FileVerification implements Loop {
             pass = new Pass(rows, new SegmentScrubber(dependencies.log()));
             stepCount = 0;
         }
-        if (!view.verify(pass.rows(), STEP_BYTES) && !pass.segments().step(STEP_BYTES)) {
+        int stepBytes = stepBytes(view);
+        if (!view.verify(pass.rows(), stepBytes) && !pass.segments().step(stepBytes)) {
             finishPass();
         } else if (++stepCount % STEPS_PER_SAVE == 0) {
             positionFile.write(pass.rows());
         }
+    }
+
+    /// Aims to end a pass in half of the interval. The other half is left for what the estimate
+    /// lacks: the log, old versions of small rows, and the effect of compression.
+    private int stepBytes(ReadView view) {
+        long steps = Math.max(intervalNs, MIN_PACED_INTERVAL_NS) / 2 / STEP_INTERVAL_NS;
+        long passBytes =
+                RowScrubber.costBytes(view.keyCount(), dependencies.storedBytes().getAsLong());
+        return Math.clamp(passBytes / steps, MIN_STEP_BYTES, Integer.MAX_VALUE);
     }
 
     private void finishPass() {

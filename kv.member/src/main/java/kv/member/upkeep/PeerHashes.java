@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kv.member.cluster.Membership;
@@ -29,6 +30,8 @@ public final class PeerHashes {
     private static final Gson GSON = new Gson();
     private static final String PATH = "/members/hashkv";
     private static final int OK = 200;
+    /// The lowest speed at which another member is assumed to hash its data.
+    private static final long HASHED_BYTES_PER_SECOND = 8 << 20;
 
     private final Network network;
     private final Supplier<Membership> membership;
@@ -51,10 +54,13 @@ public final class PeerHashes {
 
     /// Requests the hashes of the other members up to a revision. The result is sorted by member
     /// id.
-    public CompletableFuture<List<PeerHash>> ask(long revision) {
+    ///
+    /// @param storedBytes extends the timeout by the time for hashing that much data
+    public CompletableFuture<List<PeerHash>> ask(long revision, long storedBytes) {
+        long limitMs = timeoutMs + TimeUnit.SECONDS.toMillis(storedBytes / HASHED_BYTES_PER_SECOND);
         List<CompletableFuture<PeerHash>> asked = membership.get().members().stream()
                 .filter(member -> member.id() != selfId && !member.peerUrls().isEmpty())
-                .map(member -> ask(member, member.peerUrls(), revision, ""))
+                .map(member -> ask(member, member.peerUrls(), revision, limitMs, ""))
                 .toList();
         return all(asked);
     }
@@ -115,34 +121,35 @@ public final class PeerHashes {
     }
 
     private CompletableFuture<PeerHash> ask(
-            MemberRow member, List<String> urls, long revision, String refusal) {
+            MemberRow member, List<String> urls, long revision, long limitMs, String refusal) {
         if (urls.isEmpty()) {
             return CompletableFuture.completedFuture(
                     new PeerHash(member.id(), member.peerUrls(), Optional.empty(), refusal));
         }
-        return network.ask(question(URI.create(urls.getFirst()), revision))
+        return network.ask(question(URI.create(urls.getFirst()), revision, limitMs))
                 .handle((answer, failure) -> {
                     Optional<MemberHash> held = failure == null ? held(answer) : Optional.empty();
                     return held.isPresent() ? CompletableFuture.completedFuture(
                             new PeerHash(member.id(), member.peerUrls(), held, ""))
-                            : next(member, urls, revision,
+                            : next(member, urls, revision, limitMs,
                                     failure == null ? answer.text() : failure.getMessage());
                 })
                 .thenCompose(hash -> hash);
     }
 
     private CompletableFuture<PeerHash> next(
-            MemberRow member, List<String> urls, long revision, String refusal) {
+            MemberRow member, List<String> urls, long revision, long limitMs, String refusal) {
         LOG.warn("failed hash kv request", "local-member-id", Long.toHexString(selfId),
                 "requested-revision", revision, "remote-peer-endpoint", urls.getFirst(),
                 "error", refusal);
-        return ask(member, urls.subList(1, urls.size()), revision, String.valueOf(refusal));
+        return ask(member, urls.subList(1, urls.size()), revision, limitMs,
+                String.valueOf(refusal));
     }
 
-    private PeerRequest question(URI url, long revision) {
+    private PeerRequest question(URI url, long revision, long limitMs) {
         byte[] body = ("{\"revision\":" + revision + "}").getBytes(StandardCharsets.UTF_8);
         return new PeerRequest("GET", url, PATH, Map.of("Content-Type", "application/json",
-                PeerIdentity.CLUSTER_ID, clusterId), body, timeoutMs);
+                PeerIdentity.CLUSTER_ID, clusterId), body, limitMs);
     }
 
     private static Optional<MemberHash> held(PeerAnswer answer) {

@@ -39,6 +39,7 @@ class FileVerificationTest {
     private WalDirectory log;
     private FileVerification verification;
     private long nowNs;
+    private long storedBytes;
 
     @TempDir
     Path temp;
@@ -58,8 +59,8 @@ class FileVerificationTest {
 
     private void start() {
         verification = new FileVerification(HOUR_NS, new FileVerification.Dependencies(
-                store::view, temp, log, Clock.SYSTEM, (step, again) -> step.run(), 0),
-                MetricRegistry.none());
+                store::view, temp, log, Clock.SYSTEM, (step, again) -> step.run(), 0,
+                () -> storedBytes), MetricRegistry.none());
         turn();
     }
 
@@ -100,6 +101,16 @@ class FileVerificationTest {
         assertEquals(empty + 4, pass());
         assertEquals(empty + 64, pass());
         assertEquals(Optional.empty(), verification.logDamage());
+    }
+
+    @Test
+    void aStoreOf100GigabytesIsReadFastEnoughToEndInHalfADay() {
+        storedBytes = 100_000_000_000L;
+        long empty = pass();
+        IntStream.range(0, 25).forEach(unused -> putMebibyte());
+
+        long bytesPerSecond = (25 << 20) / (pass() - empty);
+        assertEquals(11, Duration.ofSeconds(storedBytes / bytesPerSecond).toHours(), 1);
     }
 
     @Test

@@ -45,6 +45,11 @@ public final class RowScrubber {
         scanned = new ScannedRows(memoryBytes);
     }
 
+    /// Estimates the sum of the budgets of all steps, for a check that reads each row twice.
+    public static long costBytes(long rowCount, long sizeBytes) {
+        return 2 * sizeBytes + rowCount * (KEY_COST_BYTES + ROW_COST_BYTES + LOOKUP_COST_BYTES);
+    }
+
     /// Restores a check at the position that [#write] has saved.
     public static RowScrubber read(DataInput in, long memoryBytes) throws IOException {
         var check = new RowScrubber(in.readLong(), memoryBytes);

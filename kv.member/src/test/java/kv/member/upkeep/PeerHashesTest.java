@@ -1,0 +1,47 @@
+package kv.member.upkeep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import kv.member.cluster.Membership;
+import kv.member.cluster.peer.Network;
+import kv.member.config.TimingConfig;
+import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerEvents;
+import kv.transport.peer.PeerIdentity;
+import kv.transport.peer.PeerLinks;
+import kv.transport.peer.client.PeerAnswer;
+import kv.transport.peer.client.PeerRequest;
+import org.junit.jupiter.api.Test;
+
+class PeerHashesTest implements Network {
+
+    private final List<Duration> timeouts = new ArrayList<>();
+
+    @Override
+    public PeerLinks links(PeerIdentity self, PeerEvents events) {
+        return NONE.links(self, events);
+    }
+
+    @Override
+    public CompletableFuture<PeerAnswer> ask(PeerRequest request) {
+        timeouts.add(Duration.ofMillis(request.timeoutMs()));
+        return NONE.ask(request);
+    }
+
+    @Test
+    void theTimeoutOfAHashGrowsWithTheData() {
+        var other = new MemberRow(2, List.of("http://127.0.0.1:1"), false, "m2", List.of());
+        var hashes = new PeerHashes(this, () -> Membership.EMPTY.with(other), 1, "c",
+                new TimingConfig(100, 1_000, true, true, 0, false, OptionalLong.empty()));
+
+        hashes.ask(5, 0);
+        hashes.ask(5, 100L << 30);
+
+        assertEquals(List.of(Duration.ofSeconds(7), Duration.ofSeconds(12_807)), timeouts);
+    }
+}
