@@ -28,7 +28,8 @@ final class ByteCountingTarget implements BackupTarget {
     @Override
     public void write(String name, Content content) throws IOException {
         AtomicLong bytes = new AtomicLong();
-        requireOpen().write(name, out -> content.writeTo(counting(out, bytes)));
+        requireOpen().write(name, Content.withEstimate(content.estimatedBytes(),
+                out -> content.writeTo(counting(out, bytes))));
         writtenBytes.addAndGet(bytes.get());
     }
 

@@ -25,6 +25,28 @@ public interface BackupTarget extends Closeable {
 
         /// Writes all bytes. Closing the stream is allowed, and does not complete the object.
         void writeTo(OutputStream out) throws IOException;
+
+        /// An estimate of the size, which the object exceeds by at most a twentieth, though it may
+        /// be much smaller. It is 0 if the size is unknown. kvd gives an estimate for each
+        /// snapshot, so that a target can choose the size of its parts.
+        default long estimatedBytes() {
+            return 0;
+        }
+
+        /// Adds an [estimate of the size][#estimatedBytes] to a content.
+        static Content withEstimate(long bytes, Content content) {
+            return new Content() {
+                @Override
+                public void writeTo(OutputStream out) throws IOException {
+                    content.writeTo(out);
+                }
+
+                @Override
+                public long estimatedBytes() {
+                    return bytes;
+                }
+            };
+        }
     }
 
     /// Stores an object of any size in bounded memory. When this returns, the object is durable,

@@ -360,11 +360,11 @@ public final class BackupArchive {
             Runnable progress) throws IOException {
         PieceHeader header = new PieceHeader(origin, List.of(piece.endMoment()),
                 LogFingerprint.UNKNOWN, file.sizeBytes() + SnapshotTrailer.SIZE);
-        target.write(piece.name(), out -> {
+        target.write(piece.name(), BackupTarget.Content.withEstimate(header.sizeBytes(), out -> {
             OutputStream content = PieceCodec.writeHeader(piece, header, out);
             SnapshotContent.write(file, content, progress);
             content.close();
-        });
+        }));
     }
 
     /// Marks a snapshot as one that restores must not use. The snapshot itself stays.

@@ -32,7 +32,8 @@ public record EncryptedBackupTarget(BackupTarget target, List<BackupKey> keys)
 
     @Override
     public void write(String name, Content content) throws IOException {
-        target.write(name, keys.isEmpty() ? content : out -> encrypt(name, content, out));
+        target.write(name, keys.isEmpty() ? content : Content.withEstimate(
+                content.estimatedBytes(), out -> encrypt(name, content, out)));
     }
 
     private void encrypt(String name, Content content, OutputStream out) throws IOException {

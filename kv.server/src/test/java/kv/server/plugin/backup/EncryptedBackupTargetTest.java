@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,7 +41,7 @@ class EncryptedBackupTargetTest extends BackupTargetContract {
         return with(OLD_KEY);
     }
 
-    private BackupTarget with(String keys) throws IOException {
+    private EncryptedBackupTarget with(String keys) throws IOException {
         return new EncryptedBackupTarget(stored,
                 BackupKey.readAll(Files.writeString(folder.resolve("keys"), keys)));
     }
@@ -51,6 +53,19 @@ class EncryptedBackupTargetTest extends BackupTargetContract {
                 "4b5644454e43303166687aadf862bd772809d783d6dbc42a41bfea3f09897083e48dedffd5d2fd"
                 + "a7a4668dbdd3387546607303e6c11385d694de1b621ecfa8011e9235354f181b2d51fe061dc8"));
         assertEquals("hello", read(open(), "a/b"));
+    }
+
+    @Test
+    void theEstimateOfTheSizeReachesTheTarget() throws IOException {
+        List<Long> estimates = new ArrayList<>();
+        var target = (BackupTarget) Proxy.newProxyInstance(BackupTarget.class.getClassLoader(),
+                new Class<?>[] {BackupTarget.class}, (proxy, method, arguments) ->
+                        estimates.add(((BackupTarget.Content) arguments[1]).estimatedBytes()));
+
+        new EncryptedBackupTarget(target, with(OLD_KEY).keys())
+                .write("a", BackupTarget.Content.withEstimate(7, out -> { }));
+
+        assertEquals(List.of(7L), estimates);
     }
 
     @Test

@@ -173,6 +173,7 @@ final class BackedUpMember implements BackupTarget, Network {
             throw new IOException("no space");
         }
         if (name.endsWith(".db.lz4")) {
+            assertTrue(content.estimatedBytes() > 0, "a snapshot has an estimate of its size");
             duringSnapshot.run();
         }
         reachableTarget(Request.WRITE, name).write(name, content);

@@ -54,10 +54,16 @@ final class S3Bucket {
     ///
     /// @param verb says what is done to the object, for messages
     <T> T call(String verb, String object, Function<S3Client, T> request) throws IOException {
+        return call(verb, object, 1, request);
+    }
+
+    /// Sends a request that may take a multiple of the usual time.
+    <T> T call(String verb, String object, int timeoutFactor, Function<S3Client, T> request)
+            throws IOException {
         String failed = "cannot " + verb + " " + url + object + ": ";
         Future<T> response = start(request);
         try {
-            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return response.get(timeoutFactor * timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof NoSuchKeyException ? new NoSuchFileException(object)
                     : new IOException(failed + reason(e.getCause()), e.getCause());

@@ -49,6 +49,20 @@ final class S3Download extends InputStream {
         return count;
     }
 
+    /// Skips without a download, so that a restore can resume in the middle of a large snapshot.
+    @Override
+    public long skip(long count) {
+        long position = range.endOffset() - range.bytes().remaining();
+        long skipped = Math.clamp(count, 0, range.objectBytes() - position);
+        if (skipped <= range.bytes().remaining()) {
+            range.bytes().position(range.bytes().position() + (int) skipped);
+        } else {
+            range = new Range(
+                    ByteBuffer.allocate(0), position + skipped, range.objectBytes(), range.etag());
+        }
+        return skipped;
+    }
+
     private boolean hasMore() throws IOException {
         if (!range.bytes().hasRemaining() && range.endOffset() < range.objectBytes()) {
             range = bucket.call("read", name,

@@ -15,8 +15,8 @@ import kv.api.spi.plugin.Setting;
 public final class S3Provider implements BackupProvider {
 
     private static final Setting<Duration> TIMEOUT =
-            Setting.duration("timeout", "for one request of up to 8 MiB, with its retries")
-                    .orElse("1m");
+            Setting.duration("timeout",
+                    "for one request, usually of up to 8 MiB, with its retries").orElse("1m");
     private static final Setting<Optional<Path>> CA_FILE =
             Setting.of("ca-file", "CAs to trust in place of Java's", Path::of).optional();
 

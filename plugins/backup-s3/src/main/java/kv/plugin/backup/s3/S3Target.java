@@ -17,7 +17,7 @@ record S3Target(S3Bucket bucket) implements BackupTarget {
 
     @Override
     public void write(String name, Content content) throws IOException {
-        var upload = new S3Upload(bucket, name);
+        var upload = new S3Upload(bucket, name, content.estimatedBytes());
         try {
             content.writeTo(upload);
             upload.complete();

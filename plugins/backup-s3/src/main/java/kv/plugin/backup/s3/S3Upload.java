@@ -11,17 +11,23 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 /// multipart upload. One thread.
 final class S3Upload extends OutputStream {
 
+    /// A server may need minutes to join the parts, so it gets a further timeout for this many.
+    private static final int PARTS_PER_TIMEOUT = 250;
+
     private final S3Bucket bucket;
     private final String name;
+    private final long estimatedBytes;
     private final List<CompletedPart> sentParts = new ArrayList<>();
-    private UploadPartBuffer part = new UploadPartBuffer();
+    private UploadPartBuffer part;
 
     /// Null unless a multipart upload is unfinished.
     private String uploadId;
 
-    S3Upload(S3Bucket bucket, String name) {
+    S3Upload(S3Bucket bucket, String name, long estimatedBytes) {
         this.bucket = bucket;
         this.name = name;
+        this.estimatedBytes = estimatedBytes;
+        part = new UploadPartBuffer(estimatedBytes);
     }
 
     @Override
@@ -52,7 +58,7 @@ final class S3Upload extends OutputStream {
                 request -> request.bucket(bucket.name()).key(bucket.key(name)).uploadId(uploadId)
                         .partNumber(number).contentMD5(md5), body)).eTag();
         sentParts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
-        part = new UploadPartBuffer();
+        part = new UploadPartBuffer(estimatedBytes);
     }
 
     /// Makes the object visible.
@@ -65,7 +71,8 @@ final class S3Upload extends OutputStream {
             return;
         }
         sendPart();
-        bucket.call("write", name, s3 -> s3.completeMultipartUpload(
+        int timeoutFactor = 1 + sentParts.size() / PARTS_PER_TIMEOUT;
+        bucket.call("write", name, timeoutFactor, s3 -> s3.completeMultipartUpload(
                 request -> request.bucket(bucket.name()).key(bucket.key(name)).uploadId(uploadId)
                         .multipartUpload(upload -> upload.parts(sentParts))));
         uploadId = null;

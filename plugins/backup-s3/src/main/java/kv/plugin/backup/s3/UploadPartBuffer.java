@@ -14,15 +14,25 @@ import software.amazon.awssdk.utils.Md5Utils;
 /// a large one needs no contiguous heap. One thread fills it before others read it.
 final class UploadPartBuffer {
 
-    /// The size of a full part. With S3's limit of 10,000 parts, an object can have 78 GiB.
-    static final int MAX_BYTES = 8 << 20;
+    /// The size of a full part, for an object of up to 70 GiB.
+    static final int MIN_CAPACITY_BYTES = 8 << 20;
+    /// S3 allows 10,000 parts. The rest is left for an object that exceeds its estimate.
+    private static final int PLANNED_PARTS = 9_000;
     private static final int CHUNK_BYTES = 32 << 10;
 
     private final List<byte[]> chunks = new ArrayList<>();
+    private final int capacityBytes;
     private int sizeBytes;
 
+    /// @param objectBytes the estimated size of the whole object. Parts cannot grow during the
+    ///     upload instead, because some servers demand parts of equal size
+    UploadPartBuffer(long objectBytes) {
+        long chunkCount = Math.ceilDiv(objectBytes / PLANNED_PARTS, CHUNK_BYTES);
+        capacityBytes = Math.max(MIN_CAPACITY_BYTES, Math.toIntExact(chunkCount * CHUNK_BYTES));
+    }
+
     boolean isFull() {
-        return sizeBytes == MAX_BYTES;
+        return sizeBytes == capacityBytes;
     }
 
     /// Copies some of the bytes into the part, and returns how many. The part must not be full.

@@ -59,7 +59,7 @@ class S3TargetTest extends BackupTargetContract {
 
     @Override
     protected int largeSize() {
-        return UploadPartBuffer.MAX_BYTES + 1;
+        return UploadPartBuffer.MIN_CAPACITY_BYTES + 1;
     }
 
     @Test
@@ -80,11 +80,42 @@ class S3TargetTest extends BackupTargetContract {
         try (BackupTarget target = open()) {
             assertThrows(IOException.class, () -> target.write("a", out -> {
                 out.write(new byte[largeSize()]);
-                assertEquals(UploadPartBuffer.MAX_BYTES, server.uploads.get("kvd/a").size());
+                assertEquals(UploadPartBuffer.MIN_CAPACITY_BYTES,
+                        server.uploads.get("kvd/a").size());
                 throw new IOException();
             }));
         }
         assertEquals(Map.of(), server.uploads);
+    }
+
+    @Test
+    void thePartsOfALargeObjectAreLargeEnoughThatTenThousandSuffice() throws IOException {
+        try (BackupTarget target = open()) {
+            target.write("a", BackupTarget.Content.withEstimate(100_000_000_000L, out -> {
+                out.write(new byte[12_000_000]);
+                int partBytes = server.uploads.get("kvd/a").size();
+                assertTrue(10_000L * partBytes > 105_000_000_000L);
+                out.write(new byte[12_000_000]);
+                assertEquals(2 * partBytes, server.uploads.get("kvd/a").size());
+            }));
+        }
+    }
+
+    @Test
+    void skippedBytesAreNotDownloaded() throws IOException {
+        byte[] content = new byte[2 << 20];
+        content[content.length - 2] = 7;
+        server.objects.put("kvd/a", content);
+        try (BackupTarget target = open(); InputStream in = target.read("a")) {
+            server.objects.clear();
+            in.skipNBytes(5);
+            in.skipNBytes(content.length - 7);
+            server.objects.put("kvd/a", content);
+
+            assertEquals(7, in.read());
+            assertEquals(1, in.skip(9));
+            assertEquals(-1, in.read());
+        }
     }
 
     @Test
@@ -127,7 +158,7 @@ class S3TargetTest extends BackupTargetContract {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 BackupTarget target = open("b", silent.getLocalPort(), Duration.ofMillis(300))) {
             assertFails("s3.timeout",
-                    () -> target.write("a", new byte[UploadPartBuffer.MAX_BYTES]));
+                    () -> target.write("a", new byte[UploadPartBuffer.MIN_CAPACITY_BYTES]));
         }
     }
 
