@@ -128,12 +128,12 @@ spec:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
             - {name: metrics, containerPort: 2381}
-          # Half an hour: after a crash, a start reads all stored data.
+          # Six hours: without a saved key index, a start reads all stored data.
           startupProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 900
+            failureThreshold: 10800
           # Passes without a leader, because a restart would not bring one.
           livenessProbe:
             httpGet: {path: /livez, port: metrics}

@@ -118,6 +118,15 @@ public interface RunningMember extends AutoCloseable {
     ///     latest after the server's request timeout
     CompletableFuture<Void> probe(boolean serializable);
 
+    /// Whether a snapshot from another member is replacing the state now.
+    boolean isApplyingSnapshot();
+
+    /// Checks that the member needs no restart. Reads wait while the key index of a snapshot is
+    /// built, which takes minutes in a large store, and a restart would only repeat that work.
+    default CompletableFuture<Void> probeLiveness() {
+        return isApplyingSnapshot() ? CompletableFuture.completedFuture(null) : probe(true);
+    }
+
     /// Completes when the other members know this one's name and addresses, and it can serve
     /// clients.
     CompletableFuture<Void> ready();

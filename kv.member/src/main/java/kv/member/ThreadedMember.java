@@ -336,6 +336,11 @@ public final class ThreadedMember implements RunningMember {
         return answered;
     }
 
+    @Override
+    public boolean isApplyingSnapshot() {
+        return loops.install().applying();
+    }
+
     private void readOneKey(CompletableFuture<Void> answered) {
         state.store().view().range(RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a")).setLimit(1).build());

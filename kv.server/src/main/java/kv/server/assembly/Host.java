@@ -19,7 +19,8 @@ public interface Host {
     default void onConfigured(ServerConfig config, Runnable stop) {
     }
 
-    /// Called periodically during a slow start, to show that the start is still running.
+    /// Called periodically during a slow start, to show that the start is still running. Any
+    /// thread.
     default void onStartProgress() {
     }
 

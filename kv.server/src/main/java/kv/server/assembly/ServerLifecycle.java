@@ -19,6 +19,7 @@ import kv.member.config.ProcessConfig;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
+import kv.member.loop.Clock;
 import kv.net.WaitingThreads;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
@@ -26,6 +27,7 @@ import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
 import kv.server.port.AdvertisedHost;
 import kv.server.port.DefaultHost;
+import kv.server.telemetry.StartProgressReporter;
 
 /// The lifecycle of one server, from the first step of its start to its stop. The caller's thread
 /// waits for the steps that need no other member; a separate thread opens the client port later.
@@ -102,6 +104,7 @@ public final class ServerLifecycle implements AutoCloseable {
             return;
         }
         StartChecks.Dependencies checked = server.checkSettings();
+        reportStartProgress();
         RunningMember member = server.openMember(checked, host::onStartProgress);
         server.claimDirectory();
         server.servePeers();
@@ -109,6 +112,15 @@ public final class ServerLifecycle implements AutoCloseable {
         server.startMember(run.source());
         runningMember = Optional.of(member);
         OwnThread.create("kvd-server", false, () -> supervise(server, member)).start();
+    }
+
+    /// A member that has a leader and is not ready is catching up.
+    private void reportStartProgress() {
+        if (host != Host.NONE) {
+            new StartProgressReporter(host::onStartProgress, ready,
+                    () -> runningMember.map(RunningMember::hasLeader).orElse(true), Clock.SYSTEM)
+                    .schedule();
+        }
     }
 
     private Flags.Request.Run readConfiguration(
@@ -194,7 +206,7 @@ public final class ServerLifecycle implements AutoCloseable {
             Optional<URI> console = server.serveClients();
             // The etcd module of Testcontainers for Node waits for this status.
             LOG.info("grpc service status changed", "service", "", "status", "SERVING");
-            host.onServing(server.clientUrl(), console, () -> member.probe(true));
+            host.onServing(server.clientUrl(), console, member::probeLiveness);
             return true;
         } catch (Throwable e) {
             stop(Optional.of(StartFailure.of(e instanceof CompletionException ? e.getCause() : e)));

@@ -40,10 +40,10 @@ public final class CheckHandler implements HttpHandler {
     }
 
     /// Creates the handler of `/livez`. The check succeeds if the member can read its own state,
-    /// even without a leader.
+    /// even without a leader, or is replacing that state by a snapshot.
     public static CheckHandler live(RunningMember member, MetricRegistry metrics) {
         return new CheckHandler("/livez",
-                new TreeMap<>(Map.of("serializable_read", () -> member.probe(true))), metrics);
+                new TreeMap<>(Map.of("serializable_read", member::probeLiveness)), metrics);
     }
 
     /// Creates the handler of `/readyz`. The check succeeds if the member can serve all requests.

@@ -98,6 +98,16 @@ class HealthGoldenTest {
     }
 
     @Test
+    void aMemberThatAppliesASnapshotIsAliveButNotReady() throws IOException {
+        var member = SteadyMember.in("snapshot");
+        List<HttpHandler> checks = List.of(CheckHandler.live(member, MetricRegistry.none()),
+                CheckHandler.ready(member, false, () -> true, MetricRegistry.none()));
+
+        assertTrue(ask(checks, false, "GET /livez").startsWith("HTTP/1.1 200"));
+        assertTrue(ask(checks, false, "GET /readyz").startsWith("HTTP/1.1 503"));
+    }
+
+    @Test
     void thePeerPortIsCheckedOnlyOnRequest() throws IOException {
         List<HttpHandler> ready = List.of(CheckHandler.ready(SteadyMember.in("normal"), true,
                 () -> true, MetricRegistry.none()).withPeerPort(() -> false));

@@ -25,8 +25,12 @@ import kv.store.schema.MemberRow;
 /// @param learner whether the member is a learner
 /// @param alarms active alarms
 /// @param versions cluster version and storage version
-record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, Versions versions)
-        implements RunningMember {
+record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, Versions versions,
+        boolean isApplyingSnapshot) implements RunningMember {
+
+    SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, Versions versions) {
+        this(leader, learner, alarms, versions, false);
+    }
 
     record Versions(Optional<String> cluster, String storage) {
     }
@@ -36,6 +40,7 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     static SteadyMember in(String state) {
         return switch (state) {
             case "normal" -> new SteadyMember(true, false, new TreeSet<>(), DECIDED);
+            case "snapshot" -> new SteadyMember(true, false, new TreeSet<>(), DECIDED, true);
             case "nospace" -> new SteadyMember(
                     true, false, new TreeSet<>(Set.of("NOSPACE")), DECIDED);
             case "learner" -> new SteadyMember(true, true, new TreeSet<>(),
@@ -159,7 +164,8 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
 
     @Override
     public CompletableFuture<Void> probe(boolean serializable) {
-        return serializable || leader ? CompletableFuture.completedFuture(null)
+        return (serializable || leader) && !isApplyingSnapshot
+                ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(new KvException(ErrorCode.TIMEOUT));
     }
 
