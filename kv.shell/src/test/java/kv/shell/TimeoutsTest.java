@@ -50,6 +50,16 @@ class TimeoutsTest {
         shell.assertPrinted("The time ran out for m2. To wait longer, raise --command-timeout");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoint hashkv", "defrag --yes", "compaction 5 --physical --yes"})
+    void aCallWhoseTimeGrowsWithTheDataHasOnlyTheTimeoutOfTheUser(String command) {
+        shell.run(command);
+        assertTrue(shell.timeouts.getLast().abs().toDays() > 365, shell.timeouts::toString);
+
+        shell.run(command + " --command-timeout 2h");
+        assertEquals(1, shell.timeouts.getLast().toHours());
+    }
+
     @Test
     void theFirstAnswerDoesNotShortenTheTimeoutOfOtherMembers() {
         shell.run("connect --command-timeout 2h");

@@ -21,7 +21,6 @@ public record Visit(
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
     private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);
-    private static final Duration MEMBER_TIME_LIMIT = Duration.ofMinutes(30);
 
     /// Creates the context of a call with the usual time limit and the user's token.
     public ClientCall call() {
@@ -43,18 +42,22 @@ public record Visit(
         return new Caller(session.services(), () -> signed(ClientCall.within(HISTORY_TIME_LIMIT)));
     }
 
+    /// Like [#cluster()], without a time limit, for maintenance whose time grows with the data.
+    public Caller unlimitedCluster() {
+        return new Caller(session.services(), () -> signed(ClientCall.unlimited()));
+    }
+
     /// kvd's own calls at all members, with the user's rights.
     public MemberCalls members() {
         return new MemberCalls(session, List.of(), this::call);
     }
 
-    /// The services of one member with the user's rights. Its calls may take long, as a
-    /// defragmentation does.
+    /// The services of one member with the user's rights. Its calls have no time limit, because the
+    /// time of a defragmentation or a hash grows with the data.
     ///
     /// @param endpoint one of its client URLs
     public Caller member(String endpoint) {
-        return new Caller(session.servicesOf(endpoint),
-                () -> signed(ClientCall.within(MEMBER_TIME_LIMIT)));
+        return new Caller(session.servicesOf(endpoint), () -> signed(ClientCall.unlimited()));
     }
 
     /// Calls a method of the cluster and waits for the response.

@@ -146,7 +146,7 @@ public record MaintenanceArea(OwnMember own) {
     private static Done reclaim(Visit visit) {
         var steps = new StringJoiner(" ");
         var calls = new MemberCalls(visit.session(), List.of(), visit::call);
-        new NoSpaceRecovery(visit.patientCluster(), visit.session()::servicesOf,
+        new NoSpaceRecovery(visit.unlimitedCluster(), visit.session()::servicesOf,
                 id -> NoSpaceRecovery.keptTombstoneBytes(calls, id))
                 .run(Readings.view(visit), steps::add);
         return new Done(steps.toString());

@@ -3,7 +3,6 @@ package kv.shell.command;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.pb.etcdserverpb.CompactionRequest;
-import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.KvService;
@@ -51,8 +50,8 @@ final class CompactionCommand implements Callable<Integer> {
                 .setPhysical(physical)
                 .build();
         kvsh.confirm(meant, GraveAction.COMPACT, request.getRevision());
-        kvsh.connection().<KvService, CompactionResponse>call(KvService.class,
-                (service, call, reply) -> service.compact(call, request, reply));
+        kvsh.connection().read(!physical,
+                cluster -> cluster.ask(KvService.class, KvService::compact, request));
         kvsh.streams().out().println("compacted revision " + request.getRevision());
         return 0;
     }

@@ -62,7 +62,7 @@ final class EndpointCommand {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         List<Answer<HashKVResponse>> answers = new ArrayList<>();
         boolean all = ask(MemberUrls.of(kvsh, cluster), answers, "hash",
-                endpoint -> kvsh.connection().callAt(endpoint, MaintenanceService.class,
+                endpoint -> kvsh.connection().longCallAt(endpoint, MaintenanceService.class,
                         (service, call, reply) -> service.hashKv(call, request, reply)));
         if (!answers.isEmpty() || all) {
             kvsh.format().hashes(answers);

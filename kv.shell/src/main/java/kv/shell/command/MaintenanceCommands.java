@@ -73,7 +73,7 @@ final class MaintenanceCommands {
         private boolean defragment(String endpoint) {
             long start = System.nanoTime();
             try {
-                kvsh.connection().<MaintenanceService, DefragmentResponse>callAt(
+                kvsh.connection().<MaintenanceService, DefragmentResponse>longCallAt(
                         endpoint, MaintenanceService.class,
                         (service, call, reply) -> service.defragment(
                                 call, DefragmentRequest.getDefaultInstance(), reply));

@@ -169,7 +169,7 @@ public final class Connection implements AutoCloseable {
     /// @throws CommandFailure if no server is reachable
     public <S, M extends MessageLite> M call(Class<S> type, Method<S, M> method) {
         try {
-            return await(session().services(), type, method);
+            return await(session().services(), type, method, timeout::call);
         } catch (KvException e) {
             throw explained(e);
         }
@@ -198,7 +198,13 @@ public final class Connection implements AutoCloseable {
     /// @throws KvException if the server refuses the call or is unreachable
     public <S, M extends MessageLite> M callAt(
             String endpoint, Class<S> type, Method<S, M> method) {
-        return await(session().servicesOf(endpoint), type, method);
+        return await(session().servicesOf(endpoint), type, method, timeout::call);
+    }
+
+    /// Like [#callAt], for a [long call][CommandTimeout#longCall()].
+    public <S, M extends MessageLite> M longCallAt(
+            String endpoint, Class<S> type, Method<S, M> method) {
+        return await(session().servicesOf(endpoint), type, method, timeout::longCall);
     }
 
     /// The URLs of one member at which it is called. Those to which the login must not go are left
@@ -419,8 +425,8 @@ public final class Connection implements AutoCloseable {
     }
 
     private <S, M extends MessageLite> M await(
-            Services services, Class<S> type, Method<S, M> method) {
-        return withValidToken(() -> awaitOnce(services, type, method));
+            Services services, Class<S> type, Method<S, M> method, Supplier<ClientCall> context) {
+        return withValidToken(() -> awaitOnce(services, type, method, context));
     }
 
     /// Calls the server. If it rejects the token, logs in again and retries once: the token may
@@ -438,8 +444,8 @@ public final class Connection implements AutoCloseable {
     }
 
     private <S, M extends MessageLite> M awaitOnce(
-            Services services, Class<S> type, Method<S, M> method) {
-        ClientCall call = signed(timeout.call());
+            Services services, Class<S> type, Method<S, M> method, Supplier<ClientCall> context) {
+        ClientCall call = signed(context.get());
         AwaitedReply<M> reply = new AwaitedReply<>();
         running.set(call);
         try {

@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import kv.api.pb.etcdserverpb.CompactionRequest;
-import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.DefragmentResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
@@ -189,9 +188,9 @@ public final class CheckCommand {
         long revision = deleted.await().getHeader().getRevision();
         if (options.compact) {
             kvsh.out().println("Compacting with revision " + revision);
-            connection.<KvService, CompactionResponse>call(KvService.class,
-                    (service, call, reply) -> service.compact(call, CompactionRequest.newBuilder()
-                            .setRevision(revision).setPhysical(true).build(), reply));
+            connection.read(false, cluster -> cluster.ask(KvService.class, KvService::compact,
+                    CompactionRequest.newBuilder().setRevision(revision).setPhysical(true)
+                            .build()));
             kvsh.out().println("Compacted with revision " + revision);
         }
         if (options.defragment) {
@@ -201,7 +200,7 @@ public final class CheckCommand {
 
     private void defragment(Connection connection, String endpoint) {
         kvsh.out().println("Defragmenting " + GoText.quoted(endpoint));
-        connection.<MaintenanceService, DefragmentResponse>callAt(endpoint,
+        connection.<MaintenanceService, DefragmentResponse>longCallAt(endpoint,
                 MaintenanceService.class, (service, call, reply) -> service.defragment(
                         call, DefragmentRequest.getDefaultInstance(), reply));
         kvsh.out().println("Defragmented " + GoText.quoted(endpoint));
