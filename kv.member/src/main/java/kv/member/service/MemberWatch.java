@@ -31,6 +31,7 @@ import kv.store.watch.WatchHub;
 import kv.store.watch.WatchLimits;
 import kv.store.watch.WatchOptions;
 import kv.store.watch.WatchStream;
+import kv.store.watch.event.PrevReader;
 
 /// `etcdserverpb.Watch`: decodes requests and passes them to the watch hub of the connection's
 /// event loop, which owns the watchers. Any event loop.
@@ -54,8 +55,9 @@ public final class MemberWatch implements WatchService {
         ReadPool pool = context.pool();
         // A stream's live watchers wait for its catch-up from the ring, so that must not wait for
         // the scans of other clients.
-        shared = new WatchHub.Shared(pool.threads(ReadLane.WATCH), pool.threads(ReadLane.SHORT),
-                pool.threads(ReadLane.PREVIOUS), clock::nowNs,
+        shared = new WatchHub.Shared(pool.threads(ReadLane.WATCH),
+                new PrevReader(pool.threads(ReadLane.SHORT)),
+                new PrevReader(pool.threads(ReadLane.PREVIOUS)), clock::nowNs,
                 (loop, delayNs, task) -> schedule(clock, loop, delayNs, task), limits);
     }
 

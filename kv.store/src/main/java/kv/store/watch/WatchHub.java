@@ -53,13 +53,6 @@ public final class WatchHub {
     /// @param nowNs the clock
     public record Shared(Executor reads, PrevReader catchUpPrevs, PrevReader livePrevs,
             LongSupplier nowNs, Scheduler scheduler, WatchLimits limits) {
-
-        /// Creates the readers of previous pairs on these threads.
-        public Shared(Executor reads, Executor catchUpPrevs, Executor livePrevs,
-                LongSupplier nowNs, Scheduler scheduler, WatchLimits limits) {
-            this(reads, new PrevReader(catchUpPrevs), new PrevReader(livePrevs), nowNs, scheduler,
-                    limits);
-        }
     }
 
     /// Runs tasks on event loops after a delay.
