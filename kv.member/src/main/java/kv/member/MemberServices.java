@@ -165,7 +165,8 @@ public final class MemberServices {
         LeaderChangeWaits leaderChanges = newLeaderChanges();
         leaseRouting = new LeaseRouting(context, times, loops.raft(),
                 new LeaderRoutes(world.network(), leaderChanges), world.clock(), timeoutNs);
-        snapshots = new SnapshotStreams(loops.apply(), state.store(), pool::run,
+        snapshots = new SnapshotStreams(loops.apply(), state.store(),
+                (task, refusal) -> pool.run(ReadLane.SNAPSHOT, task, refusal),
                 MemberMetrics.snapshots(world), loops.snapshotGate());
         leadership = newLeadership();
         priorityStepDown = new PriorityStepDown(leadership.priorities(), loops.raft()::tell,

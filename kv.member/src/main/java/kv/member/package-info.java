@@ -53,6 +53,7 @@
 ///   connections.
 /// - `kvd-read`: short reads that may wait for the disk.
 /// - `kvd-prev`: reads of previous key-value pairs for synced watchers.
+/// - `kvd-save`: snapshots for clients.
 /// - `kvd-range`, `kvd-scan`, `kvd-watch`, `kvd-hash` and `kvd-upkeep`: ranges of thousands of
 ///   keys, longer ranges, catch-ups of watchers, hashes and defragmentations. They are separate, so
 ///   that long reads do not delay short ones.

@@ -9,7 +9,7 @@ import kv.store.range.RangeSize;
 /// machine. Idle threads end after a while.
 public enum ReadLane {
 
-    /// Reads that take milliseconds: few keys, pieces of a snapshot, health checks.
+    /// Reads that take milliseconds: few keys, health checks.
     SHORT("kvd-read", 1),
     /// Ranges and transactions that may read thousands of rows, and pieces of ranges.
     LARGE("kvd-range", 2),
@@ -19,6 +19,8 @@ public enum ReadLane {
     WATCH("kvd-watch", 16),
     /// Reads of previous key-value pairs, for watchers that are synced.
     PREVIOUS("kvd-prev", 4),
+    /// Snapshots for clients, each of which begins with a pass over all data.
+    SNAPSHOT("kvd-save", 8),
     /// Hashes of the whole state.
     HASH("kvd-hash"),
     /// Computation of password hashes, which are slow by design.
@@ -62,7 +64,7 @@ public enum ReadLane {
     /// it like a plain task.
     ///
     /// @param client the address of the client; [#OWN] for work of the member
-    record Task(ReadLane lane, String client, Runnable work) implements Runnable {
+    public record Task(ReadLane lane, String client, Runnable work) implements Runnable {
 
         static final String OWN = "member";
 

@@ -3,7 +3,7 @@ package kv.member.storage.snapshot;
 import java.util.function.Consumer;
 import kv.api.KvException;
 
-/// Runs tasks on the threads `kvd-read`.
+/// Runs tasks on the threads `kvd-save`.
 @FunctionalInterface
 public interface Readers {
 

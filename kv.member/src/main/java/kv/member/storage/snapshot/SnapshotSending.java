@@ -19,7 +19,7 @@ import kv.store.bolt.SnapshotTrailer;
 import kv.store.lease.RowsWithoutCheckpoints;
 import kv.store.schema.MetaRows;
 
-/// Sends a snapshot to one client. Reads and sends chunks on kvd-read while the connection is
+/// Sends a snapshot to one client. Reads and sends chunks on kvd-save while the connection is
 /// writable, and continues when it is writable again, so no thread waits for a slow client. Only
 /// one thread at a time holds the `producing` flag; only that thread may send chunks or end the
 /// call.

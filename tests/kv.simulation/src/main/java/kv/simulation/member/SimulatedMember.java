@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import kv.api.service.Services;
@@ -87,16 +88,21 @@ final class SimulatedMember {
 
     /// Opens the member from its disk, with other members that respond to its requests.
     void start(MemberMemory memory, Network network) throws Exception {
-        start(memory, network, Map.of());
+        start(memory, network, Map.of(), Runnable::run);
     }
 
     /// Opens the member from its disk, with plugins that check credentials.
     void start(Map<String, Authenticator> plugins) throws Exception {
-        start(memory(), Network.NONE, plugins);
+        start(memory(), Network.NONE, plugins, Runnable::run);
     }
 
-    private void start(MemberMemory memory, Network network, Map<String, Authenticator> plugins)
-            throws Exception {
+    /// Opens the member from its disk, with this executor in place of the threads for reads.
+    void start(Executor reads) throws Exception {
+        start(memory(), Network.NONE, Map.of(), reads);
+    }
+
+    private void start(MemberMemory memory, Network network, Map<String, Authenticator> plugins,
+            Executor reads) throws Exception {
         eventLoop.clear();
         disk.createDirectories(config.member().memberDirectory());
         disk.syncDirectory(config.member().dataDirectory().toAbsolutePath().getParent());
@@ -105,7 +111,7 @@ final class SimulatedMember {
                 heap.open(config.member().dataDirectory(), StorageOptions.small());
         member = Member.open(config,
                 ClusterBootstrap.of(config.member().name(), config.cluster()), engine,
-                environment(memory, network, plugins), MemberLoops.Wakeups.NONE, Runnable::run);
+                environment(memory, network, plugins), MemberLoops.Wakeups.NONE, reads);
         MemberLoops parts = member.loops();
         loops = new ArrayList<>(List.of(parts.raft(), parts.wal(), parts.apply(), parts.engine(),
                 member.services().snapshots(), member.services().leases()));

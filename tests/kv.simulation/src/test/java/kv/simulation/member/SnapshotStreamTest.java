@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,7 @@ import kv.api.service.ReplyStream;
 import kv.member.Member;
 import kv.member.MemberState;
 import kv.member.consensus.RaftEvent;
+import kv.member.service.ReadLane;
 import kv.member.storage.snapshot.SnapshotGate;
 import kv.member.storage.snapshot.SnapshotSender;
 import kv.member.storage.snapshot.SnapshotStreams;
@@ -58,6 +61,7 @@ class SnapshotStreamTest {
     private static final int MAX_STREAMS = 8;
 
     private final SimulatedMember world = new SimulatedMember(5);
+    private final Set<ReadLane> usedLanes = EnumSet.noneOf(ReadLane.class);
 
     @TempDir
     Path temp;
@@ -110,7 +114,10 @@ class SnapshotStreamTest {
 
     @BeforeEach
     void start() throws Exception {
-        world.start();
+        world.start(read -> {
+            usedLanes.add(((ReadLane.Task) read).lane());
+            read.run();
+        });
         await(world::isReady);
     }
 
@@ -136,6 +143,16 @@ class SnapshotStreamTest {
         world.services().find(MaintenanceService.class).orElseThrow().snapshot(
                 receiver.call, SnapshotRequest.getDefaultInstance(), receiver);
         return receiver;
+    }
+
+    /// The snapshot of a large store holds a thread for minutes.
+    @Test
+    void takesNoThreadFromGetsAndHealthChecks() {
+        usedLanes.clear();
+        Receiver receiver = ask();
+        receiver.room = Integer.MAX_VALUE;
+        await(receiver::ended);
+        assertEquals(Set.of(ReadLane.SNAPSHOT), usedLanes);
     }
 
     @Test
