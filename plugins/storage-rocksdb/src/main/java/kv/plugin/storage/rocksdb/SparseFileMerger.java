@@ -1,6 +1,7 @@
 package kv.plugin.storage.rocksdb;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ record SparseFileMerger(FamilyFiles files, int minFileCount) {
 
     /// Bounds the memory and the duration of a step, which cannot be cancelled.
     private static final int MAX_FILES_PER_STEP = 1024;
+    /// The first files of a long run are left for its last step. After a snapshot is released,
+    /// RocksDB rewrites them one by one, and would block each step that includes them.
+    private static final int SKIPPED_FILE_COUNT = 128;
     private static final double MAX_DELETION_FRACTION = 0.125;
 
     /// What a step has done. It is `BLOCKED` if a compaction of RocksDB has taken one of its files.
@@ -43,8 +47,11 @@ record SparseFileMerger(FamilyFiles files, int minFileCount) {
         return Outcome.NOTHING_DUE;
     }
 
-    /// The longest run of small files, or no files if all runs together are too short. A run can be
-    /// anywhere in the level, because each member has its own range of lease ids.
+    /// A run of small files, or no files if all runs together are too short. A run can be anywhere
+    /// in the level, because each member has its own range of lease ids.
+    ///
+    /// Long runs are taken in the order of their keys. RocksDB searches for each file of a step
+    /// from the start of the level, and holds its lock meanwhile: for seconds behind 50,000 files.
     private List<SstFileMetaData> smallNeighbours(LevelMetaData level) {
         List<List<SstFileMetaData>> runs = new ArrayList<>();
         runs.add(new ArrayList<>());
@@ -56,8 +63,11 @@ record SparseFileMerger(FamilyFiles files, int minFileCount) {
             }
         }
         runs.removeIf(run -> run.size() < 2);
-        return runs.stream().mapToInt(List::size).sum() < minFileCount ? List.of()
-                : runs.stream().max(Comparator.comparingInt(List::size)).orElseThrow();
+        if (runs.stream().mapToInt(List::size).sum() < minFileCount) {
+            return List.of();
+        }
+        return runs.stream().filter(run -> run.size() >= minFileCount).findFirst()
+                .orElseGet(() -> Collections.max(runs, Comparator.comparingInt(List::size)));
     }
 
     /// Finds a large file whose deletions a rewrite would drop. An older snapshot would keep them.
@@ -73,12 +83,11 @@ record SparseFileMerger(FamilyFiles files, int minFileCount) {
         return Optional.empty();
     }
 
-    /// Begins at the highest keys. After a snapshot is released, RocksDB rewrites the same files
-    /// one by one from the lowest keys, and would block each step there.
     private List<String> namesForOneStep(List<SstFileMetaData> neighbours) {
         List<String> names = new ArrayList<>();
         long bytes = 0;
-        for (SstFileMetaData file : neighbours.reversed()) {
+        int first = neighbours.size() > MAX_FILES_PER_STEP ? SKIPPED_FILE_COUNT : 0;
+        for (SstFileMetaData file : neighbours.subList(first, neighbours.size())) {
             if (names.size() == MAX_FILES_PER_STEP || bytes >= files.scale().fileBytes()) {
                 break;
             }

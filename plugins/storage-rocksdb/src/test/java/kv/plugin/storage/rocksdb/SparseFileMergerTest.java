@@ -19,6 +19,7 @@ import kv.testing.Polling;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -121,6 +122,7 @@ class SparseFileMergerTest {
     }
 
     @Tag("long")
+    @Timeout(1_800)
     @Test
     void anOldStoreShedsFiftyThousandFilesWhileItServes() throws RocksDBException {
         shedWhileServing(50_000);
@@ -133,13 +135,16 @@ class SparseFileMergerTest {
         int usedBefore = descriptors.usedCount();
         try (StorageEngine engine = open()) {
             engine.snapshot().close(); // makes RocksDB compete for the files, as a backup does
-            Polling.await(() -> {
-                engine.commit(RecordedBatch.after(engine.lastCommit())
-                        .put(Table.META, key(0), key(0)));
-                assertArrayEquals(key(0), engine.get(Table.LEASE, key(0)));
-                assertTrue(descriptors.usedCount() - usedBefore < 64, "open files");
-                return tableFileCount() <= TOLERATED_FILES;
-            }, () -> tableFileCount() + " table files");
+            while (tableFileCount() > TOLERATED_FILES) {
+                int nextCount = Math.max(TOLERATED_FILES, tableFileCount() - 5_000);
+                Polling.await(() -> {
+                    engine.commit(RecordedBatch.after(engine.lastCommit())
+                            .put(Table.META, key(0), key(0)));
+                    assertArrayEquals(key(0), engine.get(Table.LEASE, key(0)));
+                    assertTrue(descriptors.usedCount() - usedBefore < 64, "open files");
+                    return tableFileCount() <= nextCount;
+                }, () -> tableFileCount() + " table files");
+            }
             for (int id = 0; id < fileCount; id++) {
                 assertArrayEquals(id % LIVE_LEASE_INTERVAL == 0 ? key(id) : null,
                         engine.get(Table.LEASE, key(id)));
