@@ -171,9 +171,10 @@ class SparseFileMergerTest {
                 }
                 var keepsDeletions = db.getSnapshot();
                 for (int id = 0; id < leaseCount; id++) {
-                    if (id % LIVE_LEASE_INTERVAL != 0) {
-                        db.delete(leases, write, key(id));
-                    }
+                    db.delete(leases, write, key(id));
+                }
+                for (int id = 0; id < leaseCount; id += LIVE_LEASE_INTERVAL) {
+                    db.put(leases, write, key(id), key(id));
                 }
                 db.flush(flush, leases);
                 new FamilyFiles(db, leases, FileSizeScale.PRODUCTION)
