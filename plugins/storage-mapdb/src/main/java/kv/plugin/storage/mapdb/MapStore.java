@@ -1,18 +1,16 @@
 package kv.plugin.storage.mapdb;
 
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
 import kv.api.spi.storage.CommitPoint;
 import kv.api.spi.storage.StorageEngine.Progress;
 import kv.api.spi.storage.StorageEngine.Sizes;
-import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.Table;
 import kv.api.spi.storage.WriteBatch;
 import kv.plugin.storage.mapdb.pages.PageFiles;
 import kv.plugin.storage.mapdb.pages.Pages;
 
 /// The tables in one pair of files. Only the engine's thread changes them; any thread may take a
-/// view. A defragmentation creates a new pair of files.
+/// view. A [StoreCopy] creates a new pair of files.
 final class MapStore {
 
     /// Number of pages that a verification reads in one step.
@@ -51,6 +49,7 @@ final class MapStore {
 
     /// Makes the content durable. Afterwards [#takeOver] needs no more disk space.
     void complete() {
+        publish();
         pages.complete();
     }
 
@@ -70,6 +69,14 @@ final class MapStore {
 
     Sizes sizes() {
         return sizes;
+    }
+
+    long unusedPageBytes() {
+        return tables.freeBytes();
+    }
+
+    TableMaps tables() {
+        return tables;
     }
 
     void commit(WriteBatch batch) {
@@ -106,43 +113,14 @@ final class MapStore {
         }
     }
 
-    /// Copies the newest commit to the next pair of files, in key order and without free space. If
-    /// it fails, this store is unchanged and the partial copy is deleted.
-    ///
-    /// @param closing polled after each row; true cancels the copy
-    /// @throws IllegalStateException if the copy was cancelled
-    MapStore rewritten(long journalBytes, long flushBytes, BooleanSupplier closing) {
-        MapStore next = null;
-        try {
-            next = create(files.next(), journalBytes);
-            MapStore copy = next;
-            for (Table table : Table.values()) {
-                tables.scan(table, new byte[0], null,
-                        (key, value) -> copy.append(table, key, value, flushBytes)
-                                && !closing.getAsBoolean());
-            }
-            if (closing.getAsBoolean()) {
-                throw new IllegalStateException("the MapDB engine is closed");
-            }
-            next.tables.point(point());
-            next.publish();
-            next.complete();
-            return next;
-        } catch (RuntimeException | Error e) {
-            if (next != null) {
-                next.close();
-            }
-            removeUnfinished(e);
-            throw e;
-        }
+    /// Creates an empty store in the next pair of files.
+    MapStore createNext() {
+        return new MapStore(files.next(), pages.createNext(), false);
     }
 
-    private void removeUnfinished(Throwable failure) {
-        try {
-            pages.removeUnfinished();
-        } catch (StorageException more) {
-            failure.addSuppressed(more);
-        }
+    /// Deletes the files of an unfinished copy.
+    void removeUnfinished() {
+        pages.removeUnfinished();
     }
 
     /// Reads every page and then every row, and fails if one is damaged. Each of the two counts as
@@ -173,13 +151,12 @@ final class MapStore {
         pages.close();
     }
 
-    private boolean append(Table table, byte[] key, byte[] value, long flushBytes) {
-        tables.put(table, key, value);
-        if (volume.changedBytes() >= flushBytes) {
+    /// Writes the changes of an unfinished copy to its file, if they have reached this size.
+    void flushIfChanged(long bytes) {
+        if (volume.changedBytes() >= bytes) {
             publish();
-            flush();
+            pages.flushUnfinished();
         }
-        return true;
     }
 
     private synchronized void publish() {

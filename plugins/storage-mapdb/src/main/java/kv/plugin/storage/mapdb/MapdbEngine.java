@@ -30,18 +30,17 @@ import org.mapdb.DBException;
 ///   last sync.
 /// - A defragmentation copies the store to new files. Commits wait for it; running reads continue
 ///   on the old files. If the copy cannot be written, only the caller gets an error.
+/// - When half of the pages are unused, commits make such a copy in steps; see [StoreRewriter].
 final class MapdbEngine implements StorageEngine {
 
     private static final int JOURNAL_BUFFERS = 4;
-    /// Disk space that a defragmentation leaves free, so that the member's log can create a new
-    /// segment.
-    private static final long LOG_BYTES = 64L << 20;
 
     private final Path directory;
     private final long flushBytes;
     private final EngineGate gate = new EngineGate("MapDB");
     private final ReentrantLock changes = new ReentrantLock();
     private final Set<MapdbSnapshot> snapshots = ConcurrentHashMap.newKeySet();
+    private StoreRewriter rewriter;
     private volatile MapStore store;
     private volatile CommitPoint point;
     private volatile StorageException failure;
@@ -52,6 +51,7 @@ final class MapdbEngine implements StorageEngine {
         this.directory = directory;
         this.flushBytes = options.writeBufferBytes();
         this.store = store.apply(journalBytes());
+        rewriter = new StoreRewriter(this.store, flushBytes, directory.toFile()::getUsableSpace);
         point = this.store.point();
     }
 
@@ -73,6 +73,7 @@ final class MapdbEngine implements StorageEngine {
             if (store.unflushedBytes() >= flushBytes) {
                 store.flush();
             }
+            rewriter.onCommit(batch).ifPresent(this::switchTo);
         });
         point = new CommitPoint(batch.sequence(), batch.consistentIndex());
     }
@@ -122,15 +123,15 @@ final class MapdbEngine implements StorageEngine {
         return OptionalLong.of(lastCommit().sequence());
     }
 
-    /// A free record is reused only for a value of its size, and only a defragmentation frees the
-    /// others. So room is missing if they are a third of the files, and the copy would not fit.
+    /// A free record is reused only for a value of its size, and only a copy frees the others.
+    /// So room is missing if they are a third of the files, and the copy would not fit.
     @Override
     public Garbage garbage() {
         Sizes sizes = store.sizes();
         long unused = sizes.totalBytes() - sizes.inUseBytes();
         boolean much = unused > sizes.inUseBytes() / 2 + journalBytes();
         return new Garbage(unused,
-                much ? Math.max(0, sizes.inUseBytes() + LOG_BYTES - freeBytes) : 0);
+                much ? Math.max(0, sizes.inUseBytes() + StoreRewriter.LOG_BYTES - freeBytes) : 0);
     }
 
     /// Copies the store and then switches to the copy. Only damage, or a failure while switching,
@@ -142,33 +143,24 @@ final class MapdbEngine implements StorageEngine {
         changes.lock();
         try {
             MapStore next = copy();
-            perform(() -> {
-                next.takeOver();
-                MapStore old = store;
-                store = next;
-                old.close();
-            });
+            perform(() -> switchTo(next));
         } finally {
             changes.unlock();
             passage.unlock();
         }
     }
 
-    /// Rejects a defragmentation whose copy could fill the disk, because the member stops if its
-    /// log cannot be written.
-    private void requireSpace() {
-        long needed = store.sizes().inUseBytes() + LOG_BYTES;
-        long free = directory.toFile().getUsableSpace();
-        if (free < needed) {
-            throw new StorageException("the copy needs " + (needed >> 20) + " MiB of free space,"
-                    + " but only " + (free >> 20) + " MiB are available", null);
-        }
+    private void switchTo(MapStore next) {
+        next.takeOver();
+        MapStore old = store;
+        store = next;
+        rewriter = rewriter.successor(next);
+        old.close();
     }
 
     private MapStore copy() {
         try {
-            requireSpace();
-            return store.rewritten(journalBytes(), flushBytes, () -> closing);
+            return rewriter.copyAll(() -> closing);
         } catch (DamagedFile | DBException e) {
             throw fail(e);
         } catch (StorageException e) {
@@ -223,8 +215,8 @@ final class MapdbEngine implements StorageEngine {
         }
     }
 
-    /// Returns a view of the newest commit. Tries again if a defragmentation replaces the store in
-    /// the meantime.
+    /// Returns a view of the newest commit. Tries again if a copy replaces the store in the
+    /// meantime.
     private CommitView view() {
         CommitView view = store.view();
         while (view == null) {
@@ -241,6 +233,7 @@ final class MapdbEngine implements StorageEngine {
 
     private void release() {
         try {
+            rewriter.discard();
             if (failure == null) {
                 store.flush();
             }

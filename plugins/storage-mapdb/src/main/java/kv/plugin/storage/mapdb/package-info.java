@@ -13,7 +13,8 @@
 ///
 /// Heap: changed pages, up to the size of the write buffer, and 16 MB of old versions of pages that
 /// change while a snapshot is open. Further old versions are in a temporary file. MapDB's trees do
-/// not merge empty nodes, so [kv.plugin.storage.mapdb.NodeMerger] does.
+/// not merge empty nodes, so [kv.plugin.storage.mapdb.NodeMerger] does. Its file never shrinks, so
+/// [kv.plugin.storage.mapdb.StoreRewriter] replaces it by a copy, with a quarter of a write buffer.
 ///
 /// Checksums on pages and values detect damage on reading.
 package kv.plugin.storage.mapdb;

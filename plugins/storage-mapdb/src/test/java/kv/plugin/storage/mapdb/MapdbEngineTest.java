@@ -63,9 +63,9 @@ class MapdbEngineTest extends StorageEngineContract {
         MapStore old = MapStore.create(PageFiles.in(place), BUFFER_BYTES);
         old.complete();
         old.takeOver();
-        assertThrows(IllegalStateException.class,
-                () -> old.rewritten(BUFFER_BYTES, BUFFER_BYTES, () -> true), "closing");
-        MapStore next = old.rewritten(BUFFER_BYTES, BUFFER_BYTES, () -> false);
+        var rewriter = new StoreRewriter(old, BUFFER_BYTES, () -> Long.MAX_VALUE);
+        assertThrows(IllegalStateException.class, () -> rewriter.copyAll(() -> true), "closing");
+        MapStore next = rewriter.copyAll(() -> false);
         next.takeOver();
         old.close();
         assertNull(old.view());

@@ -82,10 +82,20 @@ public final class Pages implements AutoCloseable {
         return new Pages(files, PageFile.create(files.unfinishedPages()), journalBytes);
     }
 
-    /// Makes the content durable. Afterwards [#takeOver] needs no more disk space.
-    public void complete() {
+    /// Like [#create], in the next pair of files.
+    public Pages createNext() {
+        return create(files.next(), journalBytes);
+    }
+
+    /// Syncs the pages of a store that has no journal yet, so that [#complete] has little to sync.
+    public void flushUnfinished() {
         flush();
         file.force();
+    }
+
+    /// Makes the content durable. Afterwards [#takeOver] needs no more disk space.
+    public void complete() {
+        flushUnfinished();
         journal = Journal.start(files.journal(), last.number(), last.pages());
     }
 

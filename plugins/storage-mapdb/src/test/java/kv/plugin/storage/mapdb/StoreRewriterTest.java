@@ -1,0 +1,196 @@
+package kv.plugin.storage.mapdb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageReads;
+import kv.api.spi.storage.StorageSnapshot;
+import kv.api.spi.storage.Table;
+import kv.plugin.storage.mapdb.pages.PageFiles;
+import kv.plugin.storage.mapdb.pages.Pages;
+import kv.tck.RecordedBatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreRewriterTest {
+
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int ROWS_PER_TABLE = 1_000;
+    private static final List<Table> TABLES = List.of(Table.AUTH_USERS, Table.LEASE, Table.META);
+
+    @TempDir
+    Path place;
+    private final Map<Row, Integer> expected = new HashMap<>();
+    private final Random random = new Random(1);
+
+    private record Row(Table table, int key) {
+    }
+
+    @Test
+    void endedLeasesDoNotLetTheFilesGrow() {
+        try (StorageEngine engine = open(place)) {
+            for (int first = 0; first < 40_000; first += 500) {
+                RecordedBatch batch = RecordedBatch.after(engine.lastCommit());
+                for (int id = first; id < first + 500; id++) {
+                    batch.put(Table.LEASE, bytes(id), bytes(id)).delete(Table.LEASE, bytes(id));
+                }
+                engine.commit(batch);
+                assertTrue(engine.sizes().totalBytes() < 12 << 20, engine.sizes()::toString);
+            }
+        }
+    }
+
+    @Test
+    void commitsSnapshotsAndCrashesDuringACopyLoseNothing(@TempDir Path crashes)
+            throws IOException {
+        try (StorageEngine engine = open(place)) {
+            fillAndFree(engine);
+            Map<Row, Integer> before = Map.copyOf(expected);
+            try (StorageSnapshot snapshot = engine.snapshot()) {
+                changeRows(engine);
+                changeRows(engine);
+                engine.sync();
+                assertTrue(isCopying());
+                assertSurvivesCrash(engine, crashes.resolve("during"));
+                while (isCopying()) {
+                    changeRows(engine);
+                }
+                assertEquals(before, rows(snapshot));
+            }
+            assertEquals(expected, rows(engine));
+            assertTrue(engine.sizes().totalBytes() < 5 << 20, engine.sizes()::toString);
+            assertSurvivesCrash(engine, crashes.resolve("after"));
+        }
+    }
+
+    @Test
+    void aCloseOrADefragmentationEndsARunningCopy() {
+        try (StorageEngine engine = open(place)) {
+            fillAndFree(engine);
+            assertTrue(isCopying());
+        }
+        assertFalse(isCopying());
+        try (StorageEngine engine = open(place)) {
+            changeRows(engine);
+            assertTrue(isCopying());
+            engine.defragment();
+            changeRows(engine);
+            assertEquals(expected, rows(engine));
+            assertEquals(2, place.toFile().list().length);
+        }
+    }
+
+    @Test
+    void aFailedCopyFailsNoCommitAndWaitsForNewGarbage() throws IOException {
+        try (StorageEngine engine = open(place)) {
+            Files.createDirectory(place.resolve("pages-2.new"));
+            fillAndFree(engine);
+            changeRows(engine);
+            assertFalse(isCopying());
+            assertEquals(expected, rows(engine));
+            free(engine, 16 << 20);
+            assertTrue(isCopying());
+        }
+    }
+
+    @Test
+    void aCopyWaitsForDiskSpaceAndYieldsItToTheLog() {
+        try (StorageEngine engine = open(place)) {
+            fillAndFree(engine);
+        }
+        PageFiles files = PageFiles.in(place);
+        MapStore store = MapStore.open(Pages.open(files, BUFFER_BYTES), files);
+        AtomicLong freeBytes = new AtomicLong();
+        StoreRewriter rewriter = new StoreRewriter(store, BUFFER_BYTES, freeBytes::get);
+        for (boolean hasRoom : List.of(false, true, false)) {
+            freeBytes.set(hasRoom ? Long.MAX_VALUE : StoreRewriter.LOG_BYTES - 1);
+            rewriter.onCommit(RecordedBatch.after(store.point()));
+            assertEquals(hasRoom, isCopying());
+        }
+        store.close();
+    }
+
+    private void fillAndFree(StorageEngine engine) {
+        RecordedBatch batch = RecordedBatch.after(engine.lastCommit());
+        for (Table table : TABLES) {
+            for (int key = 0; key < ROWS_PER_TABLE; key++) {
+                batch.put(table, bytes(key), bytes(key));
+                expected.put(new Row(table, key), key);
+            }
+        }
+        engine.commit(batch);
+        free(engine, 8 << 20);
+    }
+
+    private static void free(StorageEngine engine, int byteCount) {
+        engine.commit(RecordedBatch.after(engine.lastCommit())
+                .put(Table.KEY, bytes(0), new byte[byteCount]));
+        engine.commit(RecordedBatch.after(engine.lastCommit()).delete(Table.KEY, bytes(0)));
+    }
+
+    /// Changes rows on both sides of the position that the copy has reached.
+    private void changeRows(StorageEngine engine) {
+        RecordedBatch batch = RecordedBatch.after(engine.lastCommit());
+        for (Table table : TABLES) {
+            int key = random.nextInt(ROWS_PER_TABLE);
+            int value = random.nextInt();
+            batch.put(table, bytes(key), bytes(value)).delete(table, bytes(key + 1))
+                    .deleteRange(table, bytes(key + 2), bytes(key + 50));
+            expected.put(new Row(table, key), value);
+            for (int deleted = key + 1; deleted < key + 50; deleted++) {
+                expected.remove(new Row(table, deleted));
+            }
+        }
+        engine.commit(batch);
+    }
+
+    private void assertSurvivesCrash(StorageEngine engine, Path other) throws IOException {
+        Files.createDirectory(other);
+        for (File file : place.toFile().listFiles()) {
+            Files.copy(file.toPath(), other.resolve(file.getName()));
+        }
+        try (StorageEngine restarted = open(other)) {
+            restarted.verify();
+            assertEquals(engine.lastCommit(), restarted.lastCommit());
+            assertEquals(expected, rows(restarted));
+        }
+    }
+
+    private boolean isCopying() {
+        return Files.exists(place.resolve("pages-2.new"));
+    }
+
+    private static Map<Row, Integer> rows(StorageReads reads) {
+        Map<Row, Integer> rows = new HashMap<>();
+        for (Table table : Table.values()) {
+            reads.scan(table, new byte[0], null, (key, value) -> {
+                rows.put(new Row(table, ByteBuffer.wrap(key).getInt()),
+                        ByteBuffer.wrap(value).getInt());
+                return true;
+            });
+        }
+        return rows;
+    }
+
+    private static byte[] bytes(int number) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+
+    private static StorageEngine open(Path directory) {
+        return new MapdbProvider()
+                .open(directory, new StorageOptions(BUFFER_BYTES, BUFFER_BYTES, Map.of()));
+    }
+}
