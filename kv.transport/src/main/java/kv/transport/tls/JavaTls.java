@@ -28,7 +28,7 @@ final class JavaTls {
     /// Creates a handler that passes Java's engine exactly one record's data at a time. By default
     /// Netty would pass 16 KiB, and then copy the next data behind what Java has left of them.
     static SslHandler handler(SSLEngine engine) {
-        SslHandler handler = new SslHandler(engine);
+        SslHandler handler = new KeyRenewingHandler(engine, KeyLimits.BYTES_PER_KEY);
         handler.setWrapDataSize(RECORD_BYTES);
         return handler;
     }
@@ -46,8 +46,8 @@ final class JavaTls {
                 : "jdk.tls.client.maxInboundCertificateChainLength";
     }
 
-    /// Applies the process-wide TLS settings, if kvd owns the process. Called only when
-    /// certificates are loaded, so that a process without TLS pays nothing.
+    /// Applies the process-wide TLS settings, if kvd owns the process. Called only before
+    /// Java's TLS is used, so that a process without TLS pays nothing.
     static void applyProcessSettings() {
         if (Boolean.getBoolean(OWNS_PROCESS_PROPERTY)) {
             // Like disableRenegotiation, but process-wide, so also for servers without Netty.
@@ -58,6 +58,7 @@ final class JavaTls {
             for (CertificatePurpose other : CertificatePurpose.values()) {
                 System.setProperty(maxChainProperty(other), String.valueOf(maxChainLength(other)));
             }
+            KeyLimits.turnOffInJava();
             Certificates.acceptEmptyNames();
         }
     }

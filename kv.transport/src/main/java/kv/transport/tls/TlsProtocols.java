@@ -38,6 +38,7 @@ public record TlsProtocols(List<String> versions, List<String> cipherSuites) {
 
     /// Starts Java's TLS, so it is called only if suites are named.
     private static Set<String> supported() {
+        JavaTls.applyProcessSettings();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new TrustAll()}, null);

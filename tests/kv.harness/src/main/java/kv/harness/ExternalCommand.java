@@ -71,6 +71,17 @@ public final class ExternalCommand {
         return withSetting(builder -> builder.environment().putAll(variables));
     }
 
+    /// Gives kvd these options for its JVM, in addition to those of the test run.
+    public ExternalCommand withJvmOptions(String options) {
+        return withEnv("KVD_JVM_OPTS",
+                options + " " + System.getenv().getOrDefault("KVD_JVM_OPTS", ""));
+    }
+
+    /// Reports this number of processors to kvd.
+    public ExternalCommand withProcessors(int count) {
+        return withJvmOptions("-XX:ActiveProcessorCount=" + count);
+    }
+
     /// Removes the environment variables whose names match a pattern, including inherited ones.
     public ExternalCommand withoutEnv(String pattern) {
         return withSetting(builder ->
