@@ -13,7 +13,8 @@ import kv.integration.program.SmallDisk;
 import kv.testing.HostFeature;
 
 /// Three members from the image with a network that the test controls. The last member uses a small
-/// disk, if the machine can mount one. Used by one thread.
+/// disk, if the machine can mount one. The first sees 64 processors, and so has more threads. Used
+/// by one thread.
 final class FaultyCluster implements AutoCloseable {
 
     static final String DISK_SIZE = "2g";
@@ -57,19 +58,22 @@ final class FaultyCluster implements AutoCloseable {
 
     /// Removes the changes to the start command of a stopped member.
     void usually(ProcessMember member) {
-        member.launchedBy(kvd -> onItsDisk(member, kvd));
+        member.launchedBy(kvd -> onItsMachine(member, kvd));
     }
 
     /// Makes each disk sync of a stopped member slower after its next start.
     void withSlowSyncs(ProcessMember member, int millis) {
         Path strace = ExternalProgram.require("strace", "strace");
-        member.launchedBy(kvd -> onItsDisk(member, kvd.wrappedBy(strace,
+        member.launchedBy(kvd -> onItsMachine(member, kvd.wrappedBy(strace,
                 "-D", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null",
                 "-e", "trace=fdatasync,fsync",
                 "-e", "inject=fdatasync,fsync:delay_enter=" + millis + "000")));
     }
 
-    private ExternalCommand onItsDisk(ProcessMember member, ExternalCommand command) {
+    private ExternalCommand onItsMachine(ProcessMember member, ExternalCommand command) {
+        if (member == all.member(1)) {
+            return command.withProcessors(64);
+        }
         return disk != null && member == onSmallDisk() ? disk.enter(command) : command;
     }
 

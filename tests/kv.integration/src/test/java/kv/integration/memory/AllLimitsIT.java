@@ -60,13 +60,15 @@ class AllLimitsIT {
 
     /// 256 MB run with the serial collector, and 1 GB with G1.
     @ParameterizedTest
-    @CsvSource({"java, 256, 2", "boringssl, 256, 2", "java, 1024, 25", "boringssl, 1024, 25"})
-    void aMemberSurvivesAllLimitsAtOnce(String provider, long megabytes, int watcherPercent)
-            throws IOException, GeneralSecurityException {
+    @CsvSource({"java, 256, 2, 2", "boringssl, 256, 2, 64", "java, 1024, 25, 64",
+        "boringssl, 1024, 25, 2"})
+    void aMemberSurvivesAllLimitsAtOnce(String provider, long megabytes, int watcherPercent,
+            int processors) throws IOException, GeneralSecurityException {
         var certificates = new ClientCertificates();
         try (var ports = new ReservedPorts(); var kvd = ProcessMember.kvd(folder.resolve("m"))) {
             URI tlsUrl = URI.create("https://" + ports.reserveUrl().getAuthority());
             metricsUrl = ports.reserveUrl();
+            kvd.launchedBy(command -> command.withProcessors(processors));
             member = kvd.start(certificates.writeMemberFiles(folder), "--tls-provider", provider,
                     "--listen-client-urls", kvd.clientUrl() + "," + tlsUrl,
                     "--listen-metrics-urls", metricsUrl,

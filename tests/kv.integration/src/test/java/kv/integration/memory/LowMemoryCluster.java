@@ -60,10 +60,8 @@ final class LowMemoryCluster implements CostliestCalls.ClusterFacts, AutoCloseab
                 "--bcrypt-cost=4", "--memory-limit", megabytes + "m",
                 "--quota-backend-bytes", 1L << 40, "--snapshot-count=100",
                 "--snapshot-catchup-entries=10").add(size, ServerProgram.KVD);
-        String options = "-XX:ActiveProcessorCount=" + processors + " "
-                + System.getenv().getOrDefault("KVD_JVM_OPTS", "");
         for (ProcessMember member : members()) {
-            member.launchedBy(kvd -> kvd.withEnv("KVD_JVM_OPTS", options).wrappedBy(
+            member.launchedBy(kvd -> kvd.withProcessors(processors).wrappedBy(
                     wrapper.stream().map(word -> word.replace("{}", member.name())).toList()));
         }
         start();
