@@ -194,6 +194,7 @@ class DamageWhileRunningTest {
 
         @Override
         public void fail(KvException refusal) {
+            System.out.println("the watch has ended: " + refusal);
         }
     }
 }

@@ -30,19 +30,16 @@ import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.watch.WatchEvent;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import kv.harness.ProcessMember;
+import kv.integration.wire.StreamQueue;
 import kv.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -141,14 +138,14 @@ class JetcdIT {
     }
 
     @Test
-    void watchesPastAndNewEvents() throws InterruptedException {
+    void watchesPastAndNewEvents() throws IOException {
         long from = kv.put(bytes("watch/a"), bytes("1")).join().getHeader().getRevision();
         kv.delete(bytes("watch/a")).join();
-        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        var events = new StreamQueue<WatchEvent>();
         WatchOption option = WatchOption.builder().withRevision(from).isPrefix(true)
                 .withPrevKV(true).build();
         try (Watch.Watcher watcher = client.getWatchClient().watch(bytes("watch/"), option,
-                answer -> events.addAll(answer.getEvents()))) {
+                answer -> answer.getEvents().forEach(events::onNext), events::onError)) {
             assertEquals("PUT 1", shown(events.take()));
             assertEquals("DELETE 1", shown(events.take()));
             kv.put(bytes("watch/b"), bytes("2")).join();
@@ -165,12 +162,12 @@ class JetcdIT {
     }
 
     @Test
-    void renewsAndRevokesALease() throws InterruptedException {
+    void renewsAndRevokesALease() throws IOException {
         Lease leases = client.getLeaseClient();
         long id = leases.grant(60).join().getID();
         kv.put(bytes("lease/a"), bytes("1"), PutOption.builder().withLeaseId(id).build()).join();
-        BlockingQueue<LeaseKeepAliveResponse> answers = new LinkedBlockingQueue<>();
-        try (CloseableClient renewal = leases.keepAlive(id, observer(answers))) {
+        var answers = new StreamQueue<LeaseKeepAliveResponse>();
+        try (CloseableClient renewal = leases.keepAlive(id, answers)) {
             assertEquals(60, answers.take().getTTL());
         }
         assertEquals("lease/a", text(leases.timeToLive(id,
@@ -180,17 +177,17 @@ class JetcdIT {
     }
 
     @Test
-    void anExpiredLeaseDeletesItsKeys() throws InterruptedException {
+    void anExpiredLeaseDeletesItsKeys() throws IOException {
         long id = client.getLeaseClient().grant(2).join().getID();
-        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        var events = new StreamQueue<WatchEvent>();
         // From a revision, because jetcd may send the put before it has created the watcher.
         WatchOption fromStart = WatchOption.builder().withRevision(1).build();
         try (Watch.Watcher watcher = client.getWatchClient().watch(bytes("expiry/a"), fromStart,
-                answer -> events.addAll(answer.getEvents()))) {
+                answer -> answer.getEvents().forEach(events::onNext), events::onError)) {
             kv.put(bytes("expiry/a"), bytes("1"),
                     PutOption.builder().withLeaseId(id).build()).join();
             assertEquals(WatchEvent.EventType.PUT, events.take().getEventType());
-            WatchEvent last = events.poll(20, TimeUnit.SECONDS);
+            WatchEvent last = events.take();
             assertEquals(WatchEvent.EventType.DELETE, last.getEventType());
         }
     }
@@ -271,26 +268,6 @@ class JetcdIT {
     private static void assertDenied(CompletableFuture<?> call) {
         String refusal = assertThrows(CompletionException.class, call::join).getMessage();
         assertTrue(refusal.contains("permission denied"), refusal);
-    }
-
-    private static StreamObserver<LeaseKeepAliveResponse> observer(
-            BlockingQueue<LeaseKeepAliveResponse> answers) {
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(LeaseKeepAliveResponse answer) {
-                answers.add(answer);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                // not expected; if it happens, the test fails at its timeout
-            }
-
-            @Override
-            public void onCompleted() {
-                // not expected; if it happens, the test fails at its timeout
-            }
-        };
     }
 
     private static ByteSequence bytes(String text) {

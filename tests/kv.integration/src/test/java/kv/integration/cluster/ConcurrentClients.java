@@ -40,7 +40,7 @@ final class ConcurrentClients implements AutoCloseable {
         this.random = random;
     }
 
-    void begin() {
+    void begin() throws IOException {
         for (int i = 0; i < CLIENTS; i++) {
             RecordingClient client =
                     new RecordingClient(history, random.split(), answers::incrementAndGet);
@@ -64,7 +64,7 @@ final class ConcurrentClients implements AutoCloseable {
     }
 
     /// Reconnects each watcher to another member, `later` places further in the list.
-    void watchOn(int later) {
+    void watchOn(int later) throws IOException {
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).goOn(members.get((i + later) % members.size()));
         }
@@ -78,12 +78,11 @@ final class ConcurrentClients implements AutoCloseable {
 
     /// Stops the clients, and compares their responses with the final history that a member
     /// returns. Returns a description of each contradiction.
-    List<String> violations(ProcessMember member) throws IOException, InterruptedException {
+    List<String> violations(ProcessMember member) throws IOException {
         close();
         List<Change> changes = Changes.of(member.clientUrl());
         for (ObservedEvents watcher : watchers) {
-            Await.until("a watcher has received " + changes.size() + " changes",
-                    () -> watcher.size() >= changes.size());
+            watcher.awaitEvents(changes.size());
         }
         List<String> contradictions = new ArrayList<>(history.violations(changes));
         watchers.forEach(watcher -> contradictions.addAll(watcher.violations(changes)));

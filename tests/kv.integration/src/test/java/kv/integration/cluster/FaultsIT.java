@@ -31,8 +31,7 @@ class FaultsIT {
     private static final double NS_PER_SECOND = 1e9;
 
     @Test
-    void clusterRecoversWithoutDataLoss(@TempDir Path directory)
-            throws IOException, InterruptedException {
+    void clusterRecoversWithoutDataLoss(@TempDir Path directory) throws IOException {
         long seed = Long.getLong("kvd.seed", System.nanoTime());
         System.out.println("FaultsIT: seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);

@@ -52,7 +52,9 @@ final class WatcherFiller implements StreamObserver<WatchResponse> {
 
     @Override
     public void onError(Throwable error) {
-        refusal.completeExceptionally(error);
+        if (!refusal.completeExceptionally(error)) {
+            System.out.println("the stream of the watchers has ended: " + error);
+        }
     }
 
     @Override

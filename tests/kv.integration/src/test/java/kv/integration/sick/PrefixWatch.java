@@ -16,7 +16,7 @@ final class PrefixWatch {
 
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private volatile boolean created;
-    private volatile boolean ended;
+    private volatile String endReason;
 
     /// Waits until the member has created the watch.
     ///
@@ -27,7 +27,10 @@ final class PrefixWatch {
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(prefix))
                 .setRangeEnd(ByteString.copyFromUtf8(prefix.replaceFirst("/$", "0")))).build());
-        Await.until("the watch is created", () -> created);
+        Await.until("the watch is created", () -> created || hasEnded());
+        if (!created) {
+            throw new IOException("the watch was not created: " + endReason);
+        }
     }
 
     /// The keys of the events so far.
@@ -36,7 +39,13 @@ final class PrefixWatch {
     }
 
     boolean hasEnded() {
-        return ended;
+        return endReason != null;
+    }
+
+    /// A trial only counts the ended watches, so the reason goes to the test's output.
+    private void onEnd(String reason) {
+        System.out.println("a watch has ended: " + reason);
+        endReason = reason;
     }
 
     private final class Responses implements StreamObserver<WatchResponse> {
@@ -46,17 +55,19 @@ final class PrefixWatch {
             response.getEventsList().forEach(
                     event -> keys.add(event.getKv().getKey().toStringUtf8()));
             created |= response.getCreated();
-            ended |= response.getCanceled();
+            if (response.getCanceled()) {
+                onEnd("canceled: " + response.getCancelReason());
+            }
         }
 
         @Override
         public void onError(Throwable error) {
-            ended = true;
+            onEnd(error.toString());
         }
 
         @Override
         public void onCompleted() {
-            ended = true;
+            onEnd("completed by the member");
         }
     }
 }

@@ -5,13 +5,12 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import kv.integration.wire.History.Change;
 
 /// Reads the complete history of the keys of [RecordingClient]s with a watcher. Stateless.
@@ -24,13 +23,13 @@ public final class Changes {
     /// Reads all changes. Makes one more write, which marks the end of the history.
     ///
     /// @param server the client URL of the server
-    public static List<Change> of(URI server) throws InterruptedException {
+    public static List<Change> of(URI server) throws IOException {
         List<Change> changes = new ArrayList<>();
-        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        var events = new StreamQueue<WatchEvent>();
         try (Client client = Client.builder().endpoints(server.toString()).build();
                 Watch.Watcher watcher = client.getWatchClient().watch(text("key"),
                         WatchOption.builder().isPrefix(true).withRevision(1).build(),
-                        answer -> events.addAll(answer.getEvents()))) {
+                        answer -> answer.getEvents().forEach(events::onNext), events::onError)) {
             long end = client.getKVClient().put(text("key/end"), text("")).join()
                     .getHeader().getRevision();
             for (long revision = 0; revision < end;) {

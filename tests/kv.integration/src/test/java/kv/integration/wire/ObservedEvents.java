@@ -2,6 +2,7 @@ package kv.integration.wire;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
+import kv.harness.Await;
 import kv.harness.RpcClient;
 import kv.integration.wire.History.Change;
 
@@ -23,9 +25,18 @@ public final class ObservedEvents {
     private final List<Change> changes = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private long lives;
+    /// Why the newest stream has ended; null while it is open.
+    private Throwable end;
 
-    /// Continues to watch after a restart of the server.
-    public synchronized void goOn(RpcClient rpc) {
+    /// Continues to watch after a restart of the server. Waits for the connection first, because a
+    /// channel that pauses between two attempts to connect fails a new stream at once.
+    public void goOn(RpcClient rpc) throws IOException {
+        Await.until("the watcher is connected", rpc::connectNow);
+        openStream(rpc);
+    }
+
+    private synchronized void openStream(RpcClient rpc) {
+        end = null;
         long next = changes.isEmpty() ? 1 : changes.getLast().revision() + 1;
         StreamObserver<WatchRequest> requests = rpc.stream("etcdserverpb.Watch/Watch",
                 new Answers(++lives), WatchResponse.getDefaultInstance());
@@ -33,6 +44,23 @@ public final class ObservedEvents {
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(FROM).setRangeEnd(TO).setStartRevision(next))
                 .build());
+    }
+
+    /// Waits until the watcher has this many events.
+    ///
+    /// @throws IOException if the server does not send them, or with the stream's error as its
+    ///     cause
+    public void awaitEvents(int count) throws IOException {
+        Await.until("a watcher with an open stream has received " + count + " changes",
+                () -> hasEvents(count));
+    }
+
+    private synchronized boolean hasEvents(int count) throws IOException {
+        if (changes.size() < count && end != null) {
+            throw new IOException(
+                    "a watch has ended after " + changes.size() + " of " + count + " changes", end);
+        }
+        return changes.size() >= count;
     }
 
     /// Number of events.
@@ -62,12 +90,21 @@ public final class ObservedEvents {
         }
         if (answer.getCanceled()) {
             faults.add("the watcher was canceled: " + answer);
+            end = new IOException(faults.getLast());
         }
         for (Event event : answer.getEventsList()) {
             boolean gone = event.getType() == Event.EventType.DELETE;
             changes.add(new Change(event.getKv().getModRevision(),
                     event.getKv().getKey().toStringUtf8(), gone ? Optional.empty()
                             : Optional.of(event.getKv().getValue().toStringUtf8())));
+        }
+    }
+
+    /// A fault may end a stream, so the end fails a test only if events are still awaited.
+    private synchronized void onEnd(long life, Throwable cause) {
+        System.out.println("stream " + life + " of a watcher has ended: " + cause);
+        if (life == lives) {
+            end = cause;
         }
     }
 
@@ -86,13 +123,13 @@ public final class ObservedEvents {
         }
 
         @Override
-        public void onError(Throwable killed) {
-            // The watcher continues after the next start of the server.
+        public void onError(Throwable error) {
+            onEnd(life, error);
         }
 
         @Override
         public void onCompleted() {
-            // The watcher continues after the next start of the server.
+            onEnd(life, new IOException("the server has completed the stream"));
         }
     }
 }
