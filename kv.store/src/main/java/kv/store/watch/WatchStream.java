@@ -265,6 +265,9 @@ public final class WatchStream {
 
     /// Whether the client is ready and few responses are queued, so that watchers may catch up.
     private boolean canCatchUp() {
+        if (waitsOnlyForDisk() && freeQueueBytes() <= 0) {
+            return false; // the events could neither be sent nor be queued
+        }
         return ready() && waiting.size() <= (QUEUED_RESPONSES + watchers.size()) / 2
                 && waitingBytes <= CATCH_UP_BYTES && takesEvents.getAsBoolean();
     }

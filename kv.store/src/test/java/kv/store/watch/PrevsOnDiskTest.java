@@ -132,6 +132,21 @@ class PrevsOnDiskTest {
     }
 
     @Test
+    void aStreamThatCanNeitherSendNorQueueDoesNotCatchUp() {
+        stream.create(1, TestClient.withPrev(TestClient.options("a", "d", 0)));
+        world.put("a", "new");
+        fillQueuesWithSlowClients();
+        world.put("c", "new");
+        for (int turn = 0; turn < 100 && !world.loopTasks.isEmpty(); turn++) {
+            world.loopTasks.remove().run();
+        }
+        assertTrue(world.loopTasks.isEmpty(), "the event loop rests until the read ends");
+
+        runLiveReads();
+        assertEquals(List.of("a@4<2", "c@6"), client.events(1));
+    }
+
+    @Test
     void aLargeDeletionIsLeftToAScan() {
         IntStream.range(0, 1_025).forEach(n -> world.put("k" + n, "v"));
         moveToDisk();
@@ -156,6 +171,16 @@ class PrevsOnDiskTest {
         assertEquals(List.of(), client.events(1));
         assertEquals(StatusCode.UNAVAILABLE, client.failure.status());
         assertTrue(world.store.watch().reads().pins().unused());
+    }
+
+    private void fillQueuesWithSlowClients() {
+        for (int n = 0; n < 4; n++) {
+            TestClient slow = new TestClient();
+            hub.open(slow).create(1, TestClient.options("x", "", 0));
+            slow.listen(0);
+        }
+        world.put("x", "x".repeat((int) WatchedStore.LIMITS.waitingBytes() / 4));
+        runLoops();
     }
 
     private List<String> responses() {
