@@ -1,5 +1,6 @@
 package kv.store.range;
 
+import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -115,7 +116,7 @@ public final class Pins {
     /// on kvd-apply.
     public void retire() {
         retired = true;
-        floor = Long.MAX_VALUE;
+        setFloor(Long.MAX_VALUE);
     }
 
     /// Called when the state that replaces this one is published.
@@ -182,13 +183,21 @@ public final class Pins {
     /// @return whether the floor was raised
     public boolean raise(long revision) {
         long before = floor;
-        floor = revision;
+        setFloor(revision);
         if (anyBelow(held, revision)) {
             floor = before;
             return false;
         }
         removedBelow = revision;
         return true;
+    }
+
+    /// Sets the floor before any later read of the pins. The skip list reads with plain loads,
+    /// which arm64 may execute before an earlier volatile write. A reader needs no fence, because
+    /// it adds its pin with an atomic operation.
+    private void setFloor(long revision) {
+        floor = revision;
+        VarHandle.fullFence();
     }
 
     private static boolean anyBelow(ConcurrentSkipListMap<Long, Integer> revisions, long bound) {
