@@ -54,11 +54,12 @@ public final class ProposalBudget {
     /// Reserves bytes below a limit. If nothing else is in flight, a proposal of any size is
     /// accepted, because otherwise a large one could never succeed.
     private boolean take(long bytes, long limit) {
-        long after = inFlight.addAndGet(bytes);
-        if (after > limit && after != bytes) {
-            inFlight.addAndGet(-bytes);
-            return false;
+        for (long before = inFlight.get(); before == 0 || before + bytes <= limit;
+                before = inFlight.get()) {
+            if (inFlight.compareAndSet(before, before + bytes)) {
+                return true;
+            }
         }
-        return true;
+        return false;
     }
 }
