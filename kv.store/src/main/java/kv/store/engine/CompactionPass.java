@@ -187,9 +187,13 @@ public final class CompactionPass {
         return keptTombstoneBytes.isPresent();
     }
 
-    /// Sets whether the pass omits its pauses, because writes wait for its end. Any thread.
-    public void hurry(boolean now) {
+    /// Sets whether the pass omits its pauses, because writes wait for its end. Called on kvd-apply.
+    ///
+    /// @return whether the pass begins to hurry, so that kvd-engine must be woken from its pause
+    public boolean hurry(boolean now) {
+        boolean begins = now && !hurries;
         hurries = now;
+        return begins;
     }
 
     void pauseUntil(long endNs) {

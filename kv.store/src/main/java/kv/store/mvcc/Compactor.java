@@ -136,8 +136,7 @@ final class Compactor {
             return true;
         }
         if (pass != null && !pass.finished()) {
-            pass.hurry(hurry);
-            return false;
+            return pass.hurry(hurry);
         }
         if (pass != null) {
             pass.reportTo(tombstones);

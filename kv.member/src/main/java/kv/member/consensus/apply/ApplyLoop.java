@@ -288,10 +288,11 @@ public final class ApplyLoop implements Loop {
     }
 
     /// Passes a compaction to kvd-engine, or removes a slice of its history from the index after
-    /// that. While a client needs the history, tries again later.
+    /// that. Polls during a compaction, because no thread wakes this loop when a client releases
+    /// the history, or when the compaction must hurry.
     private int compact(long nowNs) {
         if (!store.compactSlice()) {
-            nextCompactionNs = store.compactionWaits() ? nowNs + SEAL_CHECK_NS : Long.MAX_VALUE;
+            nextCompactionNs = store.compacting() ? nowNs + SEAL_CHECK_NS : Long.MAX_VALUE;
             return 0;
         }
         engine.wake();
