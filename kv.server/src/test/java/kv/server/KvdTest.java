@@ -22,12 +22,18 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.HashRequest;
+import kv.api.pb.etcdserverpb.HashResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
+import kv.api.service.MaintenanceService;
 import kv.member.cluster.RemovedMember;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
@@ -93,6 +99,22 @@ class KvdTest {
         }
         assertFalse(server.isLeader());
         assertThrows(IllegalStateException.class, server::services);
+    }
+
+    @Test
+    void servicesThatAProgramHasKeptRefuseCallsAfterTheStop() {
+        MaintenanceService maintenance;
+        try (Kvd server = member("a").start()) {
+            server.ready().join();
+            maintenance = server.services().find(MaintenanceService.class).orElseThrow();
+        }
+        var reply = new AwaitedReply<HashResponse>();
+        reply.future().orTimeout(30, TimeUnit.SECONDS);
+
+        maintenance.hash(ClientCall.unlimited(), HashRequest.getDefaultInstance(), reply);
+
+        assertEquals(Optional.of(ErrorCode.STOPPED),
+                assertThrows(KvException.class, reply::await).code());
     }
 
     @Test

@@ -22,6 +22,7 @@ import kv.member.loop.Loop;
 /// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
 ///   its calls are refused. Its open streams are ended after three election timeouts without a
 ///   leader, so that it can switch to another member.
+/// - A stopped member serves nothing. A program that embeds it may still have its services.
 ///
 /// Any thread calls the checks; one thread runs the loop.
 public final class AvailabilityCheck implements Loop {
@@ -35,6 +36,7 @@ public final class AvailabilityCheck implements Loop {
     private final Map<CallContext, Consumer<KvException>> streams = new ConcurrentHashMap<>();
     private long nextCheckNs;
     private int leaderlessCheckCount;
+    private volatile boolean stopped;
 
     /// @param isLearner returns whether this member is a learner and no replica
     /// @param hasLeader returns whether this member knows a leader
@@ -48,6 +50,9 @@ public final class AvailabilityCheck implements Loop {
 
     /// @throws KvException if this member cannot serve the call
     void check(TrackedCall call) {
+        if (stopped) {
+            throw new KvException(ErrorCode.STOPPED);
+        }
         if (isLearner.getAsBoolean() && !servedByLearner(call)) {
             throw new KvException(ErrorCode.NOT_SUPPORTED_FOR_LEARNER);
         }
@@ -108,5 +113,10 @@ public final class AvailabilityCheck implements Loop {
     @Override
     public long nextDeadlineNs() {
         return nextCheckNs;
+    }
+
+    @Override
+    public void onClose() {
+        stopped = true;
     }
 }

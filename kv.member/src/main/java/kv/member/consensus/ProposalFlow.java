@@ -155,6 +155,15 @@ final class ProposalFlow {
     /// Refuses all proposals, because the member is stopping.
     void close() {
         waiting.takeAll().forEach(proposal -> refuse(proposal, ErrorCode.STOPPED));
+        queue.close(this::refuseAsStopped);
+    }
+
+    /// Refuses a proposal that has arrived during the stop or later. Any thread.
+    private void refuseAsStopped(PendingProposal proposal) {
+        if (waiting.take(proposal)) {
+            proposal.refuse(new KvException(ErrorCode.STOPPED));
+            proposal.loop().execute(proposal);
+        }
     }
 
     private void onProposalFailed(PendingProposal proposal) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
@@ -35,6 +36,11 @@ final class ProposalQueue {
     /// Adds a proposal. Any thread.
     void put(PendingProposal proposal) {
         arrived.put(proposal);
+    }
+
+    /// Passes the proposals that are not collected yet, and all later proposals, to `refusal`.
+    void close(Consumer<PendingProposal> refusal) {
+        arrived.close(refusal);
     }
 
     /// Distributes the newly arrived proposals to the queues for small commands, large commands and

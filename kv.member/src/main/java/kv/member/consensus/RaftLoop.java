@@ -206,8 +206,8 @@ public final class RaftLoop implements Loop {
         writes.handOnHeldCommit();
         proposals.close();
         moves.failAll(outbox);
-        reads.drain(Integer.MAX_VALUE, readIndex::join);
-        readIndex.drain(read -> refuse(read, ErrorCode.STOPPED));
+        readIndex.drain(ReadRequest::refuseAsStopped);
+        reads.close(ReadRequest::refuseAsStopped);
         outbox.flush();
     }
 

@@ -1,6 +1,7 @@
 package kv.member.consensus;
 
 import java.util.concurrent.Executor;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 
 /// A linearizable read, which waits until consensus has confirmed it.
@@ -24,4 +25,9 @@ public interface ReadRequest extends Runnable {
 
     /// Called instead of [#run()] if the read was not confirmed in time.
     void refuse(KvException refusal);
+
+    /// Refuses the read on its loop, because the member has stopped. Any thread.
+    default void refuseAsStopped() {
+        loop().execute(() -> refuse(new KvException(ErrorCode.STOPPED)));
+    }
 }

@@ -36,7 +36,7 @@ final class WaitingProposals {
         this.timeout = timeout;
     }
 
-    /// Removes a proposal from the registry. Returns false if it already had a result.
+    /// Removes a proposal from the registry. Returns false if it already had a result. Any thread.
     boolean take(PendingProposal proposal) {
         return registry.take(proposal.id()) != null;
     }

@@ -13,6 +13,8 @@ public final class Mailbox<T> {
 
     private final ConcurrentLinkedQueue<T> queue = new ConcurrentLinkedQueue<>();
     private final Wakeup owner;
+    /// Null until the mailbox is closed.
+    private volatile Consumer<? super T> refusal;
 
     /// @param owner wakes the owning loop; called after each put
     public Mailbox(Wakeup owner) {
@@ -23,6 +25,19 @@ public final class Mailbox<T> {
     public void put(T item) {
         queue.add(item);
         owner.wake();
+        // Checked after the item is added, so either this call or close() finds the item.
+        if (refusal != null) {
+            drain(Integer.MAX_VALUE, refusal);
+        }
+    }
+
+    /// Refuses the queued items and all that are [#put] later. For requests whose timeout would
+    /// never come, because the owning loop stops.
+    ///
+    /// @param refusal called once for each item, on any thread
+    public void close(Consumer<? super T> refusal) {
+        this.refusal = refusal;
+        drain(Integer.MAX_VALUE, refusal);
     }
 
     /// Adds an item that can wait for the owner's next turn.

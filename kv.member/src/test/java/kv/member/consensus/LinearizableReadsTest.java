@@ -114,6 +114,16 @@ class LinearizableReadsTest {
     }
 
     @Test
+    void aStoppedMemberRefusesALaterRead() {
+        var read = new Read(two);
+        two.loop.onClose();
+
+        two.loop.read(read);
+
+        assertEquals(List.of("etcdserver: server stopped"), read.results);
+    }
+
+    @Test
     void onlyASoleVoterReadsWithoutAskingAndOnlyUntilItStops() {
         cluster.tick(2);
         assertFalse(one.loop.state().alone());

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kv.api.ErrorCode;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.ClientCall;
 import kv.member.consensus.ScriptedCluster.Packet;
 import kv.member.consensus.command.PendingProposal;
 import kv.raft.model.Entry;
@@ -111,6 +113,23 @@ class ProposalOutcomesTest {
 
         write.assertFailedWith(ErrorCode.STOPPED);
         assertEquals(2, two.outputs.writtenCommitIndex);
+    }
+
+    @Test
+    void aStoppedMemberRefusesALaterWrite() {
+        two.loop.onClose();
+
+        two.put("a").assertFailedWith(ErrorCode.STOPPED);
+    }
+
+    @Test
+    void aWriteThatIsStillQueuedAtTheStopGetsOneResult() {
+        var write = new ScriptedWrite();
+        two.proposer.propose(ClientCall.unlimited(), InternalRaftRequest.newBuilder(), write);
+
+        two.loop.onClose();
+
+        write.assertFailedWith(ErrorCode.STOPPED);
     }
 
     @Test

@@ -160,6 +160,12 @@ public final class ApplyLoop implements Loop {
         responses.outbox().flush();
         store.seal();
         engine.wake();
+        waiting.forEach(ApplyLoop::refuseAsStopped);
+        confirmed.close(ApplyLoop::refuseAsStopped);
+    }
+
+    private static void refuseAsStopped(ReadBatch batch) {
+        batch.readers().forEach(ReadRequest::refuseAsStopped);
     }
 
     /// Runs the queued tasks. Then wakes kvd-engine, because a task may have requested a snapshot.

@@ -1,14 +1,19 @@
 package kv.member.consensus.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
@@ -22,6 +27,7 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.TrackedCall;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.LearnerLimit;
+import kv.member.consensus.ReadRequest;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.KeyCounts;
 import kv.member.consensus.command.PendingProposal;
@@ -50,6 +56,7 @@ class ApplyLoopTest {
             MvccOptions.defaults().withBatchBytes(16L << 20),
             revision -> ResponseHeader.getDefaultInstance());
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1));
+    private final AtomicInteger engineWakeups = new AtomicInteger();
     private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),
@@ -57,7 +64,7 @@ class ApplyLoopTest {
             registry,
             new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
-            event -> { }, Wakeup.NONE, Wakeup.NONE);
+            event -> { }, engineWakeups::incrementAndGet, Wakeup.NONE);
 
     /// The first entry stores 1 MiB. Each other one has a few bytes, and stores that value again.
     private static Entry put(long index) {
@@ -111,6 +118,69 @@ class ApplyLoopTest {
             applyAllThatIsPossible();
         }
         assertEquals(List.of(4L), afterAll);
+    }
+
+    /// kvd-engine may be waiting for the end of a pause between two steps.
+    @Test
+    void wakesTheEngineOnceWhenARunningCompactionBeginsToHurry() {
+        beginCompaction();
+        engineWakeups.set(0);
+
+        store.hurryCompactionsWhile(() -> true);
+        applyAllThatIsPossible();
+
+        assertEquals(1, engineWakeups.get());
+    }
+
+    /// Other threads decide that a compaction must hurry, and do not wake kvd-apply.
+    @Test
+    void hasADeadlineOnlyUntilACompactionEnds() {
+        beginCompaction();
+        apply.apply(List.of(put(3)));
+        applyAllThatIsPossible();
+        apply.doWork(1 + store.sealAgeNs()); // ends the deadline of the open batch
+        assertNotEquals(Long.MAX_VALUE, apply.nextDeadlineNs());
+
+        while (store.compacting()) {
+            store.committer().doWork(() -> ENTRY_COUNT);
+            applyAllThatIsPossible();
+        }
+        assertEquals(Long.MAX_VALUE, apply.nextDeadlineNs());
+    }
+
+    private void beginCompaction() {
+        var compaction = InternalRaftRequest.newBuilder();
+        compaction.getCompactionBuilder().setRevision(2);
+        apply.apply(List.of(put(1),
+                new Entry(1, 2, EntryKind.NORMAL, CommandPayload.of(compaction.build()))));
+        applyAllThatIsPossible();
+    }
+
+    @Test
+    void refusesTheReadsThatWaitAtTheStopOrArriveLater() {
+        var read = new RefusedRead(Runnable::run, Long.MAX_VALUE, new ArrayList<>());
+        apply.confirmed(1, read);
+        applyAllThatIsPossible();
+        apply.confirmed(1, read);
+
+        apply.onClose();
+        apply.confirmed(1, read);
+
+        assertEquals(Collections.nCopies(3, ErrorCode.STOPPED), read.refusals());
+    }
+
+    private record RefusedRead(Executor loop, long deadlineNs, List<ErrorCode> refusals)
+            implements ReadRequest {
+
+        @Override
+        public void run() {
+            throw new AssertionError("the read index is not applied");
+        }
+
+        @Override
+        public void refuse(KvException reason) {
+            refusals.add(reason.code().orElseThrow());
+        }
     }
 
     @Test
