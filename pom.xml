@@ -55,6 +55,7 @@
     <module>kv.admin</module>
     <module>tests/kv.simulation</module>
     <module>tests/kv.mutation</module>
+    <module>tests/kv.races</module>
     <module>bench</module>
     <module>jlink</module>
     <module>tests/kv.harness</module>
@@ -150,6 +151,7 @@
     <checkstyle.version>14.6.0</checkstyle.version>
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
+    <fray.version>0.9.2</fray.version>
     <junit.version>6.1.3</junit.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
@@ -196,6 +198,19 @@
       <!-- The mutation tests. -->
       <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version></dependency>
       <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit.version}</version></dependency>
+
+      <!-- The search for races. It does not use Fray's command line. -->
+      <dependency>
+        <groupId>org.pastalab.fray</groupId>
+        <artifactId>fray-core</artifactId>
+        <version>${fray.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.github.ajalt.clikt</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>org.pastalab.fray</groupId><artifactId>fray-jvmti-linux-x8664</artifactId><version>${fray.version}</version></dependency>
+      <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-agent</artifactId><version>${fray.version}</version></dependency>
+      <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-jdk</artifactId><version>${fray.version}</version></dependency>
 
       <!-- The linter, which a house test runs. -->
       <dependency>

@@ -94,6 +94,16 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.nio.file.Files", "move", UNSYNCED, "kv.api.process.DurableFile",
                     "kv.store.file.DiskFiles", "kv.member.log.RotatingFile", "kv.plugin.storage.*",
                     "kv.plugin.backup.file.*", "kv.harness.*"),
+            ban("java.util.concurrent.ConcurrentSkipListMap", "<init>", "on arm64, its reads may"
+                    + " pass an earlier volatile write: use a lock, or a fence as in Pins",
+                    "kv.store.range.Pins",
+                    // These do not depend on the order of a write and a later read.
+                    "kv.member.backup.BackupMetrics", "kv.server.trust.RevocationHistory",
+                    "kv.shell.Jobs", "kv.tck.*"),
+            ban("java.lang.invoke.VarHandle", "*Fence", "no test can show that a fence is enough:"
+                    + " use volatile fields or a lock",
+                    // These need their fences on arm64, although they pass all tests without them.
+                    "kv.store.range.Pins", "kv.store.index.LeafLayout"),
             ban("java.util.Timer", "*", "creates a thread: use the deadlines of a loop"),
             ban("java.lang.Object", "finalize", "finalization is deprecated: close resources"
                     + " explicitly"),
