@@ -187,7 +187,8 @@ public final class CompactionPass {
         return keptTombstoneBytes.isPresent();
     }
 
-    /// Sets whether the pass omits its pauses, because writes wait for its end. Called on kvd-apply.
+    /// Sets whether the pass omits its pauses, because writes wait for its end. Called on
+    /// kvd-apply.
     ///
     /// @return whether the pass begins to hurry, so that kvd-engine must be woken from its pause
     public boolean hurry(boolean now) {

@@ -6,7 +6,7 @@ import kv.races.fray.Scenario;
 
 /// A watcher asks for history while that history is compacted. The watcher gets all its events or
 /// is canceled, but never skips an event.
-@Scenario(schedules = 300)
+@Scenario(schedules = 600)
 @PlantedBug(name = "raises no floor for readers", in = "kv.store.mvcc.Compactor",
         replace = "&& state.pins.raise(revision)", with = "")
 public final class WatchCompactionScenario implements Runnable {
