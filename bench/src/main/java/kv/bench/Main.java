@@ -9,16 +9,15 @@ import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.locks.LocksCommand;
 import kv.bench.micro.IndexCommand;
-import kv.bench.mixed.MixedSoakCommand;
 import kv.bench.pods.ColdCommand;
 import kv.bench.pods.GrowthCommand;
 import kv.bench.pods.PodsCommand;
 import kv.bench.pods.SendCommand;
-import kv.bench.pods.SoakCommand;
 import kv.bench.production.ProductionCommand;
 import kv.bench.restart.RestartCommand;
 import kv.bench.secure.SecureCommand;
 import kv.bench.watch.WatchCommand;
+import kv.bench.year.YearCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -28,11 +27,11 @@ import picocli.CommandLine.Command;
         description = "Measures kvd and etcd with the same client.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            PodsCommand.class, SendCommand.class, GrowthCommand.class, SoakCommand.class,
+            PodsCommand.class, SendCommand.class, GrowthCommand.class,
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
-            MixedSoakCommand.class, LocksCommand.class, IndexCommand.class})
+            YearCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 
     private Main() {

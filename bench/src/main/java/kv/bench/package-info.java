@@ -5,6 +5,6 @@
 /// [kv.bench.watch] measure a running server, and [kv.bench.micro] the key index. The program runs
 /// on the class path.
 ///
-/// No build fails because of a measured value. People compare the results with the targets in the
-/// table of a comparison.
+/// No build fails because of a measured speed. People compare the results with the targets in the
+/// table of a comparison. Only [kv.bench.year], which looks for leaks, is a test with a verdict.
 package kv.bench;

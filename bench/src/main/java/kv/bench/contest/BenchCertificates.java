@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,9 @@ import kv.transport.tls.file.TlsFile;
 /// @param directory contains the certificate and key files
 public record BenchCertificates(Path directory) {
 
+    /// The lifetime of the first certificates.
+    public static final int VALID_DAYS = 30;
+
     private static final String NEW_KEY_ARGUMENTS = "req -newkey rsa:2048 -nodes -keyout %1$s.key"
             + " -subj /CN=%1$s ";
 
@@ -31,14 +35,21 @@ public record BenchCertificates(Path directory) {
                 new BenchCertificates(Files.createDirectories(directory).toAbsolutePath());
         Files.writeString(directory.resolve("extensions"),
                 "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n");
-        made.runOpenssl(NEW_KEY_ARGUMENTS + "-x509 -days 30 -out ca.crt", "ca");
+        made.runOpenssl(NEW_KEY_ARGUMENTS + "-x509 -days 36500 -out ca.crt", "ca");
         for (String owner : List.of("server", "peer", "client")) {
             made.runOpenssl(NEW_KEY_ARGUMENTS + "-out %1$s.csr", owner);
-            made.runOpenssl(
-                    "x509 -req -in %1$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 30"
-                            + " -extfile extensions -out %1$s.crt", owner);
+            made.issue(owner, VALID_DAYS);
         }
         return made;
+    }
+
+    /// Issues a certificate for the existing key of `server`, `peer` or `client`. It replaces the
+    /// previous certificate atomically, so that a running server can reload the file.
+    public void issue(String owner, int validDays) throws IOException, InterruptedException {
+        runOpenssl("x509 -req -in %1$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days "
+                + validDays + " -extfile extensions -out %1$s.new", owner);
+        Files.move(directory.resolve(owner + ".new"), directory.resolve(owner + ".crt"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     private void runOpenssl(String arguments, String owner)

@@ -190,6 +190,24 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /// Creates the data of a sole member, before its first start.
+    ///
+    /// @param command such as `kvd backup restore URL`; the member's flags are appended
+    public void restore(String... command) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(List.of("--data-dir", dataDirectory().toString(), "--name", name,
+                "--initial-advertise-peer-urls", peer, "--initial-cluster", initialCluster()));
+        process = new ProcessBuilder(words).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
+        if (process.waitFor() != 0) {
+            throw new IllegalStateException("the restore has failed: " + log());
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
     public Path dataDirectory() {
         return directory.resolve("data");
     }
@@ -230,10 +248,15 @@ public final class ServerProcess implements AutoCloseable {
 
     /// Returns the value of a metric, whose name includes its labels; empty if it does not exist.
     public OptionalDouble metric(String name) throws InterruptedException {
-        return body("/metrics").lines()
+        return metricLines().stream()
                 .filter(line -> line.startsWith(name + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
                 .findFirst();
+    }
+
+    /// The lines of `/metrics` that have a value; empty if the server does not respond.
+    public List<String> metricLines() throws InterruptedException {
+        return body("/metrics").lines().filter(line -> !line.startsWith("#")).toList();
     }
 
     @Override
@@ -248,7 +271,8 @@ public final class ServerProcess implements AutoCloseable {
         return directory.resolve("safepoints");
     }
 
-    private Path log() {
+    /// The file with the output of all starts of the server.
+    public Path log() {
         return directory.resolve("log");
     }
 

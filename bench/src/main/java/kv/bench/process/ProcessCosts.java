@@ -48,6 +48,11 @@ public record ProcessCosts(long pid) {
         return list("fd").size();
     }
 
+    /// The number of threads of the operating system.
+    public int threadCount() {
+        return list("task").size();
+    }
+
     /// Resident memory of the process.
     public double rssMegabytes() {
         return megabytes("VmRSS:");
