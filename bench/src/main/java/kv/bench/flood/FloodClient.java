@@ -4,8 +4,6 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import kv.api.KvException;
@@ -17,11 +15,12 @@ import kv.api.service.Reply;
 import kv.bench.frames.FrameSocket;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
+import kv.bench.load.ToleratedErrors;
 
 /// A client that floods a server with large ranges on one connection and large puts on another, and
 /// repeats failed requests. It does not decode the range responses, because collecting that garbage
 /// would pause the measured client, which runs in the same process.
-final class FloodClient implements AutoCloseable {
+final class FloodClient implements FrameSocket.FrameHandler, AutoCloseable {
 
     private static final String RANGE_PATH = "/etcdserverpb.KV/Range";
 
@@ -32,9 +31,7 @@ final class FloodClient implements AutoCloseable {
     private final LongAdder readBytes = new LongAdder();
     private final LongAdder writtenBytes = new LongAdder();
     private final LongAdder failedCount = new LongAdder();
-    /// The ids of the range streams that have received data. Only the reading thread uses this set
-    /// and `nextStreamId`.
-    private final Set<Integer> streamsWithData = new HashSet<>();
+    private final ToleratedErrors errors = new ToleratedErrors("a request of the flood");
     private int nextStreamId = 1;
     private volatile IOException socketFailure;
     private volatile boolean closed;
@@ -88,7 +85,7 @@ final class FloodClient implements AutoCloseable {
                 sendRange();
             }
             while (!closed) {
-                rangeSocket.read(this::onFrame);
+                rangeSocket.read(this);
             }
         } catch (IOException e) {
             socketFailure = e;
@@ -102,16 +99,25 @@ final class FloodClient implements AutoCloseable {
         nextStreamId += 2;
     }
 
-    private void onFrame(int type, int flags, int stream, ByteBuffer body) throws IOException {
+    @Override
+    public void frame(int type, int flags, int stream, ByteBuffer body) throws IOException {
         if (type == FrameSocket.DATA) {
             readBytes.add(body.remaining());
-            streamsWithData.add(stream);
         } else if (type == FrameSocket.HEADERS && (flags & FrameSocket.END_STREAM) != 0) {
-            failedCount.add(streamsWithData.remove(stream) ? 0 : 1);
             sendRange();
-        } else if (type == FrameSocket.RESET && streamsWithData.remove(stream)) {
+        }
+    }
+
+    @Override
+    public void onFailure(int stream, String error) throws IOException {
+        countFailure(error);
+        sendRange();
+    }
+
+    private void countFailure(String error) {
+        if (!closed) {
             failedCount.increment();
-            sendRange();
+            errors.report(error);
         }
     }
 
@@ -128,7 +134,7 @@ final class FloodClient implements AutoCloseable {
 
             @Override
             public void fail(KvException refusal) {
-                failedCount.increment();
+                countFailure(refusal.getMessage());
                 putRepeatedly(request);
             }
         });

@@ -13,6 +13,7 @@ import kv.api.service.LeaseService;
 import kv.api.service.RequestSink;
 import kv.bench.load.Clients;
 import kv.bench.load.ResponseForwarder;
+import kv.bench.load.ToleratedErrors;
 
 /// Keeps leases with the shortest possible TTL alive, and counts those that expire anyway. Like
 /// etcd's client, it renews each lease after a third of its TTL. Used by one thread.
@@ -23,6 +24,7 @@ final class KeepAliveLeases implements AutoCloseable {
 
     private final Clients client;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ToleratedErrors errors = new ToleratedErrors("the stream of lease renewals");
     /// The keep-alive stream. Only the timer's thread uses it and `streamEnd`.
     private RequestSink<LeaseKeepAliveRequest> stream;
     private CompletableFuture<Void> streamEnd = CompletableFuture.completedFuture(null);
@@ -40,6 +42,9 @@ final class KeepAliveLeases implements AutoCloseable {
     }
 
     private void send(LeaseKeepAliveRequest renewal) {
+        if (streamEnd.isCompletedExceptionally()) {
+            errors.report(streamEnd.exceptionNow().toString());
+        }
         if (streamEnd.isDone()) {
             streamEnd = new CompletableFuture<>();
             stream = client.leases(0).leaseKeepAlive(

@@ -1,6 +1,11 @@
 package kv.bench.frames;
 
 import com.google.protobuf.MessageLite;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,6 +14,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -50,6 +56,7 @@ public final class FrameSocket implements AutoCloseable {
     private final String authority;
     private final byte[] buffer;
     private final ByteBuffer in;
+    private final Http2HeadersDecoder headerDecoder = new DefaultHttp2HeadersDecoder();
     private long unconfirmed;
 
     /// Receives frames.
@@ -57,6 +64,11 @@ public final class FrameSocket implements AutoCloseable {
 
         /// Handles a frame. Its body is part of an array that is valid only during the call.
         void frame(int type, int flags, int stream, ByteBuffer body) throws IOException;
+
+        /// Handles the end of a stream with an error, in place of the stream's last frame.
+        default void onFailure(int stream, String error) throws IOException {
+            throw new IOException("a call has failed: " + error);
+        }
     }
 
     private FrameSocket(Socket socket, String authority, int bufferBytes) {
@@ -178,12 +190,37 @@ public final class FrameSocket implements AutoCloseable {
                 confirm(body.remaining());
                 handler.frame(type, flags, stream, body);
             }
-            case HEADERS, RESET -> handler.frame(type, flags, stream, body);
+            case HEADERS, RESET -> {
+                Optional<String> error =
+                        type == RESET ? resetError(body) : statusError(stream, body);
+                if (error.isPresent()) {
+                    handler.onFailure(stream, error.get());
+                } else {
+                    handler.frame(type, flags, stream, body);
+                }
+            }
             case SETTINGS, PING -> acknowledge(type, flags, body);
             case GO_AWAY -> throw new EOFException("the server has sent GOAWAY");
             default -> {
                 // Window updates are ignored, because this client sends only small messages.
             }
+        }
+    }
+
+    private static Optional<String> resetError(ByteBuffer body) {
+        int code = body.getInt(0);
+        return code == 0 ? Optional.empty() : Optional.of("reset with HTTP/2 error " + code);
+    }
+
+    private Optional<String> statusError(int stream, ByteBuffer block) throws IOException {
+        try {
+            Http2Headers headers =
+                    headerDecoder.decodeHeaders(stream, Unpooled.wrappedBuffer(block));
+            int status = headers.getInt("grpc-status", 0);
+            return status == 0 ? Optional.empty()
+                    : Optional.of("gRPC status " + status + ": " + headers.get("grpc-message", ""));
+        } catch (Http2Exception e) {
+            throw new IOException("the server has sent invalid headers", e);
         }
     }
 

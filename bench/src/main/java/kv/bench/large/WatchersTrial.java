@@ -2,21 +2,17 @@ package kv.bench.large;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import kv.api.KvException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
-import kv.api.pb.etcdserverpb.WatchRequest;
-import kv.api.pb.etcdserverpb.WatchResponse;
-import kv.api.service.ClientCall;
-import kv.api.service.ReplyStream;
-import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
 import kv.bench.contest.Contest;
 import kv.bench.contest.Measure;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
+import kv.bench.load.LastingWatch;
 
 /// Measures a server with many watchers, each of a range of its own. Used by one thread.
 record WatchersTrial(Sizes sizes, Contest.Turn turn) {
@@ -29,11 +25,13 @@ record WatchersTrial(Sizes sizes, Contest.Turn turn) {
         try (ServerProcess server = new ServerProcess(turn.binary(), turn.directory())) {
             server.start();
             try (Clients clients = Clients.connect(server.endpoint(), Sizes.CONNECTIONS)) {
+                List<LastingWatch> streams = new ArrayList<>();
                 for (int first = 0; first < space.keys(); first += PER_STREAM) {
-                    watch(clients.caller(first / PER_STREAM).services()
-                            .find(WatchService.class).orElseThrow(), space, first);
+                    streams.add(watch(clients.caller(first / PER_STREAM).services()
+                            .find(WatchService.class).orElseThrow(), space, first));
                 }
                 sizes.puts(clients, space);
+                streams.forEach(LastingWatch::requireOpen);
                 turn.read(Measure.WATCHERS_RSS, server.costs().rssMegabytes());
                 turn.read(Measure.WATCHERS_PAUSE, server.longestPauseMs());
             }
@@ -41,47 +39,10 @@ record WatchersTrial(Sizes sizes, Contest.Turn turn) {
     }
 
     /// Opens a stream with watchers for the keys from `first` on.
-    private static void watch(WatchService service, KeySpace space, int first) {
-        int count = Math.min(PER_STREAM, space.keys() - first);
-        Responses responses = new Responses(new AtomicInteger(count), new CompletableFuture<>());
-        RequestSink<WatchRequest> requests = service.watch(ClientCall.unlimited(), responses);
-        for (int number = first; number < first + count; number++) {
-            ByteString key = space.key(number);
-            requests.next(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
-                    .setKey(key).setRangeEnd(key.concat(RANGE_SUFFIX))).build());
-        }
-        responses.created().join();
-    }
-
-    /// Reports when all watchers of a stream are created, and ignores their events.
-    private record Responses(AtomicInteger missing, CompletableFuture<Void> created)
-            implements ReplyStream<WatchResponse> {
-
-        @Override
-        public void next(WatchResponse response) {
-            if (response.getCreated() && missing.decrementAndGet() == 0) {
-                created.complete(null);
-            }
-        }
-
-        @Override
-        public void complete() {
-            created.completeExceptionally(new IllegalStateException("a watch stream has ended"));
-        }
-
-        @Override
-        public void fail(KvException refusal) {
-            created.completeExceptionally(refusal);
-        }
-
-        @Override
-        public boolean ready() {
-            return true;
-        }
-
-        @Override
-        public void onReady(Runnable action) {
-            action.run();
-        }
+    private static LastingWatch watch(WatchService service, KeySpace space, int first) {
+        List<WatchCreateRequest> watchers = IntStream.range(first, space.keys()).limit(PER_STREAM)
+                .mapToObj(space::key).map(key -> WatchCreateRequest.newBuilder()
+                        .setKey(key).setRangeEnd(key.concat(RANGE_SUFFIX)).build()).toList();
+        return LastingWatch.open(service, watchers, _ -> { });
     }
 }

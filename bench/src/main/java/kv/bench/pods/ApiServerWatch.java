@@ -9,6 +9,7 @@ import io.grpc.Status;
 import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.bench.load.ToleratedErrors;
 
 /// Watches all keys with their previous values, as a Kubernetes API server does for its cache. If
 /// the stream ends, the watch resumes on a new stream. Runs on the connections' event loop.
@@ -20,6 +21,7 @@ final class ApiServerWatch extends ClientCall.Listener<ValueSkippingParser.Chang
     private final ApiServerConnections connections;
     private final int apiServerIndex;
     private final EventOrderChecker checker;
+    private final ToleratedErrors errors = new ToleratedErrors("an API server's watch stream");
     private ClientCall<MessageLite, ValueSkippingParser.Changes> call;
     private volatile boolean closed;
 
@@ -51,6 +53,9 @@ final class ApiServerWatch extends ClientCall.Listener<ValueSkippingParser.Chang
     @Override
     public void onClose(Status status, Metadata trailers) {
         if (!closed) {
+            errors.report(status.asException().getMessage()
+                    + (status.getCause() == null ? "" : ": " + status.getCause())
+                    + "; it resumes after revision " + checker.lastRevision());
             connections.loop().schedule(this::open, REOPEN_DELAY_MS, TimeUnit.MILLISECONDS);
         }
     }

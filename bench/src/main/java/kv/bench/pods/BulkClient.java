@@ -10,6 +10,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -107,7 +108,7 @@ final class BulkClient {
                 WatchCreateRequest.newBuilder().setKey(all.getKey()).setRangeEnd(all.getRangeEnd())
                         .setStartRevision(historyRevision).setFragment(true)).build();
         long events = sum(GrpcMethods.WATCH, request, changes -> {
-            require(!changes.cancelled(), "the watch");
+            require(!changes.cancelled(), "the cancelled watch (" + changes.cancelReason() + ")");
             return changes.events().size();
         }, historyEvents);
         require(events >= historyEvents, "the watch");
@@ -146,7 +147,8 @@ final class BulkClient {
                 if (status.isOk()) {
                     result.complete(total);
                 } else {
-                    result.completeExceptionally(status.asRuntimeException());
+                    result.completeExceptionally(Objects.requireNonNullElse(
+                            status.getCause(), status.asRuntimeException()));
                 }
             }
         }, new Metadata());

@@ -25,7 +25,7 @@ final class EventOrderChecker {
             lastRevision = event.revision();
         }
         if (changes.cancelled()) {
-            recordFault("was cancelled");
+            recordFault("was cancelled (" + changes.cancelReason() + ")");
         }
         notifyAll();
     }

@@ -37,7 +37,9 @@ final class ValueSkippingParser {
     }
 
     /// A response of a watch.
-    record Changes(List<Change> events, boolean cancelled) {
+    ///
+    /// @param cancelReason empty unless the server has given a reason
+    record Changes(List<Change> events, boolean cancelled, String cancelReason) {
     }
 
     static Page parsePage(CodedInputStream in) throws IOException {
@@ -60,15 +62,19 @@ final class ValueSkippingParser {
     static Changes parseChanges(CodedInputStream in) throws IOException {
         List<Change> events = new ArrayList<>();
         boolean cancelled = false;
+        String reason = "";
         while (in.readTag() != 0) {
             switch (lastFieldNumber(in)) {
                 case WatchResponse.EVENTS_FIELD_NUMBER ->
                         events.add(parseNested(in, ValueSkippingParser::parseChange));
                 case WatchResponse.CANCELED_FIELD_NUMBER -> cancelled = in.readBool();
+                case WatchResponse.COMPACT_REVISION_FIELD_NUMBER ->
+                        reason = "compacted at " + in.readInt64();
+                case WatchResponse.CANCEL_REASON_FIELD_NUMBER -> reason = in.readString();
                 default -> in.skipField(in.getLastTag());
             }
         }
-        return new Changes(events, cancelled);
+        return new Changes(events, cancelled, reason);
     }
 
     /// Skips a whole message, and returns its size.

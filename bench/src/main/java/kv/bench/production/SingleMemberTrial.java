@@ -132,6 +132,7 @@ final class SingleMemberTrial {
             try (IdleWatches idle = IdleWatches.open(
                     member.endpoint(), env.certificates().newContext(), idleConnections)) {
                 double grown = stableRssMegabytes(env, member) - before;
+                idle.requireOpen();
                 env.recordMeasure(Measure.CONNECTION_RSS, grown * 1024 / idle.count());
             }
         }

@@ -3,21 +3,18 @@ package kv.bench.production;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
-import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
-import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.WatchService;
 import kv.bench.load.Clients;
 import kv.bench.load.KeySpace;
+import kv.bench.load.LastingWatch;
 import kv.bench.load.LoadPlan;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
-import kv.bench.load.ResponseForwarder;
 
 /// Measures the longest time without an event on a watch whose key changes every 10 ms, while its
 /// connection also has two large ranges in flight. An instance is used for one run.
@@ -26,11 +23,9 @@ final class WatchGapMeter {
     private static final KeySpace WATCHED_KEY = new KeySpace(1, 16, 64);
     private static final int PUTS_PER_SECOND = 100;
     private static final int CONCURRENT_RANGES = 2;
-    private static final long CREATE_TIMEOUT_SECONDS = 30;
 
     private final Clients reader;
     private final RangeRequest range;
-    private final CompletableFuture<Void> watchCreated = new CompletableFuture<>();
     private long lastEventNs;
     private long longestGapNs;
     private volatile boolean ended;
@@ -44,16 +39,15 @@ final class WatchGapMeter {
     }
 
     double measureLongestGapMs(TrialEnvironment env, Clients writer, Duration time) {
-        reader.first(WatchService.class)
-                .watch(ClientCall.unlimited(), new ResponseForwarder<>(this::onResponse))
-                .next(WatchRequest.newBuilder().setCreateRequest(
-                        WatchCreateRequest.newBuilder().setKey(WATCHED_KEY.key(0))).build());
-        watchCreated.orTimeout(CREATE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        LastingWatch watch = LastingWatch.open(reader.first(WatchService.class),
+                List.of(WatchCreateRequest.newBuilder().setKey(WATCHED_KEY.key(0)).build()),
+                this::onResponse);
         List<CompletableFuture<Void>> ranges =
                 Stream.generate(this::repeatRanges).limit(CONCURRENT_RANGES).toList();
         try {
             env.requireFewFailures(LoadRun.of(writer, new LoadPlan(Operation.PUT, WATCHED_KEY,
                     PUTS_PER_SECOND, PUTS_PER_SECOND, Duration.ZERO, time), () -> { }));
+            watch.requireOpen();
             return endGap() / 1e6;
         } finally {
             ended = true;
@@ -70,7 +64,6 @@ final class WatchGapMeter {
     private synchronized void onResponse(WatchResponse response) {
         if (response.getCreated()) {
             lastEventNs = System.nanoTime();
-            watchCreated.complete(null);
         } else if (response.getEventsCount() > 0) {
             endGap();
         }

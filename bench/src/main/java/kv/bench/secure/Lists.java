@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.bench.frames.FrameSocket;
+import kv.bench.load.ToleratedErrors;
 
 /// Clients that list all keys in one response, and discard it while they read. Stateless.
 public final class Lists {
@@ -21,7 +22,7 @@ public final class Lists {
 
     /// Lists all keys with several clients at the same time.
     ///
-    /// @return the bytes that each client has received; few if the server has refused the request
+    /// @return the bytes that each client has received
     public static List<Long> read(String endpoint, int clients) throws InterruptedException {
         try (ExecutorService threads = Executors.newFixedThreadPool(clients)) {
             List<Future<Long>> ends = new ArrayList<>();
@@ -38,9 +39,13 @@ public final class Lists {
         }
     }
 
-    private static long read(String endpoint) throws IOException {
+    /// @return the bytes of the response; 0 if the list has failed
+    private static long read(String endpoint) {
         try (FrameSocket socket = FrameSocket.connect(endpoint, true)) {
             return read(socket, 1);
+        } catch (IOException failure) {
+            new ToleratedErrors("a list").report(failure.getMessage());
+            return 0;
         }
     }
 

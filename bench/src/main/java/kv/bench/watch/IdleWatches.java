@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.bench.frames.FrameSocket;
 
 /// Connections with one watcher each, which receives no events. Used by one thread.
@@ -33,11 +34,28 @@ public final class IdleWatches implements AutoCloseable {
         }
     }
 
+    /// Fails with the reason if a stream has ended, or if a watcher was cancelled.
+    public void requireOpen() throws IOException {
+        for (FrameSocket connection : connections) {
+            connection.send(1, Listener.request(ByteString.copyFromUtf8("idle")));
+            awaitResponse(connection);
+        }
+    }
+
     private static void awaitResponse(FrameSocket connection) throws IOException {
         boolean[] created = new boolean[1];
         while (!created[0]) {
-            connection.read((type, flags, stream, body) ->
-                    created[0] |= type == FrameSocket.DATA);
+            connection.read((type, flags, stream, body) -> {
+                Listener.requireOpen(type, flags);
+                if (type == FrameSocket.DATA) {
+                    // So small a response comes in one frame.
+                    var response = WatchResponse.parseFrom(body.position(Listener.PREFIX_BYTES));
+                    if (response.getCanceled()) {
+                        throw Listener.cancellation(response);
+                    }
+                    created[0] = true;
+                }
+            });
         }
     }
 

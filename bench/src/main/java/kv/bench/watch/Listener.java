@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.bench.frames.FrameSocket;
 
 /// A connection with watchers, on its own thread. It creates the watchers of a stream one after the
@@ -17,6 +18,7 @@ import kv.bench.frames.FrameSocket;
 final class Listener implements Runnable, AutoCloseable {
 
     static final String PATH = "/etcdserverpb.Watch/Watch";
+    static final int PREFIX_BYTES = 5;
 
     private final FrameSocket frames;
     private final WatchRequest create;
@@ -82,10 +84,20 @@ final class Listener implements Runnable, AutoCloseable {
         }
     }
 
-    private void frame(int type, int flags, int stream, ByteBuffer body) throws IOException {
+    /// Fails if a frame ends its stream.
+    static void requireOpen(int type, int flags) {
         if (type == FrameSocket.RESET || (flags & FrameSocket.END_STREAM) != 0) {
             throw new IllegalStateException("the server has closed a watch stream");
         }
+    }
+
+    static IllegalStateException cancellation(WatchResponse response) {
+        return new IllegalStateException("the server has canceled a watcher: "
+                + (response.getCompactRevision() > 0 ? "compacted" : response.getCancelReason()));
+    }
+
+    private void frame(int type, int flags, int stream, ByteBuffer body) throws IOException {
+        requireOpen(type, flags);
         if (type == FrameSocket.DATA) {
             streams.get(stream).data(body);
         }
@@ -100,7 +112,6 @@ final class Listener implements Runnable, AutoCloseable {
     /// Reads the responses of one stream. A response may be split over several frames.
     private final class Stream {
 
-        private static final int PREFIX_BYTES = 5;
         private static final int CREATED = 3;
         private static final int CANCELED = 4;
         private static final int EVENTS = 11;
@@ -150,8 +161,7 @@ final class Listener implements Runnable, AutoCloseable {
                 switch (tag >>> 3) {
                     case EVENTS -> event(in);
                     case CREATED -> created(in.readBool());
-                    case CANCELED -> throw new IllegalStateException(
-                            "the server has canceled a watcher");
+                    case CANCELED -> throw cancellation(WatchResponse.parseFrom(in));
                     default -> in.skipField(tag);
                 }
             }

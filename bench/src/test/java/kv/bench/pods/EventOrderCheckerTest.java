@@ -38,8 +38,8 @@ class EventOrderCheckerTest {
 
     @Test
     void aCancellationFails() {
-        assertEquals("a watcher was cancelled after revision 4",
-                fault(updates(2, 3, 4).setCanceled(true)));
+        assertEquals("a watcher was cancelled (compacted at 9) after revision 4",
+                fault(updates(2, 3, 4).setCanceled(true).setCompactRevision(9)));
     }
 
     private static Event.Builder update(long revision) {
