@@ -9,6 +9,7 @@ import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.locks.LocksCommand;
 import kv.bench.micro.IndexCommand;
+import kv.bench.pods.CapacityCommand;
 import kv.bench.pods.ColdCommand;
 import kv.bench.pods.GrowthCommand;
 import kv.bench.pods.PodsCommand;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Command;
         description = "Measures kvd and etcd with the same client.",
         mixinStandardHelpOptions = true,
         subcommands = {
-            PodsCommand.class, SendCommand.class, GrowthCommand.class,
+            PodsCommand.class, SendCommand.class, GrowthCommand.class, CapacityCommand.class,
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,

@@ -191,6 +191,11 @@ public final class Contest {
         return own;
     }
 
+    /// The free space on the disk of the data directories.
+    public long freeBytes() throws IOException {
+        return Files.getFileStore(directory).getUsableSpace();
+    }
+
     /// Whether the peer takes turns too.
     public boolean hasPeer() {
         return !alone;

@@ -125,6 +125,15 @@ public final class ServerCluster implements AutoCloseable {
         }
     }
 
+    /// The highest value of a metric at any member; 0 if no member reports the metric.
+    public double highestMetric(String name) throws InterruptedException {
+        double highest = 0;
+        for (ServerProcess member : members) {
+            highest = Math.max(highest, member.metric(name).orElse(0));
+        }
+        return highest;
+    }
+
     /// All members.
     public List<ServerProcess> members() {
         return List.copyOf(members);

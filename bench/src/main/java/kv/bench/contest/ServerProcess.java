@@ -26,7 +26,8 @@ public final class ServerProcess implements AutoCloseable {
     private static final long POLL_MS = 5;
     /// A long start is polled at this part of its time, because polls take CPU time from it.
     private static final long POLL_SHARE = 50;
-    private static final long DEADLINE_S = 600;
+    /// Long enough for a new member to receive a store of 100 GB.
+    private static final long DEADLINE_S = 3600;
     private static final long QUOTA_BYTES = 64L << 30;
     private static final String JOIN = "--initial-cluster-state=existing";
     private static final Pattern SAFEPOINT_NS = Pattern.compile("Total: (\\d+) ns");

@@ -19,8 +19,8 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 final class ObjectInventory {
 
     static final int POD_BYTES = 15_000;
+    static final int NODE_COUNT = 5000;
 
-    private static final int NODE_COUNT = 5000;
     private static final int LEASE_BYTES = 500;
     private static final int RANDOM_BYTES_DIVISOR = 5;
     private static final int NUMBER_HEX_DIGITS = 8;
@@ -59,8 +59,8 @@ final class ObjectInventory {
         return new ObjectInventory("/bench/pods", count, sizes::bytes, true);
     }
 
-    static ObjectInventory leases() {
-        return new ObjectInventory("/bench/leases", NODE_COUNT, _ -> LEASE_BYTES, true);
+    static ObjectInventory leases(int count) {
+        return new ObjectInventory("/bench/leases", count, _ -> LEASE_BYTES, true);
     }
 
     /// @param compressible whether only a fifth of a value is random, as for pods and leases
@@ -160,6 +160,23 @@ final class ObjectInventory {
         long[] listed = revisionsOf(rows);
         for (int number = 0; number < listed.length; number++) {
             onRevisionRead(number, listed[number]);
+        }
+        verify();
+    }
+
+    /// Fails unless a list of an earlier revision has each object, with the object's latest write
+    /// unless that came after the revision. No write may be in flight.
+    synchronized void verifyAt(long revision, List<ValueSkippingParser.Row> rows) {
+        long[] listed = revisionsOf(rows);
+        for (int number = 0; number < listed.length; number++) {
+            boolean writtenLater = expectedRevisions[number] > revision;
+            if (listed[number] > revision) {
+                throw new IllegalStateException("a list of revision " + revision + " has "
+                        + key(number).toStringUtf8() + " with revision " + listed[number]);
+            }
+            if (!writtenLater || listed[number] == 0) {
+                onRevisionRead(number, listed[number]);
+            }
         }
         verify();
     }

@@ -29,7 +29,7 @@ final class PodLoad {
     private static final Duration EVENT_TIMEOUT = Duration.ofMinutes(2);
 
     private final ApiServerConnections connections;
-    private final ObjectInventory leases = ObjectInventory.leases();
+    private final ObjectInventory leases;
     private final ObjectInventory pods;
     private final int compactionPeriodSeconds;
     private final LatencyRecorder recorder = new LatencyRecorder();
@@ -39,11 +39,27 @@ final class PodLoad {
     private long compactedRevision;
     private long nextCompactionRevision;
 
+    /// All objects of one kind at a revision.
+    record Listing(ObjectInventory kind, long revision, List<ValueSkippingParser.Row> rows) {
+
+        /// Fails unless the list has the writes up to its revision. The load must have stopped.
+        void verify() {
+            kind.verifyAt(revision, rows);
+        }
+    }
+
     /// @param compactionPeriodSeconds seconds between compactions
     PodLoad(ApiServerConnections connections, int pods, PodSizes sizes,
             int compactionPeriodSeconds) {
+        this(connections, ObjectInventory.pods(pods, sizes),
+                ObjectInventory.leases(ObjectInventory.NODE_COUNT), compactionPeriodSeconds);
+    }
+
+    PodLoad(ApiServerConnections connections, ObjectInventory pods, ObjectInventory leases,
+            int compactionPeriodSeconds) {
         this.connections = connections;
-        this.pods = ObjectInventory.pods(pods, sizes);
+        this.pods = pods;
+        this.leases = leases;
         this.compactionPeriodSeconds = compactionPeriodSeconds;
     }
 
@@ -51,9 +67,9 @@ final class PodLoad {
     /// which pushes the pods' large log entries out of the members' memory.
     void fill(Consumer<String> progress) throws InterruptedException {
         new ClusterFiller(connections, pods, progress)
-                .create(pods.adopt(list(pods, 0, true)), PODS_PER_TXN);
+                .create(pods.adopt(list(pods, 0, true).rows()), PODS_PER_TXN);
         new ClusterFiller(connections, leases, progress)
-                .create(leases.adopt(list(leases, 0, true)), 1);
+                .create(leases.adopt(list(leases, 0, true).rows()), 1);
     }
 
     /// Waits until a member serves a linearizable read.
@@ -147,20 +163,26 @@ final class PodLoad {
     /// Lists all pods with their values, and fails unless each has its latest revision and its
     /// size.
     void listPods() throws InterruptedException {
-        List<ValueSkippingParser.Row> rows = list(pods, 0, false);
-        if (!rows.stream().allMatch(pods::hasExpectedSize)) {
+        pods.verify(listValues(pods).rows());
+    }
+
+    /// Lists objects with their values, and fails unless each has its size. Writes may go on
+    /// meanwhile, but no compaction begins, because it could remove the list's revision.
+    Listing listValues(ObjectInventory kind) throws InterruptedException {
+        Listing listing = list(kind, 0, false);
+        if (!listing.rows().stream().allMatch(kind::hasExpectedSize)) {
             throw new IllegalStateException("a list has a value of the wrong size");
         }
-        pods.verify(rows);
+        return listing;
     }
 
     /// Fails unless a member has the latest acknowledged revision of each object.
     void verify(int member) throws InterruptedException {
-        leases.verify(list(leases, member, true));
-        pods.verify(list(pods, member, true));
+        leases.verify(list(leases, member, true).rows());
+        pods.verify(list(pods, member, true).rows());
     }
 
-    private List<ValueSkippingParser.Row> list(ObjectInventory kind, int member, boolean keysOnly)
+    private Listing list(ObjectInventory kind, int member, boolean keysOnly)
             throws InterruptedException {
         RangeRequest.Builder request =
                 kind.rangeOfAll().setLimit(KEYS_PER_PAGE).setKeysOnly(keysOnly);
@@ -172,6 +194,6 @@ final class PodLoad {
             page = range(member, request.build());
             rows.addAll(page.rows());
         }
-        return rows;
+        return new Listing(kind, request.getRevision(), rows);
     }
 }

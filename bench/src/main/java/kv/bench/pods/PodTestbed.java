@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import kv.bench.contest.BenchCertificates;
 import kv.bench.contest.Contest;
 import kv.bench.contest.ServerCluster;
@@ -32,13 +33,18 @@ record PodTestbed(ServerCluster cluster, ApiServerConnections connections, PodLo
         BenchCertificates certificates = BenchCertificates.create(directory.resolve("tls"));
         ServerCluster cluster = ServerCluster.launch(turn.binary(), directory, size.memberCount(),
                 member -> member.secure(certificates)).healthy();
+        return connect(cluster, certificates, turn.progress(), connections -> new PodLoad(
+                connections, size.podCount(), size.sizes(), size.compactionPeriodSeconds()));
+    }
+
+    /// Connects to a healthy cluster, which the testbed then owns.
+    static PodTestbed connect(ServerCluster cluster, BenchCertificates certificates,
+            Consumer<String> progress, Function<ApiServerConnections, PodLoad> load)
+            throws IOException {
         try {
             var connections =
                     new ApiServerConnections(cluster.endpoints(), certificates.clientTls());
-            return new PodTestbed(cluster, connections,
-                    new PodLoad(connections, size.podCount(), size.sizes(),
-                            size.compactionPeriodSeconds()),
-                    turn.progress());
+            return new PodTestbed(cluster, connections, load.apply(connections), progress);
         } catch (IOException | RuntimeException failure) {
             cluster.close();
             throw failure;

@@ -5,4 +5,5 @@
 /// CPU cores with the servers, so all its [ApiServerConnections] use one thread, and
 /// [ValueSkippingParser] skips the values in responses. A [TestbedSwitcher] runs one filled cluster
 /// at a time. [ColdTrial] reads such objects from one member, with and without the page cache.
+/// [CapacityTrial] takes a much larger cluster through failures, a backup and a restore.
 package kv.bench.pods;

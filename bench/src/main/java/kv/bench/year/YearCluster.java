@@ -142,7 +142,7 @@ record YearCluster(String kvd, Path directory, ServerCluster servers, MemberClie
     void awaitBackup() throws InterruptedException {
         long revision = admin.awaitCurrent().getRevision();
         Polling.until("revision " + revision + " in the backup",
-                () -> BackupDirectory.storedRevision(servers), stored -> stored >= revision);
+                () -> servers.highestMetric("kvd_backup_revision"), stored -> stored >= revision);
     }
 
     /// Waits until the backup has deleted what has expired. Before that, its size depends on the

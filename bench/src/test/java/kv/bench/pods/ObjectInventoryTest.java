@@ -32,6 +32,21 @@ class ObjectInventoryTest {
     }
 
     @Test
+    void anEarlierListMayLackOnlyTheWritesAfterItsRevision() {
+        pods.onWriteAcknowledged(POD, 5);
+        pods.verifyAt(4, listed(3));
+        pods.verifyAt(5, listed(5));
+        assertThrows(IllegalStateException.class, () -> pods.verifyAt(5, listed(3)));
+    }
+
+    @Test
+    void anEarlierListHasEachObjectAndNoLaterWrite() {
+        pods.onWriteAcknowledged(POD, 5);
+        assertThrows(IllegalStateException.class, () -> pods.verifyAt(4, listed(5)));
+        assertThrows(IllegalStateException.class, () -> pods.verifyAt(4, List.of()));
+    }
+
+    @Test
     void aFailedWriteExplainsALaterRevisionButNoEarlierOne() {
         pods.onWriteAcknowledged(POD, 5);
         pods.onWriteFailure(POD);
