@@ -48,6 +48,20 @@ public record ProcessCosts(long pid) {
         return list("fd").size();
     }
 
+    /// The number of open sockets.
+    public long socketCount() {
+        return list("fd").stream().filter(this::isSocket).count();
+    }
+
+    private boolean isSocket(String descriptor) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc", Long.toString(pid), "fd", descriptor))
+                    .toString().startsWith("socket:");
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
     /// The number of threads of the operating system.
     public int threadCount() {
         return list("task").size();

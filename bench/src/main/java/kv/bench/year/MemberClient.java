@@ -3,6 +3,7 @@ package kv.bench.year;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import kv.client.call.Caller;
 /// A connection to one member. It repeats a call after a transient error, and prints that error.
 final class MemberClient implements AutoCloseable {
 
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
     private static final Set<StatusCode> TRANSIENT_CODES =
             Set.of(StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED);
 
@@ -52,7 +54,7 @@ final class MemberClient implements AutoCloseable {
             Class<S> service, Caller.Method<S, Q, A> method, Q request)
             throws InterruptedException {
         Caller caller = new Caller(connection.caller(0).services(),
-                () -> ClientCall.within(Polling.TIMEOUT).with(credentials));
+                () -> ClientCall.within(ATTEMPT_TIMEOUT).with(credentials));
         String title = request.getClass().getSimpleName() + " at " + member.name();
         Set<String> printedErrors = new HashSet<>();
         return Polling.<Optional<A>>until("a response to " + title, () -> {

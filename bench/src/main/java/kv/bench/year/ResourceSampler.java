@@ -40,7 +40,7 @@ record ResourceSampler(YearCluster cluster, GrowthTable table) {
     private void sampleFiles(ServerProcess member, Path list) throws IOException {
         FileListing files = FileListing.of(member.dataDirectory());
         Files.write(list, files.lines());
-        Predicate<String> inLog = name -> name.startsWith("member/wal/");
+        Predicate<String> inLog = name -> name.matches("member/(wal/|mapdb.*/journal-).*");
         table.add(member.name(), Quantity.FILES, files.count(_ -> true));
         table.add(member.name(), Quantity.LOG_MEGABYTES, files.bytes(inLog) / MB);
         table.add(member.name(), Quantity.STORE_MEGABYTES, files.bytes(inLog.negate()) / MB);
@@ -60,6 +60,7 @@ record ResourceSampler(YearCluster cluster, GrowthTable table) {
             throws IOException, InterruptedException {
         ProcessCosts process = member.costs();
         table.add(member.name(), Quantity.DESCRIPTORS, process.openFiles());
+        table.add(member.name(), Quantity.SOCKETS, process.socketCount());
         table.add(member.name(), Quantity.THREADS, process.threadCount());
         table.add(member.name(), Quantity.HEAP_MEGABYTES, liveHeapBytes(process, histogram) / MB);
         table.add(member.name(), Quantity.RESIDENT_MEGABYTES, process.rssMegabytes());

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
@@ -22,8 +23,10 @@ import kv.bench.contest.ServerProcess;
 
 /// Three members with TLS and a backup, and what their operators do with them.
 ///
-/// The *steady* members never restart, so that their leaks add up: `m0` with RocksDB, and `m1` with
-/// MapDB. The *victim* `m2` crashes and is replaced.
+/// The *steady* members `m0` and `m1` never restart, so that their leaks add up. `m0` leads most of
+/// the time. `m1` takes no snapshots, like a member that follows for a year: the end of a snapshot
+/// makes RocksDB drop deleted rows, which would hide a leak. The *victim* `m2` has the other
+/// storage engine, crashes, and is replaced.
 ///
 /// @param kvd the path of the program
 /// @param admin a connection to `m0` that lasts for the whole run
@@ -37,20 +40,30 @@ record YearCluster(String kvd, Path directory, ServerCluster servers, MemberClie
     private static final String[] FLAGS = {
         "--memory-limit=512m", "--bcrypt-cost=4",
         // Periodic tasks run often.
-        "--backup-snapshot-interval=2s", "--compact-hash-check-time=1s",
-        "--verify-files-interval=10s",
+        "--compact-hash-check-time=1s", "--verify-files-interval=10s",
         // What a member keeps by design reaches its limit early.
         "--backup-retention=2s", "--audit-max-megabytes=1", "--snapshot-catchup-entries=100"};
 
-    static YearCluster start(String kvd, Path directory, PrintWriter out)
+    /// A storage engine.
+    enum Engine {
+        ROCKSDB, MAPDB;
+
+        Engine other() {
+            return this == ROCKSDB ? MAPDB : ROCKSDB;
+        }
+    }
+
+    static YearCluster start(String kvd, Engine steadyEngine, Path directory, PrintWriter out)
             throws IOException, InterruptedException {
         BenchCertificates certificates = BenchCertificates.create(directory.resolve(TLS_FOLDER));
         var backup = new BackupDirectory(Files.createDirectory(directory.resolve(BACKUP_FOLDER)));
         var servers = ServerCluster.launch(kvd, directory, ServerCluster.MEMBERS, member -> {
             member.secure(certificates);
             member.addFlags(FLAGS);
+            Engine engine = member.name().equals("m2") ? steadyEngine.other() : steadyEngine;
             member.addFlags("--backup-url", backup.url(),
-                    "--storage-engine", member.name().equals("m1") ? "mapdb" : "rocksdb");
+                    "--backup-snapshot-interval", member.name().equals("m1") ? "8760h" : "2s",
+                    "--storage-engine", engine.name().toLowerCase(Locale.ROOT));
         }).healthy();
         return new YearCluster(kvd, directory, servers,
                 new MemberClient(servers.members().getFirst(), certificates.clientTls(), out), out);
@@ -64,8 +77,16 @@ record YearCluster(String kvd, Path directory, ServerCluster servers, MemberClie
         return new BackupDirectory(directory.resolve(BACKUP_FOLDER));
     }
 
+    ServerProcess usualLeader() {
+        return servers.members().getFirst();
+    }
+
+    ServerProcess usualFollower() {
+        return servers.members().get(1);
+    }
+
     List<ServerProcess> steadyMembers() {
-        return servers.members().subList(0, ServerCluster.MEMBERS - 1);
+        return List.of(usualLeader(), usualFollower());
     }
 
     ServerProcess victim() {
@@ -101,14 +122,22 @@ record YearCluster(String kvd, Path directory, ServerCluster servers, MemberClie
     }
 
     void makeLeader(ServerProcess member) throws InterruptedException {
-        var request = MoveLeaderRequest.newBuilder().setTargetID(idOf(member)).build();
         Polling.until(member.name() + " to lead", () -> {
-            try (MemberClient leader = connect(servers.leader())) {
-                leader.change(MaintenanceService.class, MaintenanceService::moveLeader, request,
-                        ErrorCode.NOT_LEADER);
+            ServerProcess leader = servers.leader();
+            if (leader != member) {
+                transferLeadership(leader, member);
             }
-            return servers.leader().name();
+            return leader.name();
         }, member.name()::equals);
+    }
+
+    private void transferLeadership(ServerProcess from, ServerProcess to)
+            throws InterruptedException {
+        try (MemberClient leader = connect(from)) {
+            leader.change(MaintenanceService.class, MaintenanceService::moveLeader,
+                    MoveLeaderRequest.newBuilder().setTargetID(idOf(to)).build(),
+                    ErrorCode.NOT_LEADER);
+        }
     }
 
     /// Removes the victim, and starts an empty member with a new id in its place.
@@ -138,17 +167,12 @@ record YearCluster(String kvd, Path directory, ServerCluster servers, MemberClie
         }
     }
 
-    /// Waits until the backup contains all acknowledged writes.
+    /// Waits until the backup has all acknowledged writes, and has deleted what has expired. Before
+    /// that, its size depends on the speed of the machine.
     void awaitBackup() throws InterruptedException {
         long revision = admin.awaitCurrent().getRevision();
         Polling.until("revision " + revision + " in the backup",
                 () -> servers.highestMetric("kvd_backup_revision"), stored -> stored >= revision);
-    }
-
-    /// Waits until the backup has deleted what has expired. Before that, its size depends on the
-    /// speed of the machine.
-    void awaitBackupRetention() throws InterruptedException {
-        awaitBackup();
         Polling.until("the backup to delete all snapshots but one",
                 backup()::snapshotCount, count -> count == 1);
     }

@@ -30,6 +30,11 @@ public final class YearCommand implements Callable<Integer> {
             description = "Parent of the data directories and the backup, which take 3 GB.")
     private Path parent;
 
+    @Option(names = "--engine", defaultValue = "rocksdb",
+            description = "rocksdb or mapdb, for the two members that are judged. The third member"
+                    + " has the other engine.")
+    private YearCluster.Engine engine;
+
     @Option(names = "--months", defaultValue = "12",
             description = "Months that are judged. A third as many come first, as a warm-up.")
     private int months;
@@ -54,7 +59,7 @@ public final class YearCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory(parent, "kvd-bench").toAbsolutePath();
         out.println("the files are in " + directory + ", and stay there after a failure");
         List<String> growing;
-        try (YearCluster cluster = YearCluster.start(kvd, directory, out)) {
+        try (YearCluster cluster = YearCluster.start(kvd, engine, directory, out)) {
             growing = new YearRun(cluster, calendar, new LiveData(seed), out).run();
         }
         if (!growing.isEmpty()) {

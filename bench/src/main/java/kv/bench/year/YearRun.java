@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import kv.bench.contest.ServerProcess;
 
 /// One run: the warm-up, the months that are judged, and the check of the data.
 final class YearRun {
@@ -70,25 +69,25 @@ final class YearRun {
 
     /// Every month ends at rest and with the same leader, so that the samples can be compared.
     private void runMonth() throws IOException, InterruptedException {
-        List<ServerProcess> steady = cluster.steadyMembers();
         load.abandonLease();
         runDayWithCrashedLeader();
         for (int day = 1; day < calendar.daysPerMonth(); day++) {
             if (day % DAYS_PER_WEEK == 0) {
-                cluster.makeLeader(steady.get(day / DAYS_PER_WEEK % steady.size()));
+                cluster.makeLeader(cluster.usualFollower());
             }
             runDay();
+            cluster.makeLeader(cluster.usualLeader());
         }
-        cluster.makeLeader(steady.getFirst());
         cluster.replaceVictim();
         counts.add(EventCounts.Kind.REPLACEMENT, 1);
-        cluster.awaitBackupRetention();
+        cluster.awaitBackup();
     }
 
     private void runDayWithCrashedLeader() throws IOException, InterruptedException {
         cluster.makeLeader(cluster.victim());
         cluster.victim().kill();
         runDay();
+        cluster.makeLeader(cluster.usualLeader());
         cluster.servers().revive(cluster.victim());
         counts.add(EventCounts.Kind.CRASH, 1);
     }
@@ -103,6 +102,6 @@ final class YearRun {
     private void printProgress(String step) {
         out.printf(Locale.ROOT, "%5d s, %4.0f s of CPU time at m0: %s%n",
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs),
-                cluster.steadyMembers().getFirst().costs().cpuSeconds(), step);
+                cluster.usualLeader().costs().cpuSeconds(), step);
     }
 }
