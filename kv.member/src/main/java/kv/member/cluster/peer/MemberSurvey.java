@@ -70,6 +70,8 @@ public final class MemberSurvey {
 
     /// Asks all other members for their programs. Completes when each has responded or timed out.
     public CompletableFuture<ReportedPrograms> ask() {
+        responses.keySet().removeIf(membership.get()::wasRemoved);
+        lastPrograms.keySet().removeIf(membership.get()::wasRemoved);
         return CompletableFuture.allOf(membership.get().members().stream()
                 .filter(member -> member.id() != selfId).map(this::ask)
                 .toArray(CompletableFuture[]::new)).thenApply(nothing -> {

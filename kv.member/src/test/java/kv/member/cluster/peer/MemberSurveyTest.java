@@ -43,6 +43,15 @@ class MemberSurveyTest {
     }
 
     @Test
+    void forgetsARemovedMember() {
+        survey.ask().join();
+        members = Membership.of(List.of(member(1)), List.of(2L), "");
+        survey.ask().join();
+        assertEquals(List.of(3L),
+                List.copyOf(survey.askNewPeers(List.of(member(3))).join().byMemberId().keySet()));
+    }
+
+    @Test
     void passesOnTheRoomOfMembersThatReportOne() {
         List<Optional<ReportedProgram.Capacity>> rooms = new ArrayList<>();
         survey.setResponseListener(programs ->
