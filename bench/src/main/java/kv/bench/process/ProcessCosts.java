@@ -32,14 +32,8 @@ public record ProcessCosts(long pid) {
     /// exact enough for an idle process.
     public Map<String, Long> threadNanos() {
         Map<String, Long> nanos = new HashMap<>();
-        for (String thread : list("task")) {
-            try {
-                nanos.put(thread,
-                        Long.parseLong(read("task/" + thread + "/schedstat").split(" ")[0]));
-            } catch (UncheckedIOException ended) {
-                // The thread has just ended.
-            }
-        }
+        readOfEachThread("schedstat").forEach(
+                (thread, text) -> nanos.put(thread, Long.parseLong(text.split(" ")[0])));
         return nanos;
     }
 
@@ -62,9 +56,21 @@ public record ProcessCosts(long pid) {
         }
     }
 
-    /// The number of threads of the operating system.
-    public int threadCount() {
-        return list("task").size();
+    /// The names of the living threads, sorted.
+    public List<String> threadNames() {
+        return readOfEachThread("comm").values().stream().map(String::strip).sorted().toList();
+    }
+
+    private Map<String, String> readOfEachThread(String file) {
+        Map<String, String> textById = new HashMap<>();
+        for (String thread : list("task")) {
+            try {
+                textById.put(thread, read("task/" + thread + "/" + file));
+            } catch (UncheckedIOException ended) {
+                // The thread has just ended.
+            }
+        }
+        return textById;
     }
 
     /// Resident memory of the process.

@@ -2,6 +2,7 @@ package kv.bench.watch;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -45,18 +46,21 @@ public final class IdleWatches implements AutoCloseable {
     private static void awaitResponse(FrameSocket connection) throws IOException {
         boolean[] created = new boolean[1];
         while (!created[0]) {
-            connection.read((type, flags, stream, body) -> {
-                Listener.requireOpen(type, flags);
-                if (type == FrameSocket.DATA) {
-                    // So small a response comes in one frame.
-                    var response = WatchResponse.parseFrom(body.position(Listener.PREFIX_BYTES));
-                    if (response.getCanceled()) {
-                        throw Listener.cancellation(response);
-                    }
-                    created[0] = true;
-                }
-            });
+            connection.read((type, flags, _, body) -> created[0] |= isCreation(type, flags, body));
         }
+    }
+
+    private static boolean isCreation(int type, int flags, ByteBuffer body) throws IOException {
+        Listener.requireOpen(type, flags);
+        if (type != FrameSocket.DATA) {
+            return false;
+        }
+        // So small a response comes in one frame.
+        WatchResponse response = WatchResponse.parseFrom(body.position(Listener.PREFIX_BYTES));
+        if (response.getCanceled()) {
+            throw Listener.cancellation(response);
+        }
+        return response.getCreated();
     }
 
     /// Number of connections.

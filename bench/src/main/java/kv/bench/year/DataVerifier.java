@@ -62,8 +62,9 @@ record DataVerifier(YearCluster cluster, Map<String, ByteString> expectedValues,
 
     private Map<String, ByteString> readValues(ServerProcess member) throws InterruptedException {
         RangeRequest all = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(LiveData.PREFIX))
-                .setRangeEnd(ByteString.copyFromUtf8(LiveData.rangeEndOf(LiveData.PREFIX))).build();
+                .setKey(ByteString.copyFromUtf8(LiveFolders.PREFIX))
+                .setRangeEnd(ByteString.copyFromUtf8(LiveFolders.rangeEndOf(LiveFolders.PREFIX)))
+                .build();
         try (MemberClient client = cluster.connect(member)) {
             return client.ask(KvService.class, KvService::range, all).getKvsList().stream().collect(
                     Collectors.toMap(row -> row.getKey().toStringUtf8(), KeyValue::getValue));

@@ -11,7 +11,7 @@ import kv.bench.process.FileListing;
 import kv.bench.process.ProcessCosts;
 
 /// Measures the members that never restart, and the backup. It also saves each month's lists of
-/// files, heap objects and metrics, whose differences show what leaks.
+/// files, threads, heap objects and metrics, whose differences show what leaks.
 record ResourceSampler(YearCluster cluster, GrowthTable table) {
 
     /// The folder of the lists, in the directory of the run.
@@ -28,6 +28,7 @@ record ResourceSampler(YearCluster cluster, GrowthTable table) {
         for (ServerProcess member : cluster.steadyMembers()) {
             sampleFiles(member, lists.resolve(member.name() + "-files"));
             sampleMetrics(member, lists.resolve(member.name() + "-metrics"));
+            sampleThreads(member, lists.resolve(member.name() + "-threads"));
             sampleProcess(member, lists.resolve(member.name() + "-heap"));
         }
         FileListing backup = FileListing.of(cluster.backup().directory());
@@ -56,12 +57,17 @@ record ResourceSampler(YearCluster cluster, GrowthTable table) {
         table.add(member.name(), Quantity.METRIC_LINES, lines.size());
     }
 
+    private void sampleThreads(ServerProcess member, Path list) throws IOException {
+        List<String> names = member.costs().threadNames();
+        Files.write(list, names);
+        table.add(member.name(), Quantity.THREADS, names.size());
+    }
+
     private void sampleProcess(ServerProcess member, Path histogram)
             throws IOException, InterruptedException {
         ProcessCosts process = member.costs();
         table.add(member.name(), Quantity.DESCRIPTORS, process.openFiles());
         table.add(member.name(), Quantity.SOCKETS, process.socketCount());
-        table.add(member.name(), Quantity.THREADS, process.threadCount());
         table.add(member.name(), Quantity.HEAP_MEGABYTES, liveHeapBytes(process, histogram) / MB);
         table.add(member.name(), Quantity.RESIDENT_MEGABYTES, process.rssMegabytes());
     }

@@ -60,7 +60,7 @@ public final class YearCommand implements Callable<Integer> {
         out.println("the files are in " + directory + ", and stay there after a failure");
         List<String> growing;
         try (YearCluster cluster = YearCluster.start(kvd, engine, directory, out)) {
-            growing = new YearRun(cluster, calendar, new LiveData(seed), out).run();
+            growing = new YearRun(cluster, calendar, new LiveFolders(seed), out).run();
         }
         if (!growing.isEmpty()) {
             out.println("FAILED: these keep growing: " + String.join("; ", growing));

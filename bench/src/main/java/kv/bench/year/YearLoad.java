@@ -26,7 +26,7 @@ final class YearLoad {
     private static final int DAILY_LOG_MEGABYTES = 2;
 
     private final YearCluster cluster;
-    private final LiveData data;
+    private final LiveFolders data;
     private final EventCounts counts;
     private final MemberClient admin;
     private final Accounts accounts;
@@ -34,7 +34,7 @@ final class YearLoad {
     private WatchStream lastingStream;
     private long syncCount;
 
-    YearLoad(YearCluster cluster, LiveData data, EventCounts counts) {
+    YearLoad(YearCluster cluster, LiveFolders data, EventCounts counts) {
         this.cluster = cluster;
         this.data = data;
         this.counts = counts;
@@ -47,7 +47,7 @@ final class YearLoad {
     void prepare() throws InterruptedException {
         accounts.enableAuthentication();
         lastingStream = admin.openWatchStream();
-        for (int folder = 0; folder < LiveData.FOLDER_COUNT; folder++) {
+        for (int folder = 0; folder < LiveFolders.FOLDER_COUNT; folder++) {
             writer.write(data.nextChange());
         }
         writer.fillLog(FULL_LOG_MEGABYTES);

@@ -14,7 +14,7 @@ final class YearRun {
 
     private final YearCluster cluster;
     private final YearCalendar calendar;
-    private final LiveData data;
+    private final LiveFolders data;
     private final PrintWriter out;
     private final EventCounts counts = new EventCounts();
     private final GrowthTable table = new GrowthTable();
@@ -22,7 +22,7 @@ final class YearRun {
     private final long startNs = System.nanoTime();
     private int dayCount;
 
-    YearRun(YearCluster cluster, YearCalendar calendar, LiveData data, PrintWriter out) {
+    YearRun(YearCluster cluster, YearCalendar calendar, LiveFolders data, PrintWriter out) {
         this.cluster = cluster;
         this.calendar = calendar;
         this.data = data;

@@ -15,7 +15,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 /// Generates data whose keys are ever new while its size stays the same, and knows what the cluster
 /// must contain. The data is a fixed number of folders. A new folder replaces a random one, so
 /// some keys live much longer than others.
-final class LiveData {
+final class LiveFolders {
 
     static final String PREFIX = "/kept/";
     static final int FOLDER_COUNT = 64;
@@ -33,7 +33,7 @@ final class LiveData {
     private final NavigableMap<String, ByteString> values = new TreeMap<>();
     private long createdFolderCount;
 
-    LiveData(long seed) {
+    LiveFolders(long seed) {
         random = new SplittableRandom(seed);
     }
 

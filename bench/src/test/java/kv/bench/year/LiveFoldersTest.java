@@ -9,17 +9,17 @@ import java.util.Set;
 import kv.api.pb.etcdserverpb.RequestOp;
 import org.junit.jupiter.api.Test;
 
-class LiveDataTest {
+class LiveFoldersTest {
 
     @Test
     void keysAreEverNewWhileTheSizeStaysTheSame() {
-        LiveData data = new LiveData(1);
+        LiveFolders data = new LiveFolders(1);
         Set<ByteString> writtenKeys = new HashSet<>();
         Set<Integer> sizes = new HashSet<>();
-        for (int change = 1; change <= 3 * LiveData.FOLDER_COUNT; change++) {
+        for (int change = 1; change <= 3 * LiveFolders.FOLDER_COUNT; change++) {
             data.nextChange().stream().filter(RequestOp::hasRequestPut)
                     .forEach(put -> assertTrue(writtenKeys.add(put.getRequestPut().getKey())));
-            if (change >= LiveData.FOLDER_COUNT) {
+            if (change >= LiveFolders.FOLDER_COUNT) {
                 sizes.add(data.expectedValues().entrySet().stream()
                         .mapToInt(row -> row.getKey().length() + row.getValue().size()).sum());
             }
