@@ -5,11 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import kv.api.process.DurableFile;
 import kv.api.spi.client.ClientTls;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsProtocols;
@@ -48,8 +48,8 @@ public record BenchCertificates(Path directory) {
     public void issue(String owner, int validDays) throws IOException, InterruptedException {
         runOpenssl("x509 -req -in %1$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days "
                 + validDays + " -extfile extensions -out %1$s.new", owner);
-        Files.move(directory.resolve(owner + ".new"), directory.resolve(owner + ".crt"),
-                StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.write(directory.resolve(owner + ".crt"), DurableFile.PUBLIC,
+                Files.readString(directory.resolve(owner + ".new")));
     }
 
     private void runOpenssl(String arguments, String owner)
