@@ -165,6 +165,8 @@ public final class GrpcSession implements ClientSession {
         }
         if (options.keepAliveTimeout().isPositive()) {
             channel.keepAliveTimeout(options.keepAliveTimeout().toNanos(), TimeUnit.NANOSECONDS);
+            channel.intercept(
+                    new HandshakeTimeout(options.dialTimeout().plus(options.keepAliveTimeout())));
         }
         return channel
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS,
