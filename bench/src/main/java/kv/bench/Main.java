@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.bench.backup.BackupCommand;
 import kv.bench.contest.ReportCommand;
+import kv.bench.cores.CoresCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, BackupCommand.class,
-            YearCommand.class, LocksCommand.class, IndexCommand.class})
+            YearCommand.class, CoresCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 
     private Main() {

@@ -93,6 +93,16 @@ public final class ServerProcess implements AutoCloseable {
         commandPrefix = List.of("taskset", "--cpu-list", cores);
     }
 
+    /// Restarts the server, and tells it that the machine has this many processors. Java's own
+    /// threads stay few, so that only the server's choices differ.
+    public void restartWithProcessors(int count) throws IOException, InterruptedException {
+        stop();
+        commandPrefix = List.of("env", "GOMAXPROCS=" + count,
+                "JDK_JAVA_OPTIONS=-XX:ParallelGCThreads=2 -XX:CICompilerCount=2"
+                        + " -XX:ActiveProcessorCount=" + count);
+        start();
+    }
+
     /// Starts the server and waits until `/health` reports that it is healthy.
     ///
     /// @return seconds since the start of the process

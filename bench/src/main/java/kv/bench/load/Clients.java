@@ -8,6 +8,7 @@ import java.util.ServiceLoader;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.LeaseService;
+import kv.api.service.WatchService;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
@@ -87,6 +88,11 @@ public final class Clients implements AutoCloseable {
     public LeaseService leases(int number) {
         return sessions.get(number % sessions.size()).services()
                 .find(LeaseService.class).orElseThrow();
+    }
+
+    /// Returns the watch service of the connection that [#caller] selects.
+    public WatchService watches(int number) {
+        return caller(number).services().find(WatchService.class).orElseThrow();
     }
 
     /// Returns the KV service of a connection. The connection is selected by `number` modulo the

@@ -17,6 +17,14 @@ public record LoadResult(
         return latencies.getTotalCount();
     }
 
+    /// Returns this result, or throws the first error.
+    public LoadResult requireNoFailure() {
+        if (failure != null) {
+            throw failure;
+        }
+        return this;
+    }
+
     /// Completed requests per second.
     public double throughput() {
         return answered() / seconds;
