@@ -99,7 +99,7 @@ public final class PageFiles {
                 if (name.matches("(" + PAGES + "|" + JOURNAL + "|" + OLD_PAGES + ")\\d+("
                         + UNFINISHED + ")?") && !file.equals(pages()) && !file.equals(journal())
                         && !file.equals(oldPages())) {
-                    Files.delete(file);
+                    Files.deleteIfExists(file); // a reader that ends deletes its old pages too
                 }
             }
         } catch (IOException e) {
