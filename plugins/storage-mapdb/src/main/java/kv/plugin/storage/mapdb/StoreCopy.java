@@ -22,6 +22,7 @@ final class StoreCopy {
     private final Queue<Table> remainingTables = new ArrayDeque<>(List.of(Table.values()));
     private byte[] nextKey = {};
     private long remainingStepBytes;
+    private long freedBytes;
 
     /// @param flushBytes the size of changed pages at which they are written to the file
     StoreCopy(MapStore source, long flushBytes) {
@@ -32,8 +33,15 @@ final class StoreCopy {
 
     /// Repeats a commit of the source.
     void commit(WriteBatch batch) {
+        long unusedBytes = target.unusedPageBytes();
         target.tables().apply(batch);
+        freedBytes += Math.max(0, target.unusedPageBytes() - unusedBytes);
         target.flushIfChanged(flushBytes);
+    }
+
+    /// The unused bytes that another copy would have too, because no commit has caused them.
+    long overheadBytes() {
+        return Math.max(0, target.unusedPageBytes() - freedBytes);
     }
 
     /// Copies the next rows, and at least one.

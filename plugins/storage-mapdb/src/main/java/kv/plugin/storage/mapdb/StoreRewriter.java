@@ -27,8 +27,8 @@ final class StoreRewriter {
     private final MapStore store;
     private final long flushBytes;
     private final LongSupplier freeDiskBytes;
-    /// The unused bytes that the last copy or attempt has left. They do not count towards the next
-    /// one, so only new garbage causes new work.
+    /// The unused bytes that the last copy or attempt could not free. They do not count towards the
+    /// next copy, so only new garbage causes new work.
     private long toleratedBytes;
     private StoreCopy copy;
 
@@ -41,7 +41,7 @@ final class StoreRewriter {
     /// Creates the rewriter for the completed copy.
     StoreRewriter successor(MapStore completed) {
         StoreRewriter next = new StoreRewriter(completed, flushBytes, freeDiskBytes);
-        next.toleratedBytes = completed.unusedPageBytes();
+        next.toleratedBytes = toleratedBytes;
         return next;
     }
 
@@ -105,6 +105,7 @@ final class StoreRewriter {
             return Optional.empty();
         }
         MapStore completed = copy.complete();
+        toleratedBytes = copy.overheadBytes();
         copy = null; // its files must not be discarded once it may have taken over
         return Optional.of(completed);
     }

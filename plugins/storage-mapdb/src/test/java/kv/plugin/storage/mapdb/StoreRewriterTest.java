@@ -77,6 +77,22 @@ class StoreRewriterTest {
     }
 
     @Test
+    void rowsThatAreDeletedDuringACopyAreFreedByTheNextCopy() {
+        try (StorageEngine engine = open(place)) {
+            engine.commit(RecordedBatch.after(engine.lastCommit())
+                    .put(Table.KEY, bytes(1), new byte[8 << 20]));
+            free(engine, 16 << 20);
+            assertTrue(isCopying());
+            engine.commit(RecordedBatch.after(engine.lastCommit()).delete(Table.KEY, bytes(1)));
+            assertFalse(isCopying());
+
+            changeRows(engine);
+
+            assertTrue(engine.sizes().totalBytes() < 5 << 20, engine.sizes()::toString);
+        }
+    }
+
+    @Test
     void aCloseOrADefragmentationEndsARunningCopy() {
         try (StorageEngine engine = open(place)) {
             fillAndFree(engine);
