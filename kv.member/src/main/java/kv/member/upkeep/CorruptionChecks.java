@@ -54,8 +54,7 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers,
     public List<Loop> loops(CorruptionConfig config, BooleanSupplier leads,
             MaintenanceService maintenance, Reads reads, Proposer proposer) {
         return new CorruptionMonitor(config, new CorruptionMonitor.Parts(selfId, leads,
-                revision -> localHash(maintenance, revision),
-                revision -> peers.ask(revision, storedBytes.getAsLong()), reads::catchUp,
+                revision -> localHash(maintenance, revision), peers, storedBytes, reads::catchUp,
                 () -> store.committer().hashes().comparable(),
                 id -> raiseCorruptAlarm(id, proposer))).loops();
     }

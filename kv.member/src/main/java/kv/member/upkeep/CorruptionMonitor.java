@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.member.config.CorruptionConfig;
 import kv.member.log.Log;
@@ -30,6 +31,7 @@ public final class CorruptionMonitor {
     /// @param leads returns whether this member leads
     /// @param own computes the hash of this member up to a revision; 0 means the newest
     /// @param peers fetches the hashes of the other members
+    /// @param storedBytes returns the space in use in the storage engine
     /// @param confirm returns a future that completes when this member has confirmed that it still
     ///     leads and has applied all committed entries
     /// @param compactions returns the hashes that compactions have computed, newest first
@@ -38,7 +40,8 @@ public final class CorruptionMonitor {
             long selfId,
             BooleanSupplier leads,
             LongFunction<CompletableFuture<MemberHash>> own,
-            LongFunction<CompletableFuture<List<PeerHash>>> peers,
+            PeerHashes peers,
+            LongSupplier storedBytes,
             Supplier<CompletableFuture<Void>> confirm,
             Supplier<List<KvHash>> compactions,
             LongConsumer alarm) {
@@ -72,8 +75,9 @@ public final class CorruptionMonitor {
     }
 
     private CompletableFuture<Void> checkAll() {
+        long storedBytes = parts.storedBytes().getAsLong();
         return parts.own().apply(0).thenCompose(before ->
-                parts.peers().apply(before.hash().revision()).thenCompose(peers ->
+                parts.peers().ask(before.hash().revision(), storedBytes).thenCompose(peers ->
                         parts.confirm().get().thenCompose(nothing -> parts.own().apply(0))
                                 .thenAccept(after -> PeriodicCheck
                                         .firstInconsistent(parts.selfId(), before, after, peers)
@@ -96,7 +100,8 @@ public final class CorruptionMonitor {
             return CompletableFuture.completedFuture(null);
         }
         KvHash own = hashes.get(checked);
-        return parts.peers().apply(own.revision()).thenCompose(peers -> {
+        // Members keep the hashes of compactions, so a frozen member must not get more time.
+        return parts.peers().ask(own.revision(), 0).thenCompose(peers -> {
             if (peers.isEmpty()) {
                 return checkCompactions(hashes, checked + 1);
             }

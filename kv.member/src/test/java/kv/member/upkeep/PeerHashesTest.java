@@ -1,6 +1,7 @@
 package kv.member.upkeep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +10,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.Network;
+import kv.member.config.CorruptionConfig;
 import kv.member.config.TimingConfig;
+import kv.member.loop.Loop;
+import kv.store.engine.KvHash;
 import kv.store.schema.MemberRow;
 import kv.transport.peer.PeerEvents;
 import kv.transport.peer.PeerIdentity;
@@ -34,14 +38,21 @@ class PeerHashesTest implements Network {
     }
 
     @Test
-    void theTimeoutOfAHashGrowsWithTheData() {
+    void onlyAHashOfAllDataGetsTimeForThatData() {
         var other = new MemberRow(2, List.of("http://127.0.0.1:1"), false, "m2", List.of());
         var hashes = new PeerHashes(this, () -> Membership.EMPTY.with(other), 1, "c",
                 new TimingConfig(100, 1_000, true, true, 0, false, OptionalLong.empty()));
 
-        hashes.ask(5, 0);
-        hashes.ask(5, 100L << 30);
+        var own = new MemberHash(new KvHash(7, 5, 1), 5, true);
+        var parts = new CorruptionMonitor.Parts(1, () -> true,
+                revision -> CompletableFuture.completedFuture(own), hashes, () -> 100L << 30,
+                CompletableFuture::new, () -> List.of(own.hash()), id -> fail("an alarm"));
+        for (Loop check : new CorruptionMonitor(new CorruptionConfig(false, 1, true, 1, 0), parts)
+                .loops()) {
+            check.doWork(0);
+            check.doWork(1);
+        }
 
-        assertEquals(List.of(Duration.ofSeconds(7), Duration.ofSeconds(12_807)), timeouts);
+        assertEquals(List.of(Duration.ofSeconds(12_807), Duration.ofSeconds(7)), timeouts);
     }
 }
