@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -118,23 +120,27 @@ class SparseFileMergerTest {
 
     @Test
     void anOldStoreShedsItsFilesWhileItServes() throws RocksDBException {
-        shedWhileServing(1_200);
+        shedWhileServing(1_200, false);
     }
 
     @Tag("long")
     @Timeout(1_800)
-    @Test
-    void anOldStoreShedsFiftyThousandFilesWhileItServes() throws RocksDBException {
-        shedWhileServing(50_000);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOldStoreShedsFiftyThousandFilesWhileItServes(boolean afterSnapshot)
+            throws RocksDBException {
+        shedWhileServing(50_000, afterSnapshot);
     }
 
-    private void shedWhileServing(int fileCount) throws RocksDBException {
+    private void shedWhileServing(int fileCount, boolean afterSnapshot) throws RocksDBException {
         writeOldStore(fileCount, Long.BYTES);
         assertEquals(fileCount, tableFileCount());
         OpenFileLimit descriptors = OpenFileLimit.ofProcess();
         int usedBefore = descriptors.usedCount();
         try (StorageEngine engine = open()) {
-            engine.snapshot().close(); // makes RocksDB compete for the files, as a backup does
+            if (afterSnapshot) {
+                engine.snapshot().close(); // makes RocksDB compete for the files
+            }
             while (tableFileCount() > TOLERATED_FILES) {
                 int nextCount = Math.max(TOLERATED_FILES, tableFileCount() - 5_000);
                 Polling.await(() -> {
