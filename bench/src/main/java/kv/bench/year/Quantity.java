@@ -12,7 +12,8 @@ enum Quantity {
     DESCRIPTORS("descriptors", 100),
     /// The descriptors that do not rise and fall with the files.
     SOCKETS("sockets", 10),
-    THREADS("threads", 8),
+    /// The idle threads of a pool end only after a while.
+    THREADS("threads", 10),
     HEAP_MEGABYTES("live heap, MB", 2),
     /// Includes compiled code, which grows ever more slowly.
     RESIDENT_MEGABYTES("resident memory, MB", 32),
