@@ -404,6 +404,16 @@ public final class ThreadedMember implements RunningMember {
         member.leaveIndex(failure.isDone());
         ready.completeExceptionally(new KvException(ErrorCode.STOPPED));
         events.ifPresent(recorder -> recorder.onStopped(Optional.ofNullable(failure.getNow(null))));
+        if (failure.isDone()) {
+            refuseRequests();
+        }
+    }
+
+    /// A failed thread does not close its loops, so their requests would wait for ever.
+    private void refuseRequests() {
+        services.gate().availability().onClose();
+        loops.raft().refuseRequests();
+        loops.apply().refuseReads();
     }
 
     private void handOverLeadership() {

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -115,6 +116,28 @@ class KvdTest {
 
         assertEquals(Optional.of(ErrorCode.STOPPED),
                 assertThrows(KvException.class, reply::await).code());
+    }
+
+    @Test
+    void aWriteEndsIfTheLogFails() {
+        Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+        try (Kvd server = member("a").start()) {
+            server.ready().join();
+            KvService keys = server.services().find(KvService.class).orElseThrow();
+            var reply = new AwaitedReply<PutResponse>();
+            reply.future().orTimeout(30, TimeUnit.SECONDS);
+            // An interrupt closes the log's file at the next write.
+            Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().equals("kvd-raft"))
+                    .filter(thread -> !earlier.contains(thread)).forEach(Thread::interrupt);
+
+            keys.put(ClientCall.unlimited(),
+                    PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build(), reply);
+
+            assertThrows(CompletionException.class, server.stopped()::join);
+            assertEquals(Optional.of(ErrorCode.STOPPED),
+                    assertThrows(KvException.class, reply::await).code());
+        }
     }
 
     @Test

@@ -30,5 +30,6 @@ final class LeaderTransfers {
     /// Fails all requests, because the member is stopping.
     void failAll(Outbox outbox) {
         waiting.forEach(move -> outbox.add(move.loop(), () -> move.outcome().accept(false)));
+        waiting.clear();
     }
 }

@@ -204,6 +204,11 @@ public final class RaftLoop implements Loop {
     public void onClose() {
         state.notAlone();
         writes.handOnHeldCommit();
+        refuseRequests();
+    }
+
+    /// Refuses the waiting requests and all later ones. Any thread, once the loop has ended.
+    public void refuseRequests() {
         proposals.close();
         moves.failAll(outbox);
         readIndex.drain(ReadRequest::refuseAsStopped);

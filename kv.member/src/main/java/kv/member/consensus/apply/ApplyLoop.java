@@ -160,7 +160,13 @@ public final class ApplyLoop implements Loop {
         responses.outbox().flush();
         store.seal();
         engine.wake();
+        refuseReads();
+    }
+
+    /// Refuses the waiting reads and all later ones. Any thread, once the loop has ended.
+    public void refuseReads() {
         waiting.forEach(ApplyLoop::refuseAsStopped);
+        waiting.clear();
         confirmed.close(ApplyLoop::refuseAsStopped);
     }
 
