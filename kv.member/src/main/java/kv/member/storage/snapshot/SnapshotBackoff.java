@@ -24,6 +24,8 @@ final class SnapshotBackoff {
     /// The pause stops growing when the attempts average this rate.
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
     private static final long MAX_PAUSE_SECONDS = TimeUnit.MINUTES.toSeconds(30);
+    /// A reachable member without an attempt so long after its pause has caught up from the log.
+    private static final long CAUGHT_UP_AFTER_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Supplier<Membership> membership;
     private final LongPredicate reachable;
@@ -31,7 +33,9 @@ final class SnapshotBackoff {
     private final Map<Long, Failures> failuresByMember = new HashMap<>();
 
     /// The attempts for one member that have failed in a row.
-    private record Failures(long term, long wastedBytes, long pauseEndNs) {
+    ///
+    /// @param retrying whether a further attempt has begun
+    private record Failures(long term, long wastedBytes, long pauseEndNs, boolean retrying) {
     }
 
     /// @param reachable whether messages reach the member with an id
@@ -51,8 +55,19 @@ final class SnapshotBackoff {
     private boolean hasQuorumWithoutReceivers(InstallSnapshot request) {
         List<Long> voters = membership.get().voters();
         return voters.stream().filter(id -> id == request.from()
-                || !failuresByMember.containsKey(id) && reachable.test(id)).count()
+                || !needsSnapshot(id) && reachable.test(id)).count()
                 > voters.size() / 2;
+    }
+
+    private boolean needsSnapshot(long id) {
+        Failures failures = failuresByMember.get(id);
+        return failures != null && (failures.retrying()
+                || clock.nowNs() - failures.pauseEndNs() < CAUGHT_UP_AFTER_NS);
+    }
+
+    synchronized void onAttempt(InstallSnapshot request) {
+        failuresByMember.computeIfPresent(request.to(), (id, failures) ->
+                new Failures(failures.term(), failures.wastedBytes(), failures.pauseEndNs(), true));
     }
 
     synchronized void onArrived(InstallSnapshot request) {
@@ -68,7 +83,7 @@ final class SnapshotBackoff {
         Duration pause = Duration.ofSeconds(Math.min(MAX_PAUSE_SECONDS,
                 Math.min(wastedBytes / WASTED_BYTES_PER_SECOND, readBytes / MIN_BYTES_PER_SECOND)));
         failuresByMember.put(request.to(), new Failures(
-                request.term(), wastedBytes + readBytes, clock.nowNs() + pause.toNanos()));
+                request.term(), wastedBytes + readBytes, clock.nowNs() + pause.toNanos(), false));
         if (pause.isPositive()) {
             LOG.warn("snapshots for a member keep failing, so the next one waits",
                     "remote-peer-id", Long.toHexString(request.to()), "pause", pause, "next-step",

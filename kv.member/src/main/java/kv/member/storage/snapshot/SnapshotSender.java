@@ -69,6 +69,7 @@ public final class SnapshotSender {
             raft.accept(new RaftEvent.SnapshotSent(request.to(), false));
             return;
         }
+        backoff.onAttempt(request);
         gate.admits(request.to()).thenAccept(admitted -> apply.run(() -> {
             // While the gate has compared, another leader's entries may have been applied.
             if (!admitted || store.view().term() > request.term()) {

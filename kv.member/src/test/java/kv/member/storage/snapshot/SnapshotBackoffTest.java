@@ -65,6 +65,18 @@ class SnapshotBackoffTest implements Clock {
     }
 
     @Test
+    void aMemberThatHasCaughtUpFromTheLogCountsForTheQuorumAgain() {
+        backoff.onFailed(request(3, 5), 0);
+        nowSeconds += 60;
+        backoff.onFailed(REQUEST, GIB);
+        backoff.onFailed(REQUEST, GIB);
+        assertTrue(backoff.isPaused(REQUEST));
+
+        backoff.onAttempt(request(3, 5));
+        assertFalse(backoff.isPaused(REQUEST), "member 3 is receiving a snapshot");
+    }
+
+    @Test
     void aNewTermOrTheNeedForAQuorumEndsThePause() {
         backoff.onFailed(REQUEST, GIB);
         backoff.onFailed(REQUEST, GIB);
