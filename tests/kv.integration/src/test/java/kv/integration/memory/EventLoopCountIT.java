@@ -27,10 +27,8 @@ class EventLoopCountIT {
     @CsvSource({"--memory-limit=2g, 8", "--memory-limit=2g --max-event-loops=12, 12"})
     void theFlagCapsTheEventLoops(String flags, int loopCount, @TempDir Path directory)
             throws IOException {
-        String options =
-                "-XX:ActiveProcessorCount=64 " + System.getenv().getOrDefault("KVD_JVM_OPTS", "");
         try (ProcessMember member = ProcessMember.kvd(directory).with("--enable-pprof")
-                .launchedBy(kvd -> kvd.withEnv("KVD_JVM_OPTS", options))) {
+                .launchedBy(kvd -> kvd.withProcessors(64))) {
             URI url = member.start((Object[]) flags.split(" ")).clientUrl();
             // An event loop starts its thread with its first connection.
             for (int count = 0; count < 64; count++) {
