@@ -9,19 +9,19 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.consensus.apply.Alarms;
 
-/// etcd's gauge for each alarm. A disarmed alarm has the value 0 for as long as its member belongs
-/// to the cluster. Confined to `kvd-apply`.
+/// etcd's gauge for each alarm. A disarmed alarm has the value 0 until its member is removed.
+/// Confined to `kvd-apply`.
 final class AlarmMetrics {
 
     private static final String NAME = "etcd_debugging_server_alarms";
 
     private final MetricRegistry registry;
-    private final LongPredicate isMember;
+    private final LongPredicate wasRemoved;
     private final Set<AlarmMember> disarmed = new HashSet<>();
 
-    AlarmMetrics(MetricRegistry registry, LongPredicate isMember) {
+    AlarmMetrics(MetricRegistry registry, LongPredicate wasRemoved) {
         this.registry = registry;
-        this.isMember = isMember;
+        this.wasRemoved = wasRemoved;
     }
 
     /// See [Alarms#onChange].
@@ -39,7 +39,7 @@ final class AlarmMetrics {
 
     void removeFormerMembers() {
         for (AlarmMember alarm : List.copyOf(disarmed)) {
-            if (!isMember.test(alarm.getMemberID())) {
+            if (wasRemoved.test(alarm.getMemberID())) {
                 disarmed.remove(alarm);
                 registry.remove(NAME, labels(alarm));
             }

@@ -66,7 +66,7 @@ final class MemberMetrics {
 
     private static void alarms(MetricRegistry registry, MemberState state) {
         AlarmMetrics alarms = new AlarmMetrics(
-                registry, id -> state.cluster().membership().find(id).isPresent());
+                registry, id -> state.cluster().membership().wasRemoved(id));
         state.alarms().onChange(alarms::onAlarmChange);
         state.cluster().listen(changed -> alarms.removeFormerMembers());
     }
