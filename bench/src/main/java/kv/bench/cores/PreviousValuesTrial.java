@@ -33,38 +33,47 @@ final class PreviousValuesTrial {
     private static final KeySpace PODS = new KeySpace(40_000, 16, 15_000);
     private static final int WATCHERS = 3;
     private static final int PUTS_PER_SECOND = 200;
+    /// Java's optimizing compiler begins after 16,384 calls, and must not count for the load.
+    private static final int WARM_UP_PUTS_PER_SECOND = 1_000;
+    private static final int WARM_UP_ROUNDS = 4;
     private static final int FILL_BATCH = 50;
     private static final long CATCH_UP_PAUSE_MS = 500;
 
     private final Contest.Turn turn;
     private final ServerProcess server;
-    private final int putCount;
+    private final int seconds;
     private final SplittableRandom random = new SplittableRandom(1);
     private volatile boolean ended;
 
+    /// @param cpuMs the CPU time for each put
     /// @param p99Ms the age of an event, from the start of its put
-    private record Cost(double cpuSeconds, double p99Ms) {
+    private record Cost(double cpuMs, double p99Ms) {
     }
 
     PreviousValuesTrial(Contest.Turn turn, ServerProcess server, Duration time) {
         this.turn = turn;
         this.server = server;
-        putCount = Math.toIntExact(PUTS_PER_SECOND * time.toSeconds());
+        seconds = Math.toIntExact(time.toSeconds());
     }
 
     void run() throws InterruptedException {
         try (Clients writer = Clients.connect(server.endpoint(), 1);
                 Clients late = Clients.connect(server.endpoint(), 1)) {
             fill(writer);
-            measure(writer, true); // the warm-up
-            Cost with = measure(writer, true);
-            Cost without = measure(writer, false);
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                measure(writer, round != 1, WARM_UP_PUTS_PER_SECOND);
+            }
+            // Measured before and after, so that a trend does not favour either side.
+            Cost earlier = measure(writer, false, PUTS_PER_SECOND);
+            Cost with = measure(writer, true, PUTS_PER_SECOND);
+            Cost later = measure(writer, false, PUTS_PER_SECOND);
             CompletableFuture<Void> catchUps = repeatCatchUps(late);
-            Cost beside = measure(writer, true);
+            Cost beside = measure(writer, true, PUTS_PER_SECOND);
             ended = true;
             catchUps.join();
-            turn.read(Measure.PREVIOUS_CPU, with.cpuSeconds() * 1e3 / putCount);
-            turn.read(Measure.PREVIOUS_CPU_RATIO, with.cpuSeconds() / without.cpuSeconds());
+            turn.read(Measure.PREVIOUS_CPU, with.cpuMs());
+            turn.read(Measure.PREVIOUS_CPU_RATIO,
+                    2 * with.cpuMs() / (earlier.cpuMs() + later.cpuMs()));
             turn.read(Measure.PREVIOUS_P99, beside.p99Ms());
             turn.read(Measure.PREVIOUS_P99_RATIO, beside.p99Ms() / with.p99Ms());
         }
@@ -95,7 +104,8 @@ final class PreviousValuesTrial {
                                 CATCH_UP_PAUSE_MS, TimeUnit.MILLISECONDS));
     }
 
-    private Cost measure(Clients writer, boolean withPrevs) throws InterruptedException {
+    private Cost measure(Clients writer, boolean withPrevs, int rate) throws InterruptedException {
+        int putCount = rate * seconds;
         Histogram agesNs = new ConcurrentHistogram(3);
         CountDownLatch missing = new CountDownLatch(WATCHERS * putCount);
         Consumer<WatchResponse> receiver = response -> response.getEventsList().forEach(event -> {
@@ -112,22 +122,22 @@ final class PreviousValuesTrial {
                     .mapToObj(n -> LastingWatch.open(watchers.watches(n), allPods, receiver))
                     .toList();
             double before = server.costs().cpuSeconds();
-            overwrite(writer);
+            overwrite(writer, rate);
             boolean complete = missing.await(1, TimeUnit.MINUTES);
             watches.forEach(LastingWatch::requireOpen);
             if (!complete) {
                 throw new IllegalStateException(missing.getCount() + " events are missing");
             }
-            return new Cost(
-                    server.costs().cpuSeconds() - before, agesNs.getValueAtPercentile(99) / 1e6);
+            return new Cost((server.costs().cpuSeconds() - before) * 1e3 / putCount,
+                    agesNs.getValueAtPercentile(99) / 1e6);
         }
     }
 
-    private void overwrite(Clients writer) {
+    private void overwrite(Clients writer, int rate) {
         List<AwaitedReply<?>> replies = new ArrayList<>();
         long startNs = System.nanoTime();
-        for (int n = 0; n < putCount; n++) {
-            long dueNs = startNs + TimeUnit.SECONDS.toNanos(n) / PUTS_PER_SECOND;
+        for (int n = 0; n < rate * seconds; n++) {
+            long dueNs = startNs + TimeUnit.SECONDS.toNanos(n) / rate;
             LockSupport.parkNanos(dueNs - System.nanoTime());
             replies.add(put(writer, random.nextInt(PODS.keys())));
         }
