@@ -36,6 +36,8 @@ final class PreviousValuesTrial {
     /// Java's optimizing compiler begins after 16,384 calls, and must not count for the load.
     private static final int WARM_UP_PUTS_PER_SECOND = 1_000;
     private static final int WARM_UP_ROUNDS = 4;
+    /// Keeps a server that cannot follow the rate from timing out.
+    private static final int MAX_IN_FLIGHT = 200;
     private static final int FILL_BATCH = 50;
     private static final long CATCH_UP_PAUSE_MS = 500;
 
@@ -140,6 +142,9 @@ final class PreviousValuesTrial {
             long dueNs = startNs + TimeUnit.SECONDS.toNanos(n) / rate;
             LockSupport.parkNanos(dueNs - System.nanoTime());
             replies.add(put(writer, random.nextInt(PODS.keys())));
+            if (n >= MAX_IN_FLIGHT) {
+                replies.get(n - MAX_IN_FLIGHT).await();
+            }
         }
         replies.forEach(AwaitedReply::await);
     }
