@@ -17,6 +17,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -31,9 +32,12 @@ import kv.api.pb.etcdserverpb.HashRequest;
 import kv.api.pb.etcdserverpb.HashResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.pb.v3lockpb.LockResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
+import kv.api.service.LockService;
 import kv.api.service.MaintenanceService;
 import kv.member.cluster.RemovedMember;
 import kv.member.config.RefusedStart;
@@ -116,6 +120,32 @@ class KvdTest {
 
         assertEquals(Optional.of(ErrorCode.STOPPED),
                 assertThrows(KvException.class, reply::await).code());
+    }
+
+    @Test
+    void aCallThatWaitsForALockEndsAtTheStop() {
+        var waiting = new AwaitedReply<LockResponse>();
+        try (Kvd server = member("a").start()) {
+            server.ready().join();
+            LockService locks = server.services().find(LockService.class).orElseThrow();
+            LockRequest request =
+                    LockRequest.newBuilder().setName(ByteString.copyFromUtf8("a")).build();
+            var held = new AwaitedReply<LockResponse>();
+            locks.lock(ClientCall.unlimited(), request, held);
+            held.await();
+            locks.lock(ClientCall.unlimited(), request, waiting);
+            // Each of these takes as many writes as the waiting call needs to queue up.
+            for (String name : List.of("b", "c")) {
+                var other = new AwaitedReply<LockResponse>();
+                locks.lock(ClientCall.unlimited(),
+                        request.toBuilder().setName(ByteString.copyFromUtf8(name)).build(), other);
+                other.await();
+            }
+        }
+        waiting.future().orTimeout(30, TimeUnit.SECONDS);
+
+        assertEquals(Optional.of(ErrorCode.STOPPED),
+                assertThrows(KvException.class, waiting::await).code());
     }
 
     @Test

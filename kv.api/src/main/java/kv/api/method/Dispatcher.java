@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -57,6 +59,15 @@ public final class Dispatcher {
     ///
     /// @param threads creates the loop's thread, which ends when it has no work
     public static Services withLoop(Services offered, ThreadFactory threads) {
+        return withLoop(offered, threads, new CompletableFuture<>());
+    }
+
+    /// Like [#withLoop(Services, ThreadFactory)], for a caller that outlives the services.
+    ///
+    /// @param stopped when it completes or fails, the unfinished calls and streams on the loop fail
+    ///     with `server stopped`
+    public static Services withLoop(
+            Services offered, ThreadFactory threads, CompletionStage<?> stopped) {
         Optional<CallGate> gate = offered.find(CallGate.class);
         if (gate.isEmpty()) {
             return offered;
@@ -65,7 +76,9 @@ public final class Dispatcher {
         for (Method<?, ?, ?> method : Methods.ALL) {
             bare = GatedService.removeProxy(bare, method.service(), gate.get());
         }
-        return behindGate(bare.with(CallGate.class, EventLoopGate.of(gate.get(), threads)));
+        EventLoopGate loopGate = EventLoopGate.of(gate.get(), threads);
+        stopped.whenComplete((result, failure) -> loopGate.openCalls().failAll());
+        return behindGate(bare.with(CallGate.class, loopGate));
     }
 
     private static <S, Q extends MessageLite, R extends MessageLite> Optional<Route<Q, R>> bind(

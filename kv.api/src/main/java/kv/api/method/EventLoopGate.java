@@ -26,7 +26,8 @@ import kv.api.service.RequestSink;
 ///
 /// @param gate checks the calls
 /// @param loop runs tasks one after the other
-record EventLoopGate(CallGate gate, Executor loop) implements CallGate {
+/// @param openCalls the unfinished calls on that loop
+record EventLoopGate(CallGate gate, Executor loop, OpenCalls openCalls) implements CallGate {
 
     private static final long IDLE_SECONDS = 1;
 
@@ -34,7 +35,7 @@ record EventLoopGate(CallGate gate, Executor loop) implements CallGate {
         var loop = new ThreadPoolExecutor(
                 1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
         loop.allowCoreThreadTimeOut(true);
-        return new EventLoopGate(gate, loop);
+        return new EventLoopGate(gate, loop, new OpenCalls());
     }
 
     /// Returns a view of the call whose event loop is this gate's loop.

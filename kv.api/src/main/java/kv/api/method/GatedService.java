@@ -80,8 +80,10 @@ record GatedService(Object service, CallGate gate, Map<String, Route<?, ?>> rout
         }
         Q only = route instanceof Route.OfServerStreaming ? (Q) request : null;
         if (call instanceof ClientCall && gate instanceof EventLoopGate loopGate) {
-            GatedStream<R> stream =
+            GatedStream<R> tracked =
                     GatedStream.of(loopGate.bindToLoop(call), (ReplyStream<R>) reply);
+            loopGate.openCalls().track(tracked);
+            GatedStream<R> stream = GatedStream.of(tracked, tracked);
             return loopGate.open(() -> open(route, only, stream), stream);
         }
         return open(route, only, GatedStream.of(call, (ReplyStream<R>) reply));

@@ -36,7 +36,9 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
         /// Handles one call. The protocol calls this on the call's event loop.
         public void call(CallContext call, Q request, Reply<R> reply) {
             if (call instanceof ClientCall && gate instanceof EventLoopGate lender) {
-                lender.runOnLoop(() -> call(lender.bindToLoop(call), request, reply), reply::fail);
+                CallContext bound = lender.bindToLoop(call);
+                Reply<R> tracked = lender.openCalls().track(bound, reply);
+                lender.runOnLoop(() -> call(bound, request, tracked), tracked::fail);
                 return;
             }
             gate.serve(call, method.fullName(), request, reply, (admitted, receiver) ->

@@ -45,6 +45,8 @@ public final class ServerLifecycle implements AutoCloseable {
     private final Assembly assembly = new Assembly();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    /// Completes before `stopped`, whose callbacks may wait for the end of a call.
+    private final CompletableFuture<Void> partsStopped = new CompletableFuture<>();
     /// The first reason for stopping; empty if the server was closed.
     private final AtomicReference<Optional<Throwable>> stopReason = new AtomicReference<>();
     private volatile List<URI> clientUrls = List.of();
@@ -234,6 +236,7 @@ public final class ServerLifecycle implements AutoCloseable {
                 catalog.close(); // a concurrent start may have initialized more plugins
             }
         });
+        partsStopped.complete(null);
         ready.completeExceptionally(stopReason.get().orElseGet(
                 () -> new CancellationException("the server was closed before it was ready")));
         stopReason.get()
@@ -261,7 +264,7 @@ public final class ServerLifecycle implements AutoCloseable {
         if (services.isEmpty()) {
             services = member().map(member -> Dispatcher.withLoop(
                     member.services(CallOrigin.PROCESS),
-                    WaitingThreads.builder().name("kvd-application").factory()));
+                    WaitingThreads.builder().name("kvd-application").factory(), partsStopped));
         }
         return member().flatMap(member -> services);
     }
