@@ -1,5 +1,6 @@
 package kv.member.backup;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import kv.member.backup.archive.BackupHistory;
@@ -17,6 +18,9 @@ final class HistorySnapshots {
     private final RestorabilityCheck restorability;
     private final CircuitBreaker breaker;
     private boolean requested;
+    /// The last upload since the request. If only its read-back has failed, it is still at the
+    /// target, and the next round reads it again.
+    private Optional<BackupPiece> uploaded = Optional.empty();
 
     HistorySnapshots(BackupDependencies dependencies, LogShipping shipping, HistoryNotes notes,
             RestorabilityCheck restorability) {
@@ -30,10 +34,12 @@ final class HistorySnapshots {
     /// Makes a snapshot due, and ends the pause after failed uploads.
     void request() {
         requested = true;
+        uploaded = Optional.empty();
         breaker.reset();
     }
 
     boolean isDue(BackupHistory own) {
+        requested &= uploaded.filter(own.snapshots()::contains).isEmpty();
         return requested || !restorability.isRestorable() || isOutdated(own.snapshots().getLast());
     }
 
@@ -64,6 +70,7 @@ final class HistorySnapshots {
         String history = shipping.end().historyId();
         return dependencies.jobs().run(() -> upload.store(history, fingerprint))
                 .thenCompose(piece -> {
+                    uploaded = Optional.of(piece);
                     upload.close(); // lets the engine free deleted data during the read-back
                     return restorability.verifyNewSnapshot(piece).thenApply(done -> piece);
                 }).thenApply(piece -> {

@@ -461,6 +461,16 @@ class BackupWriterTest {
         }
 
         @Test
+        void anOrderedSnapshotIsNotUploadedAgainOnceItCanBeRead() {
+            deny(Request.READ, name -> isSnapshot(name) && downloads == 1);
+            orderSnapshot();
+            runSixHours();
+
+            assertErrors("", "");
+            assertEquals(1, uploads);
+        }
+
+        @Test
         void aFailingPeriodicReadPauses() {
             member.advanceTime(Duration.ofHours(2));
             deny(Request.READ, Retries::isSnapshot);
