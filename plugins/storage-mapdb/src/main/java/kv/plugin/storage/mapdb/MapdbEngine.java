@@ -1,9 +1,14 @@
 package kv.plugin.storage.mapdb;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -31,6 +36,7 @@ import org.mapdb.DBException;
 /// - A defragmentation copies the store to new files. Commits wait for it; running reads continue
 ///   on the old files. If the copy cannot be written, only the caller gets an error.
 /// - When half of the pages are unused, commits make such a copy in steps; see [StoreRewriter].
+///   A thread takes steps too, so that a store with few commits shrinks.
 final class MapdbEngine implements StorageEngine {
 
     private static final int JOURNAL_BUFFERS = 4;
@@ -38,7 +44,10 @@ final class MapdbEngine implements StorageEngine {
     private final Path directory;
     private final long flushBytes;
     private final EngineGate gate = new EngineGate("MapDB");
-    private final ReentrantLock changes = new ReentrantLock();
+    /// Fair, so that a commit waits for at most one step of the background thread.
+    private final ReentrantLock changes = new ReentrantLock(true);
+    private final ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("kvd-mapdb-clean").daemon().factory());
     private final Set<MapdbSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private StoreRewriter rewriter;
     private volatile MapStore store;
@@ -53,6 +62,29 @@ final class MapdbEngine implements StorageEngine {
         this.store = store.apply(journalBytes());
         rewriter = new StoreRewriter(this.store, flushBytes, directory.toFile()::getUsableSpace);
         point = this.store.point();
+    }
+
+    /// Starts the thread that looks for a running or due copy at this interval, and finishes it.
+    /// If a step makes the engine unusable, the next call of the engine reports that failure.
+    MapdbEngine copyInBackground(Duration interval) {
+        try {
+            background.scheduleWithFixedDelay(this::finishCopy,
+                    interval.toNanos(), interval.toNanos(), TimeUnit.NANOSECONDS);
+            return this;
+        } catch (OutOfMemoryError noThread) {
+            close();
+            throw noThread;
+        }
+    }
+
+    private void finishCopy() {
+        var copying = new AtomicBoolean(true);
+        while (copying.get() && !closing) {
+            perform(() -> {
+                rewriter.stepInBackground().ifPresent(this::switchTo);
+                copying.set(rewriter.isCopying());
+            });
+        }
     }
 
     @Override
@@ -183,7 +215,9 @@ final class MapdbEngine implements StorageEngine {
     @Override
     public void close() {
         closing = true;
-        gate.close(this::release);
+        try (background) {
+            gate.close(this::release);
+        }
     }
 
     /// Runs a read on the newest commit.

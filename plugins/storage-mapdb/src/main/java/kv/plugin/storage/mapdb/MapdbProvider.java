@@ -1,6 +1,7 @@
 package kv.plugin.storage.mapdb;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,8 @@ import org.mapdb.DBException;
 /// code and works without it if native access is denied.
 public final class MapdbProvider implements StorageProvider {
 
+    private static final Duration COPY_INTERVAL = Duration.ofSeconds(20);
+
     @Override
     public String name() {
         return "mapdb";
@@ -42,13 +45,18 @@ public final class MapdbProvider implements StorageProvider {
 
     @Override
     public StorageEngine open(Path directory, StorageOptions given) {
+        return open(directory, given, COPY_INTERVAL);
+    }
+
+    /// @param copyInterval how often a thread checks whether the store should be copied
+    StorageEngine open(Path directory, StorageOptions given, Duration copyInterval) {
         StorageOptions options = EngineSizes.apply(given);
         options.requireNoSettings(name());
         PageFiles files = PageFiles.in(directory);
         return opened(directory, () -> new MapdbEngine(directory, options,
                 journalBytes -> files.exists()
                         ? MapStore.open(Pages.open(files, journalBytes), files)
-                        : create(files, journalBytes)));
+                        : create(files, journalBytes)).copyInBackground(copyInterval));
     }
 
     @Override

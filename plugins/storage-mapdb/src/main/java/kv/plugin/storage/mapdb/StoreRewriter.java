@@ -2,6 +2,7 @@ package kv.plugin.storage.mapdb;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kv.api.spi.storage.StorageEngine.Sizes;
 import kv.api.spi.storage.StorageException;
@@ -49,13 +50,28 @@ final class StoreRewriter {
     ///
     /// @return the copy, if this step has completed it
     Optional<MapStore> onCommit(WriteBatch batch) {
+        return advance(running -> running.commit(batch),
+                MIN_STEP_BYTES + STEP_FACTOR * batch.sizeBytes());
+    }
+
+    /// Like [#onCommit], between two commits.
+    Optional<MapStore> stepInBackground() {
+        return advance(running -> { }, MIN_STEP_BYTES);
+    }
+
+    boolean isCopying() {
+        return copy != null;
+    }
+
+    /// @param update brings a running copy up to date
+    private Optional<MapStore> advance(Consumer<StoreCopy> update, long stepBytes) {
         try {
             if (copy != null) {
-                copy.commit(batch);
+                update.accept(copy);
             } else if (!isDue()) {
                 return Optional.empty();
             }
-            return runStep(MIN_STEP_BYTES + STEP_FACTOR * batch.sizeBytes());
+            return runStep(stepBytes);
         } catch (DamagedFile e) {
             throw e;
         } catch (StorageException e) {

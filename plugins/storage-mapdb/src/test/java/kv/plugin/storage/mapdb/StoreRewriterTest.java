@@ -2,6 +2,7 @@ package kv.plugin.storage.mapdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -9,11 +10,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageReads;
@@ -74,6 +77,43 @@ class StoreRewriterTest {
             assertTrue(engine.sizes().totalBytes() < 5 << 20, engine.sizes()::toString);
             assertSurvivesCrash(engine, crashes.resolve("after"));
         }
+    }
+
+    @Test
+    void aStoreShrinksWithoutCommits() {
+        try (StorageEngine engine = open(place)) {
+            fillAndFree(engine);
+            assertTrue(engine.sizes().totalBytes() > 5 << 20);
+        }
+        try (StorageEngine engine = open(place, Duration.ofMillis(1))) {
+            awaitSmallFiles(engine);
+            assertEquals(expected, rows(engine));
+        }
+    }
+
+    @Test
+    void commitsBetweenBackgroundStepsAreKept() {
+        try (StorageEngine engine = open(place, Duration.ofNanos(1))) {
+            for (int round = 0; round < 5; round++) {
+                fillAndFree(engine);
+                for (int commit = 0; commit < 10; commit++) {
+                    changeRows(engine);
+                    assertEquals(expected, rows(engine));
+                }
+            }
+        }
+        try (StorageEngine engine = open(place)) {
+            engine.verify();
+            assertEquals(expected, rows(engine));
+        }
+    }
+
+    private static void awaitSmallFiles(StorageEngine engine) {
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            while (engine.sizes().totalBytes() > 5 << 20) {
+                LockSupport.parkNanos(1_000_000);
+            }
+        });
     }
 
     @Test
@@ -206,7 +246,11 @@ class StoreRewriterTest {
     }
 
     private static StorageEngine open(Path directory) {
-        return new MapdbProvider()
-                .open(directory, new StorageOptions(BUFFER_BYTES, BUFFER_BYTES, Map.of()));
+        return open(directory, Duration.ofDays(1));
+    }
+
+    private static StorageEngine open(Path directory, Duration copyInterval) {
+        return new MapdbProvider().open(
+                directory, new StorageOptions(BUFFER_BYTES, BUFFER_BYTES, Map.of()), copyInterval);
     }
 }
