@@ -162,11 +162,12 @@ class FailoverTest {
     }
 
     @Test
-    void aTransferFailsWhenTheMemberStops() {
+    void aTransferFailsOnceWhenTheMemberStops() {
         cluster.isolate(three);
         requestTransfer(three, 5);
 
         one.loop.onClose();
+        one.loop.refuseRequests(); // as after the failure of another thread
 
         assertEquals(List.of(false), outcomes);
     }

@@ -14,6 +14,10 @@ import kv.races.fray.Scenario;
         in = "kv.member.consensus.command.ProposalBudget",
         replace = "inFlight.compareAndSet(before, before + bytes)",
         with = "inFlight.addAndGet(bytes) > 0")
+@PlantedBug(name = "admits without counting after a lost race",
+        in = "kv.member.consensus.command.ProposalBudget",
+        replace = "inFlight.compareAndSet(before, before + bytes)",
+        with = "inFlight.compareAndSet(before, before + bytes) || true")
 public final class ProposalBudgetScenario implements Runnable {
 
     private static final long CLIENT_BYTES = 500;
