@@ -83,7 +83,10 @@ final class OpenCalls {
 
         @Override
         public Optional<ReplyStream<R>> inParts(long sizeBytes, long keyCount) {
-            return ended.get() ? Optional.empty() : reply.inParts(sizeBytes, keyCount).map(parts -> {
+            if (ended.get()) {
+                return Optional.empty();
+            }
+            return reply.inParts(sizeBytes, keyCount).map(parts -> {
                 markEnded();
                 // GatedStream.of would take the call's only action for a cancellation.
                 var stream = new GatedStream<>(
