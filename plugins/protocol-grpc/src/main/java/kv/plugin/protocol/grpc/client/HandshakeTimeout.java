@@ -12,8 +12,9 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import kv.api.method.KvMethods;
 
-/// Ends a call with one request and no deadline if the call gets no connection in time. The kernel
+/// Ends a maintenance call without a deadline if the call gets no connection in time. The kernel
 /// accepts TCP connections for a frozen server. gRPC then waits for the server's HTTP/2 settings
 /// without a limit, and sends no pings meanwhile. Thread-safe.
 final class HandshakeTimeout implements ClientInterceptor {
@@ -29,12 +30,20 @@ final class HandshakeTimeout implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(
             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        if (options.getDeadline() != null || !method.getType().clientSendsOneMessage()) {
+        if (options.getDeadline() != null || !isMaintenance(method)) {
             return next.newCall(method, options);
         }
         var tracer = new ConnectionTracer();
         return new TimedCall<>(
                 next.newCall(method, options.withStreamTracerFactory(tracer)), tracer);
+    }
+
+    /// etcdctl's default timeout ends these calls at a frozen member, but is too short for a large
+    /// store. Other calls without a deadline, such as a snapshot, wait as they do in etcdctl.
+    private static boolean isMaintenance(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName().equals(KvMethods.COMPACT.fullName())
+                || method.getType() == MethodDescriptor.MethodType.UNARY
+                        && "etcdserverpb.Maintenance".equals(method.getServiceName());
     }
 
     private final class TimedCall<Q, R> extends SimpleForwardingClientCall<Q, R> {

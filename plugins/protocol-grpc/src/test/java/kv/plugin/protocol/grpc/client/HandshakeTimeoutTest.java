@@ -17,8 +17,11 @@ import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DefragmentRequest;
 import kv.api.pb.etcdserverpb.DefragmentResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
+import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.client.ClientOptions;
 import kv.transport.netty.TcpTransport;
@@ -42,6 +45,18 @@ class HandshakeTimeoutTest {
     void aCallWithADeadlineWaitsUntilThen() throws IOException {
         assertEquals(StatusCode.DEADLINE_EXCEEDED,
                 defragment(ClientCall.within(Duration.ofSeconds(2)), SHORT).status());
+    }
+
+    @Test
+    void aCallThatIsNoMaintenanceWaitsForTheMember() throws IOException {
+        try (ServerSocket frozen = listen(); GrpcSession session = connect(frozen, SHORT)) {
+            var reply = new AwaitedReply<RangeResponse>();
+            session.services().find(KvService.class).orElseThrow()
+                    .range(ClientCall.unlimited(), RangeRequest.getDefaultInstance(), reply);
+            defragment(ClientCall.unlimited(), SHORT.multipliedBy(10)); // outlasts a short timer
+
+            assertFalse(reply.future().isDone());
+        }
     }
 
     @Test
