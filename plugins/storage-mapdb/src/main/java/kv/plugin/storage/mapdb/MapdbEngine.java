@@ -171,8 +171,7 @@ final class MapdbEngine implements StorageEngine {
     @Override
     public void defragment() {
         requireWritable();
-        Lock passage = enter();
-        changes.lock();
+        Lock passage = enterForChange();
         try {
             MapStore next = copy();
             perform(() -> switchTo(next));
@@ -298,10 +297,22 @@ final class MapdbEngine implements StorageEngine {
         return passage;
     }
 
-    /// Runs a change. If it fails, the change may be incomplete, so the instance becomes unusable.
-    private void perform(Runnable change) {
+    /// Also takes the lock for changes. Its previous holder may have failed and left half a change.
+    private Lock enterForChange() {
         Lock passage = enter();
         changes.lock();
+        StorageException known = failure;
+        if (known != null) {
+            changes.unlock();
+            passage.unlock();
+            throw known;
+        }
+        return passage;
+    }
+
+    /// Runs a change. If it fails, the change may be incomplete, so the instance becomes unusable.
+    private void perform(Runnable change) {
+        Lock passage = enterForChange();
         try {
             change.run();
         } catch (RuntimeException | Error e) {

@@ -2,6 +2,8 @@ package kv.plugin.storage.mapdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,14 +12,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageException;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.StorageSnapshot;
@@ -105,6 +111,34 @@ class StoreRewriterTest {
         try (StorageEngine engine = open(place)) {
             engine.verify();
             assertEquals(expected, rows(engine));
+        }
+    }
+
+    /// A step after a failed commit could complete a copy that has only a part of that commit.
+    @Test
+    void changesThatWaitedForAFailedChangeDoNotRun() throws IOException {
+        try (StorageEngine engine = open(place)) {
+            fillAndFree(engine);
+            List<FutureTask<?>> waiting = List.of(
+                    new FutureTask<>(engine::sync), new FutureTask<>(engine::defragment, null));
+            Files.setLastModifiedTime(place, FileTime.fromMillis(0));
+
+            var failure = assertThrows(StorageException.class, () -> engine.verify((done, all) -> {
+                waiting.forEach(StoreRewriterTest::runUntilItWaits);
+                throw new OutOfMemoryError();
+            }));
+
+            for (FutureTask<?> change : waiting) {
+                assertSame(failure, assertThrows(ExecutionException.class, change::get).getCause());
+            }
+            assertEquals(0, Files.getLastModifiedTime(place).toMillis(), "no new files");
+        }
+    }
+
+    private static void runUntilItWaits(Runnable change) {
+        Thread thread = Thread.ofPlatform().start(change);
+        while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
+            Thread.yield();
         }
     }
 
