@@ -37,9 +37,19 @@ final class OpenCalls {
     }
 
     /// Ends each call with `server stopped`, after the replies that its loop has already queued.
-    synchronized void failAll() {
-        failActions.forEach((call, fail) ->
-                call.loop().execute(() -> fail.accept(new KvException(ErrorCode.STOPPED))));
+    void failAll() {
+        copyFailActions().forEach((call, fail) -> {
+            Runnable end = () -> fail.accept(new KvException(ErrorCode.STOPPED));
+            try {
+                call.loop().execute(end);
+            } catch (OutOfMemoryError noThread) {
+                end.run(); // only an idle loop needs a new thread, so no reply is overtaken
+            }
+        });
+    }
+
+    private synchronized Map<CallContext, Consumer<KvException>> copyFailActions() {
+        return new IdentityHashMap<>(failActions);
     }
 
     private synchronized void put(CallContext call, Consumer<KvException> fail) {

@@ -36,8 +36,10 @@ class OpenCallsTest {
     private final Services services = Dispatcher.withLoop(Services.none()
             .with(CallGate.class, CallGate.OPEN).with(KvService.class, silent(KvService.class))
             .with(WatchService.class, silent(WatchService.class)),
-            Thread.ofPlatform().daemon().factory(), stopped);
+            this::newThread, stopped);
     private final KvService keys = services.find(KvService.class).orElseThrow();
+    private volatile Thread loopThread;
+    private volatile boolean threadsExhausted;
 
     @Test
     void aUnaryCallFailsOnceAlthoughItsServiceRespondsLater() {
@@ -78,6 +80,19 @@ class OpenCallsTest {
     }
 
     @Test
+    void callsFailAlthoughTheLoopGetsNoThread() throws InterruptedException {
+        services.find(WatchService.class).orElseThrow()
+                .watch(ClientCall.unlimited(), receiver(ReplyStream.class));
+        keys.range(ClientCall.unlimited(), null, receiver(Reply.class));
+        loopThread.join();
+        threadsExhausted = true;
+
+        stopped.complete(null);
+
+        assertEquals(List.of(STOPPED, STOPPED), received);
+    }
+
+    @Test
     void cancelledCallsAreForgotten() {
         for (int i = 0; i < 100; i++) {
             ClientCall call = ClientCall.unlimited();
@@ -101,6 +116,14 @@ class OpenCallsTest {
         stopped.complete(null);
         CompletableFuture.runAsync(() -> { }, ((CallContext) firstArguments.join()[0]).loop())
                 .join();
+    }
+
+    private Thread newThread(Runnable task) {
+        if (threadsExhausted) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        loopThread = Thread.ofPlatform().daemon().unstarted(task);
+        return loopThread;
     }
 
     private <S> S silent(Class<S> type) {
