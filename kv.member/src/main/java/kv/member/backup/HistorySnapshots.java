@@ -17,10 +17,16 @@ final class HistorySnapshots {
     private final HistoryNotes notes;
     private final RestorabilityCheck restorability;
     private final CircuitBreaker breaker;
-    private boolean requested;
-    /// The last upload since the request. If only its read-back has failed, it is still at the
-    /// target, and the next round reads it again.
-    private Optional<BackupPiece> uploaded = Optional.empty();
+    /// The order that no snapshot has fulfilled yet.
+    private Optional<Order> order = Optional.empty();
+
+    /// A request for a snapshot. Only a snapshot that was taken after the request fulfils it.
+    private static final class Order {
+
+        /// If only the read-back of this upload has failed, it is still at the target, and the next
+        /// round reads it again.
+        private Optional<BackupPiece> uploaded = Optional.empty();
+    }
 
     HistorySnapshots(BackupDependencies dependencies, LogShipping shipping, HistoryNotes notes,
             RestorabilityCheck restorability) {
@@ -33,14 +39,14 @@ final class HistorySnapshots {
 
     /// Makes a snapshot due, and ends the pause after failed uploads.
     void request() {
-        requested = true;
-        uploaded = Optional.empty();
+        order = Optional.of(new Order());
         breaker.reset();
     }
 
     boolean isDue(BackupHistory own) {
-        requested &= uploaded.filter(own.snapshots()::contains).isEmpty();
-        return requested || !restorability.isRestorable() || isOutdated(own.snapshots().getLast());
+        order = order.filter(open -> open.uploaded.filter(own.snapshots()::contains).isEmpty());
+        return order.isPresent() || !restorability.isRestorable()
+                || isOutdated(own.snapshots().getLast());
     }
 
     private boolean isOutdated(BackupPiece newest) {
@@ -54,27 +60,29 @@ final class HistorySnapshots {
     ///
     /// @param canceled is polled by the thread that uploads
     CompletableFuture<BackupPiece> store(BooleanSupplier canceled) {
+        Order served = order.orElseGet(Order::new);
         return dependencies.jobs().completeOnLoop(dependencies.source().snapshot())
                 .thenCompose(snapshot -> {
                     SnapshotUpload upload = new SnapshotUpload(dependencies, snapshot,
                             notes.origin(), shipping.end().moment().timeMs(), canceled);
                     return shipping.whenStored(upload.index())
                             .thenCompose(done -> dependencies.log().fingerprintAt(upload.index()))
-                            .thenCompose(print -> breaker.run(() -> uploadAndVerify(upload, print)))
+                            .thenCompose(print ->
+                                    breaker.run(() -> uploadAndVerify(upload, print, served)))
                             .whenComplete((piece, failure) -> upload.close());
                 });
     }
 
     private CompletableFuture<BackupPiece> uploadAndVerify(
-            SnapshotUpload upload, long fingerprint) {
+            SnapshotUpload upload, long fingerprint, Order served) {
         String history = shipping.end().historyId();
         return dependencies.jobs().run(() -> upload.store(history, fingerprint))
                 .thenCompose(piece -> {
-                    uploaded = Optional.of(piece);
+                    served.uploaded = Optional.of(piece);
                     upload.close(); // lets the engine free deleted data during the read-back
                     return restorability.verifyNewSnapshot(piece).thenApply(done -> piece);
                 }).thenApply(piece -> {
-                    requested = false;
+                    order = order.filter(open -> open != served);
                     LOG.info("stored a snapshot in the backup", "history", history,
                             "snapshot-index", piece.lastIndex(), "revision", piece.revision());
                     return piece;

@@ -471,6 +471,20 @@ class BackupWriterTest {
         }
 
         @Test
+        void anOrderDuringAnUploadGetsASnapshotOfItsOwn() {
+            deny(Request.DELETE, _ -> false);
+            member.duringSnapshot = () -> {
+                if (uploads == 0) {
+                    member.writer.requestSnapshot();
+                }
+            };
+            orderSnapshot();
+            advance(ROUND);
+
+            assertEquals(2, uploads);
+        }
+
+        @Test
         void aFailingPeriodicReadPauses() {
             member.advanceTime(Duration.ofHours(2));
             deny(Request.READ, Retries::isSnapshot);
