@@ -148,7 +148,8 @@ class ChartLifeIT {
 
         cluster.takeDown("kvd-3");
         String removals = cluster.succeed("helm rollback kvd 1; kubectl logs job/kvd-shrink");
-        assertEquals(Long.toHexString(fourth), firstGroup("Member +(\\w+) removed", removals));
+        assertEquals(Long.toHexString(fourth), firstGroup("Member +(\\w+) removed", removals),
+                () -> removals + cluster.kubelet().logTails());
         cluster.awaitMembers(3, 0);
     }
 
