@@ -174,7 +174,8 @@ surplus() {
         [[ $url =~ ://$1-([0-9]+)\.$1-peers\. ]] || continue
         ordinal=${BASH_REMATCH[1]}
         [ "$ordinal" -ge "$2" ] || continue
-        ready "$url" && down=0 || down=1
+        down=0
+        ready "$url" || { down=1 && echo "$1-$ordinal is not ready" >&2; }
         echo "$down $ordinal ${id// /}"
     done | sort -k 1,1rn -k 2,2rn | cut -d ' ' -f 3
 }
@@ -190,6 +191,7 @@ remove_surplus() {
             [ -n "$id" ] || return 0
             [ "$SECONDS" -lt "$deadline" ] || break
             "$3"
+            echo "removing the member $id"
             # Members refuse a change until they have been connected for five seconds.
             ! ask member remove "$id" || continue
         fi

@@ -148,7 +148,12 @@ class ChartLifeIT {
 
         cluster.takeDown("kvd-3");
         String removals = cluster.succeed("helm rollback kvd 1; kubectl logs job/kvd-shrink");
-        assertEquals(Long.toHexString(fourth), firstGroup("Member +(\\w+) removed", removals),
+        // The request shows the order, because its response can be lost. If the probe of kvd-4
+        // fails too, as in an election, either order is right.
+        String first = firstGroup("removing the member (\\w+)", removals);
+        String probes = removals.substring(0, removals.indexOf("removing the member"));
+        assertTrue(probes.contains("kvd-3 is not ready"), removals);
+        assertTrue(first.equals(Long.toHexString(fourth)) || probes.contains("kvd-4 is not ready"),
                 () -> removals + cluster.kubelet().logTails());
         cluster.awaitMembers(3, 0);
     }
