@@ -15,7 +15,6 @@ import kv.member.consensus.command.ProposalBudget;
 import kv.store.mvcc.ReadView;
 import kv.store.quota.PrefixQuota;
 import kv.store.quota.QuotaCounter;
-import kv.store.quota.UpdateAllowance;
 import kv.store.quota.WriteGrowth.Growth;
 
 /// Refuses writes that would take a prefix above its quota, before they are proposed. Apply must
@@ -28,7 +27,6 @@ public final class PrefixQuotaCheck {
     private final ServiceContext context;
     private final QuotaCounter counter;
     private final ProposalBudget budget;
-    private final UpdateAllowance allowance = new UpdateAllowance();
 
     public PrefixQuotaCheck(ServiceContext context, QuotaCounter counter, ProposalBudget budget) {
         this.context = context;
@@ -90,7 +88,7 @@ public final class PrefixQuotaCheck {
     }
 
     private void requireRoom(CallContext call, TxnRequest request) {
-        // First, so that only a caller who may write learns the usage or uses an allowance.
+        // First, so that only a caller who may write learns the usage.
         ReadView view = context.viewFor(call, access -> access.txn(request));
         view.netGrowth(counter.table(), request).forEach(this::requireRoom);
     }
@@ -103,7 +101,8 @@ public final class PrefixQuotaCheck {
         if (!exceedsBytes(quota, growth)) {
             return;
         }
-        if (growth.soleUpdate() == null || !allowance.admit(growth.soleUpdate(), limits.bytes())) {
+        byte[] updatedKey = growth.updatedKey();
+        if (updatedKey == null || !quota.admitsUpdate(updatedKey, growth.bytes())) {
             throw refuse(quota, "bytes", quota.usage().bytes(), limits.bytes(), growth.bytes());
         }
     }

@@ -20,6 +20,7 @@ public final class PrefixUsage {
     private volatile long bytes;
     private volatile long keys;
     private final LongAdder refusedWrites = new LongAdder();
+    private final UpdateAllowance allowance = new UpdateAllowance();
 
     PrefixUsage(String prefix) {
         range = rangeOf(prefix);
@@ -55,6 +56,10 @@ public final class PrefixUsage {
     /// The writes to the prefix that this member has refused. Any thread may add.
     public LongAdder refusedWrites() {
         return refusedWrites;
+    }
+
+    UpdateAllowance allowance() {
+        return allowance;
     }
 
     void restartCount() {
@@ -93,8 +98,9 @@ public final class PrefixUsage {
         keys = keys + (added == null ? 0 : 1) - (removed == null ? 0 : 1);
     }
 
-    /// The bytes that a version counts; 0 for null.
+    /// The bytes that a version counts; 0 for null and for a deletion.
     static long sizeOf(Hit version) {
-        return version == null ? 0 : version.key().length + version.valueBytes();
+        return version == null || version.tombstone()
+                ? 0 : version.key().length + version.valueBytes();
     }
 }

@@ -12,8 +12,8 @@ import kv.store.range.KeyReads;
 /// flight can overshoot a quota, however busy the member is.
 public final class QuotaCounter {
     private static final int ENTRIES_PER_SLICE = 4_096;
-    /// The heap of a definition with the longest prefix, its usage and its series of metrics.
-    private static final long DEFINITION_HEAP_BYTES = 4 << 10;
+    /// The heap of a definition with the longest prefix, with its usage, allowance and metrics.
+    private static final long DEFINITION_HEAP_BYTES = 5 << 10;
 
     private final DefinitionReader definitions = new DefinitionReader();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -52,8 +52,7 @@ public final class QuotaCounter {
 
     /// The most heap that the present quotas take.
     public long heapBytes() {
-        long allowanceBytes = table.quotas().isEmpty() ? 0 : UpdateAllowance.HEAP_BYTES;
-        return definitions.keyCount() * DEFINITION_HEAP_BYTES + allowanceBytes;
+        return definitions.keyCount() * DEFINITION_HEAP_BYTES;
     }
 
     /// Counts a put or a deletion.
@@ -62,7 +61,7 @@ public final class QuotaCounter {
     public void onChange(Hit previous, Hit version) {
         PrefixQuota quota = table.covering(version.key());
         if (quota != null) {
-            quota.usage().onChange(previous, version);
+            quota.onChange(previous, version);
         } else if (DefinitionReader.KEYS.contains(version.key())) {
             definitionsChanged = true;
             counting = true;

@@ -1,54 +1,76 @@
 package kv.store.quota;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import kv.store.index.Hit;
 
-/// Lets an existing key grow a little although its prefix is full: Kubernetes enlarges an object to
-/// delete it gracefully, and the size of a Lease object varies with each renewal. The allowance
-/// belongs to the key, so an object that keeps growing is stopped and takes nothing from the
-/// others. Any thread.
-public final class UpdateAllowance {
-    private static final int MAX_KEYS = 8_192;
-    static final long HEAP_BYTES = MAX_KEYS * 128L;
-    private static final int KEY_BYTES = 4 << 10;
-    /// Only for small steps, so that an object that has used its allowance can still be deleted.
-    private static final int RESERVE_BYTES = 1 << 10;
+/// Lets existing keys grow a little although their prefix is far above its quota: Kubernetes
+/// enlarges an object to delete it gracefully, and the size of a Lease object varies with each
+/// renewal. Only kvd-apply counts; any thread reads.
+///
+/// The allowance of a prefix is less than 2 MiB. It is divided into buckets by the hash of the key,
+/// so a key that keeps growing drains only one bucket. Buckets count applied changes, so a failed
+/// comparison costs nothing, and a key that shrinks through any member gives its bytes back.
+final class UpdateAllowance {
+    private static final int BUCKETS = 256;
+    /// Enough to renew a Lease object, or to mark a built-in object as deleted.
+    private static final int TINY_STEP_BYTES = 32;
+    /// Enough to mark a custom resource, which is JSON, as deleted.
     private static final int SMALL_STEP_BYTES = 256;
 
-    /// The least recently used key comes first.
-    private final SequencedMap<KeyId, Grant> grants = new LinkedHashMap<>(16, 0.75f, true);
+    /// The used bytes of each bucket; null while the prefix needs no allowance.
+    private volatile AtomicIntegerArray buckets;
+    // The revision that is being applied counts as one step, in the bucket of its first key.
+    // Otherwise, moving data between keys would empty buckets without shrinking the prefix.
+    private long stepRevision;
+    private long stepBytes;
+    private int stepBucket;
+    private int usedBeforeStep;
 
-    /// Has a fixed size, unlike a key. A new limit begins a new allowance.
-    private record KeyId(long createRevision, int keyChecksum, long limitBytes) {
+    boolean hasRoom(byte[] key, long addedBytes) {
+        AtomicIntegerArray current = buckets;
+        int usedBytes = current == null ? 0 : current.get(bucketOf(key));
+        return usedBytes + addedBytes <= bucketLimitFor(addedBytes);
     }
 
-    /// @param usedBytes the part of the allowance that is used
-    /// @param valueBytes the size that is paid for, so that a retry or a return to it costs nothing
-    private record Grant(int usedBytes, int valueBytes) {
-    }
-
-    /// Uses a key's allowance for an update, if enough is left.
+    /// Counts a put or a deletion.
     ///
-    /// @param limitBytes the limit of the key's quota
-    public synchronized boolean admit(WriteGrowth.Update update, long limitBytes) {
-        Hit current = update.current();
-        var id = new KeyId(
-                current.create(), Hit.checksum(current.key(), 0, current.key().length), limitBytes);
-        Grant grant = grants.getOrDefault(id, new Grant(0, 0));
-        int currentBytes = current.valueBytes();
-        // A key that has shrunk has given its room to others, and must not get it back for free.
-        int paidBytes =
-                Math.clamp(grant.valueBytes(), currentBytes, currentBytes + grant.usedBytes());
-        int usedBytes = grant.usedBytes() + Math.max(0, update.valueBytes() - paidBytes);
-        boolean smallStep = update.valueBytes() - currentBytes <= SMALL_STEP_BYTES;
-        if (usedBytes > KEY_BYTES + (smallStep ? RESERVE_BYTES : 0)) {
-            return false;
+    /// @param needed whether the prefix was beyond the margin of its quota before this change
+    void onChange(Hit previous, Hit version, boolean needed) {
+        if (version.main() != stepRevision) {
+            stepRevision = version.main();
+            if (needed) {
+                beginStep(version.key());
+            } else if (buckets != null) {
+                buckets = null;
+            }
         }
-        grants.put(id, new Grant(usedBytes, Math.max(paidBytes, update.valueBytes())));
-        if (grants.size() > MAX_KEYS) {
-            grants.pollFirstEntry();
+        if (buckets != null) {
+            stepBytes += PrefixUsage.sizeOf(version) - PrefixUsage.sizeOf(previous);
+            // Concurrent writes and other members can overfill a bucket. That must not take the
+            // room of smaller steps.
+            int maxBytes = Math.max(usedBeforeStep, bucketLimitFor(stepBytes));
+            buckets.set(stepBucket, Math.clamp(usedBeforeStep + stepBytes, 0, maxBytes));
         }
-        return true;
+    }
+
+    private void beginStep(byte[] key) {
+        if (buckets == null) {
+            buckets = new AtomicIntegerArray(BUCKETS);
+        }
+        stepBytes = 0;
+        stepBucket = bucketOf(key);
+        usedBeforeStep = buckets.get(stepBucket);
+    }
+
+    /// Larger steps stop earlier, so that objects that have been stopped can still be deleted.
+    private static int bucketLimitFor(long addedBytes) {
+        if (addedBytes <= TINY_STEP_BYTES) {
+            return 7 << 10;
+        }
+        return addedBytes <= SMALL_STEP_BYTES ? 6 << 10 : 4 << 10;
+    }
+
+    private static int bucketOf(byte[] key) {
+        return Math.floorMod(Hit.checksum(key, 0, key.length), BUCKETS);
     }
 }

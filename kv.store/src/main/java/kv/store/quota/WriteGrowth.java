@@ -27,24 +27,17 @@ public final class WriteGrowth {
     /// other and some puts, but a key frees its room only once.
     private final List<Interval> freed = new ArrayList<>();
 
-    /// The put of a key that exists.
-    ///
-    /// @param current the version that the put replaces
-    /// @param valueBytes the length of the new value
-    public record Update(Hit current, int valueBytes) {
-    }
-
     /// What a request adds to one prefix; negative if the prefix shrinks.
     ///
-    /// @param soleUpdate null unless an update is the request's only change of the prefix
-    public record Growth(long bytes, long keys, Update soleUpdate) {
+    /// @param updatedKey null unless an update is the request's only change of the prefix
+    public record Growth(long bytes, long keys, byte[] updatedKey) {
         private Growth plus(Growth other) {
             return new Growth(bytes + other.bytes, keys + other.keys, null);
         }
 
         private Growth larger(Growth other) {
             if (other == null) {
-                return new Growth(Math.max(bytes, 0), Math.max(keys, 0), soleUpdate);
+                return new Growth(Math.max(bytes, 0), Math.max(keys, 0), updatedKey);
             }
             return new Growth(Math.max(bytes, other.bytes), Math.max(keys, other.keys), null);
         }
@@ -118,8 +111,7 @@ public final class WriteGrowth {
             sum.merge(quota, new Growth((long) key.length + valueBytes, 1, null), Growth::plus);
             return;
         }
-        var update = new Update(current, valueBytes);
-        sum.merge(quota, new Growth(valueBytes - current.valueBytes(), 0, update), Growth::plus);
+        sum.merge(quota, new Growth(valueBytes - current.valueBytes(), 0, key), Growth::plus);
         if (!creditedQuotas.isEmpty()) {
             freed.add(new Interval(key, null, true));
         }

@@ -147,7 +147,7 @@ class QuotaCountingTest {
         assertEquals(1_000, prefixesInForce().size());
         assertEquals("p10000", prefixesInForce().getFirst());
         assertEquals(1_001, count().invalid().size());
-        assertEquals(2_000 * 4_096 + (1 << 20),
+        assertEquals(2_000 * (5L << 10),
                 live.store().footprint().worstCaseBytes() - bytesBefore);
     }
 }

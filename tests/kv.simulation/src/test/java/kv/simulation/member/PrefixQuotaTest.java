@@ -97,13 +97,21 @@ class PrefixQuotaTest {
             assertAdmitted(either(List.of(put("k/a", VALUE_BYTES + step * 1_024)), List.of()));
         }
         assertRefused(put("k/a", VALUE_BYTES + 4_096 + 257));
-        for (int step = 1; step <= 4; step++) {
+        for (int step = 1; step <= 8; step++) {
             assertAdmitted(put("k/a", VALUE_BYTES + 4_096 + step * 256));
         }
-        assertRefused(put("k/a", VALUE_BYTES + 5_121));
+        assertRefused(put("k/a", VALUE_BYTES + 6_144 + 33));
+        assertAdmitted(put("k/a", VALUE_BYTES + 6_144 + 32));
 
         assertRefused(put("k/b", VALUE_BYTES + 1), put("k/c", 0));
         assertAdmitted(put("k/b", VALUE_BYTES + 4_096));
+    }
+
+    @Test
+    void anUpdateWhoseComparisonFailsUsesNoAllowance() throws Exception {
+        define("{\"bytes\":1}");
+        assertAdmitted(either(List.of(), List.of(put("k/a", VALUE_BYTES + 4_096))));
+        assertAdmitted(put("k/a", VALUE_BYTES + 4_096));
     }
 
     @Test
