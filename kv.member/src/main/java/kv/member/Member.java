@@ -22,6 +22,7 @@ import kv.member.backup.archive.ApplySettings;
 import kv.member.backup.archive.EngineSize;
 import kv.member.backup.archive.PieceOrigin;
 import kv.member.backup.archive.WriterNotes;
+import kv.member.backup.role.FollowerRole;
 import kv.member.call.CallOrigin;
 import kv.member.call.local.LocalCall;
 import kv.member.cluster.ClusterBootstrap;
@@ -80,6 +81,7 @@ public final class Member {
     private final DataQuarantine quarantine;
     private final IntegrityChecks integrity;
     private final LiveKeyComparison keyComparison;
+    private final FollowerRole backupRole;
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
     private final CompletableFuture<Throwable> duplicateCluster;
@@ -112,6 +114,8 @@ public final class Member {
         corruption = new CorruptionChecks(state.id(), state.store(), peers, this::storedBytes);
         integrity = newIntegrity();
         keyComparison = newKeyComparison();
+        backupRole = new FollowerRole(state.id(), services.versions().survey(),
+                () -> loops.raft().view().leader(), context.reads()::catchUp);
         state.store().hashCompactionsWhile(
                 () -> needsHashes() || services.versions().othersNeedHashes());
         sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
@@ -280,15 +284,15 @@ public final class Member {
                 world.limits().segmentBytes(), world.files(), world.clock().unixMs());
         var source = new MemberBackupSource(state.store(), loops.wal(), loops.apply(),
                 context.reads(), integrity, loops::leadingTerm, () -> origin(settings.config()),
-                id -> state.cluster().membership().find(id).isPresent());
+                state.cluster()::membership);
         var random = new SplittableRandom(world.random().nextInt(Integer.MAX_VALUE));
-        var writer = new BackupWriter(source, target, settings, new BackupWriter.Environment(
-                world.clock(), random, world.metrics(), blocking, thread));
-        services.localCalls()
-                .add(LocalCall.forUsers("backup", (request, user) -> writer.metrics().report()));
+        var writer = new BackupWriter(source, backupRole, target, settings,
+                new BackupWriter.Environment(
+                        world.clock(), random, world.metrics(), blocking, thread));
+        services.localCalls().add(LocalCall.forUsers("backup", (request, user) -> writer.report()));
         services.localCalls().add(LocalCall.change("order-snapshot", (request, user) -> {
             writer.requestSnapshot();
-            return writer.metrics().report();
+            return writer.report();
         }));
         backupState = Optional.of(writer.metrics());
         return writer;
@@ -354,6 +358,11 @@ public final class Member {
     /// Whether this member compares etcd's hashes of compactions when it leads.
     public boolean needsHashes() {
         return config.corruption().compactions();
+    }
+
+    /// Whether this member writes the continuous backup while etcd leads.
+    public boolean writesBackup() {
+        return backupRole.isActive();
     }
 
     /// The verdict on this member's data.

@@ -108,6 +108,9 @@ public interface RunningMember extends AutoCloseable {
     /// See [ReportedProgram#needsHashes()].
     boolean needsHashes();
 
+    /// See [ReportedProgram#writesBackup()].
+    boolean writesBackup();
+
     /// See [ReportedProgram#preference()].
     LeaderPreference leaderPreference();
 

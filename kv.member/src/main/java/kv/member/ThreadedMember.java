@@ -152,7 +152,7 @@ public final class ThreadedMember implements RunningMember {
         member.beginWriting();
     }
 
-    /// Makes this member write the continuous backup while it leads. Called before [#start()].
+    /// Makes this member a possible writer of the continuous backup. Called before [#start()].
     ///
     /// @param target where the backup is stored; the caller closes it after [#close()]
     public void backUpTo(BackupTarget target, Clock clock) {
@@ -307,6 +307,11 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public LeaderPreference leaderPreference() {
         return services.leadership().priorities().local();
+    }
+
+    @Override
+    public boolean writesBackup() {
+        return member.writesBackup();
     }
 
     @Override

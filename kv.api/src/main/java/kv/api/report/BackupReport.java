@@ -15,13 +15,28 @@ import java.util.Objects;
 /// @param error the error of a step that still fails, or empty
 /// @param cleanUpError why expired pieces cannot be deleted, or empty. Up to 0.8.0, a member
 ///     reports that as `error`
+/// @param follower null unless this member writes the backup while etcd leads
 public record BackupReport(boolean writing, long ageMs, boolean ageUnknown, boolean differs,
         long maxLagMs, long revision, long snapshotTimeMs, long checkedTimeMs, String error,
-        String cleanUpError) {
+        String cleanUpError, Follower follower) {
+
+    /// What only a writer that follows an etcd leader reports.
+    ///
+    /// @param unconfirmed whether no recent read has confirmed that the member has all writes
+    /// @param gapEndMs when the backup was resumed after its last gap; 0 if none is within the
+    ///     retention
+    public record Follower(boolean unconfirmed, long gapEndMs) {
+    }
 
     /// Requires the field `error`, so that other JSON is not mistaken for a backup report.
     public BackupReport {
         Objects.requireNonNull(error);
         cleanUpError = Objects.requireNonNullElse(cleanUpError, "");
+    }
+
+    /// This report from a writer that follows an etcd leader.
+    public BackupReport with(Follower writer) {
+        return new BackupReport(writing, ageMs, ageUnknown, differs, maxLagMs, revision,
+                snapshotTimeMs, checkedTimeMs, error, cleanUpError, writer);
     }
 }

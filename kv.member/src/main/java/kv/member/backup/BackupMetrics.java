@@ -81,13 +81,12 @@ public final class BackupMetrics {
         return writing ? lastReadBack : new ReadBackTimes(0, 0);
     }
 
-    /// The response to the call `/kvd/backup`. It includes the error of a backup step that still
-    /// fails.
+    /// The state of the backup, including the error of a step that still fails.
     public BackupReport report() {
         return new BackupReport(writing, ageMs(), isAgeUnknown(), writing && dataDiffers,
                 config.maxLagMs(), revision(), lastReadBack().snapshotTimeMs(),
                 lastReadBack().passTimeMs(), writing ? error().orElse("") : "",
-                writing ? cleanUpError.orElse("") : "");
+                writing ? cleanUpError.orElse("") : "", null);
     }
 
     /// The age of the newest restorable moment; 0 if this member does not write. While the age is
@@ -133,10 +132,10 @@ public final class BackupMetrics {
         return gapCount;
     }
 
-    /// Sets whether this member leads. A new leader resets the values, because only the target
-    /// knows how far earlier leaders have written.
-    void setLeading(boolean leads) {
-        if (leads && !writing) {
+    /// Sets whether this member writes. A new writer resets the values, because only the target
+    /// knows how far earlier writers have come.
+    void setWriting(boolean writes) {
+        if (writes && !writing) {
             restorableTimeMs = clock.unixMs();
             revision = 0;
             ageKnown = false;
@@ -145,7 +144,7 @@ public final class BackupMetrics {
             errorsByActivity.clear();
             cleanUpError = Optional.empty();
         }
-        writing = leads;
+        writing = writes;
     }
 
     void setRestorable(long timeMs, long newest) {

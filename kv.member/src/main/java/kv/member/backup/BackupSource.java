@@ -3,6 +3,7 @@ package kv.member.backup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kv.member.backup.archive.PieceOrigin;
+import kv.member.cluster.Membership;
 import kv.member.upkeep.KnownDataVerdicts;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.StateSnapshot;
@@ -40,8 +41,8 @@ public interface BackupSource {
     /// Which members are contradicted or trusted, as of the latest comparison of their data.
     KnownDataVerdicts verdicts();
 
-    /// Whether the cluster has a member with this id.
-    boolean isMember(long memberId);
+    /// The present and the removed members of the cluster.
+    Membership membership();
 
     /// Takes a snapshot of the newest state. The caller closes it.
     CompletableFuture<StateSnapshot> snapshot();

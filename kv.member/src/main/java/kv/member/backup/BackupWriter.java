@@ -6,10 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import kv.api.report.BackupReport;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.RestoreMark;
+import kv.member.backup.role.FollowerRole;
+import kv.member.backup.role.LeaderRole;
+import kv.member.backup.role.WriterRole;
 import kv.member.config.BackupConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.ServerConfig;
@@ -29,14 +33,16 @@ public final class BackupWriter implements Loop {
             TimeUnit.MILLISECONDS.toNanos(PendingMoments.STEP_MS);
 
     private final BackupDependencies dependencies;
+    private final FollowerRole follower;
     private final ByteCountingTarget target;
     private final RandomGenerator random;
     private boolean mayContinueHistory;
-    /// Null while another member leads.
-    private LeaderTermBackup termBackup;
+    /// Null while this member does not write.
+    private BackupTenure tenure;
     private long nextTurnNs;
     private CompletableFuture<Boolean> pendingFlush = CompletableFuture.completedFuture(true);
     private long failuresBeforeFlush;
+    private volatile Optional<BackupReport.Follower> followerReport = Optional.empty();
 
     /// How the backup is written.
     ///
@@ -53,7 +59,7 @@ public final class BackupWriter implements Loop {
         /// @param segmentBytes the size of a segment of its log
         public static Settings of(ServerConfig config, MemberMemory memory, long segmentBytes,
                 FileAccess files, long nowMs) {
-            // A member that leads does not rebuild its index, so that share is free.
+            // A member that is current does not rebuild its index, so that share is free.
             long pieceBytes = Math.min(MAX_PIECE_BYTES,
                     Math.min(memory.plannedBytes(MemoryShare.RECOVERY) / 2, segmentBytes / 4));
             Path directory = config.member().dataDirectory();
@@ -74,8 +80,9 @@ public final class BackupWriter implements Loop {
     }
 
     /// @param target is closed by the caller
-    public BackupWriter(
-            BackupSource source, BackupTarget target, Settings settings, Environment world) {
+    public BackupWriter(BackupSource source, FollowerRole follower, BackupTarget target,
+            Settings settings, Environment world) {
+        this.follower = follower;
         BackupJobRunner jobs = new BackupJobRunner(world.blockingExecutor(), world.wakeup());
         this.target = new ByteCountingTarget(target);
         dependencies = new BackupDependencies(source, new LocalLogReader(source, jobs),
@@ -89,6 +96,12 @@ public final class BackupWriter implements Loop {
     /// The backup's metrics and status. Any thread.
     public BackupMetrics metrics() {
         return dependencies.metrics();
+    }
+
+    /// The response to the call `/kvd/backup`. Any thread.
+    public BackupReport report() {
+        BackupReport report = metrics().report();
+        return followerReport.map(report::with).orElse(report);
     }
 
     /// Stores all applied entries without delay, before the member stops. Any thread; one call at a
@@ -107,22 +120,22 @@ public final class BackupWriter implements Loop {
     /// Requests a snapshot in the backup, if this member is writing a history. Any thread.
     public void requestSnapshot() {
         dependencies.jobs().runOnLoop(() ->
-                Optional.ofNullable(termBackup).ifPresent(LeaderTermBackup::requestSnapshot));
+                Optional.ofNullable(tenure).ifPresent(BackupTenure::requestSnapshot));
     }
 
     @Override
     public int doWork(long nowNs) {
         final int work = dependencies.jobs().drainResults();
         nextTurnNs = nowNs + POLL_INTERVAL_NS;
-        followLeadership();
+        updateRole();
         boolean failed = dependencies.metrics().failureCount() > failuresBeforeFlush;
-        if (termBackup != null) {
+        if (tenure != null) {
             if (!pendingFlush.isDone() && !failed) {
-                termBackup.makeNextPieceDue();
+                tenure.makeNextPieceDue();
             }
-            termBackup.turn(nowNs);
+            tenure.turn(nowNs);
         }
-        if (termBackup == null || termBackup.isFullyRestorable()) {
+        if (tenure == null || tenure.isFullyRestorable()) {
             pendingFlush.complete(true);
         } else if (failed) {
             pendingFlush.complete(false);
@@ -130,18 +143,24 @@ public final class BackupWriter implements Loop {
         return work;
     }
 
-    private void followLeadership() {
-        long leading = dependencies.source().leadingTerm();
-        if (termBackup != null
-                && (termBackup.isFinished() || leading != 0 && leading != termBackup.term())) {
-            mayContinueHistory = termBackup.mayContinueHistory();
-            termBackup.stop();
-            termBackup = null;
+    private void updateRole() {
+        BackupSource source = dependencies.source();
+        long leading = source.leadingTerm();
+        follower.update(dependencies.nowMs());
+        if (tenure != null && (tenure.isFinished() || leading != 0 && !tenure.leads(leading))) {
+            mayContinueHistory = tenure.mayContinueHistory();
+            tenure.stop();
+            tenure = null;
         }
-        if (termBackup == null && leading != 0) {
-            termBackup = new LeaderTermBackup(dependencies, leading, random, mayContinueHistory);
+        boolean writes = leading != 0 || !follower.hasEnded();
+        if (tenure == null && writes) {
+            WriterRole role = leading == 0 ? follower
+                    : new LeaderRole(leading, source::leadingTerm, () -> source.view().term());
+            tenure = new BackupTenure(dependencies, role, random, mayContinueHistory);
         }
-        dependencies.metrics().setLeading(leading != 0);
+        dependencies.metrics().setWriting(writes);
+        followerReport = follower.hasEnded() ? Optional.empty()
+                : Optional.of(new BackupReport.Follower(!follower.isActive(), tenure.gapEndMs()));
     }
 
     @Override
@@ -152,8 +171,8 @@ public final class BackupWriter implements Loop {
     @Override
     public void onClose() {
         target.close();
-        if (termBackup != null) {
-            termBackup.stop();
+        if (tenure != null) {
+            tenure.stop();
         }
         dependencies.jobs().drainResults();
     }

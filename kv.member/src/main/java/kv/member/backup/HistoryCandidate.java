@@ -25,6 +25,12 @@ record HistoryCandidate(BackupPiece newestPiece, boolean hasSnapshot, long begin
     /// closest below the local applied index.
     private static final int MAX_COUNT = 3;
 
+    /// Whether the history has only its first piece, which has no entries.
+    boolean isEmpty() {
+        return !hasSnapshot && newestPiece.firstIndex() > newestPiece.lastIndex()
+                && newestPiece.timeMs() == beginMs;
+    }
+
     /// Finds the candidates, the best first. Blocks.
     static List<HistoryCandidate> find(BackupArchive archive, long ownIndex) throws IOException {
         List<BackupHistory> all = archive.catalog();

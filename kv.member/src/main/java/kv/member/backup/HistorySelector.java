@@ -17,19 +17,30 @@ import kv.member.backup.archive.LogFingerprint;
 import kv.member.backup.archive.PieceHeader;
 import kv.member.backup.archive.PieceOrigin;
 import kv.member.backup.archive.WriterNotes;
+import kv.member.backup.role.FollowerRole;
+import kv.member.backup.role.WriterRole;
+import kv.member.cluster.Membership;
+import kv.member.log.Log;
 import kv.store.mvcc.ReadView;
 
-/// Selects the backup history that a leader continues: one whose last entry is in the leader's log.
-/// Without that proof the leader begins a new history, because an existing one may belong to a
-/// cluster with the same id and a different past. Confined to the writer's loop, apart from listing
-/// the target.
+/// Selects the backup history that a writer continues: one whose last entry is in the writer's log.
+/// Without that proof the writer begins a new history, because an existing one may belong to a
+/// cluster with the same id and a different past. Confined to the writer's loop, apart from the
+/// calls of the target.
+///
+/// No election orders the followers of an etcd leader, so several may each begin a history. A
+/// follower's selection of a history without a snapshot is therefore provisional: it stores only
+/// the empty first piece, waits, and selects again. Then all see the same histories, and agree.
 final class HistorySelector {
 
+    private static final Log LOG = Log.of(HistorySelector.class);
     /// The term of the first leader of a cluster, unless the vote was split.
     private static final long FIRST_TERM = 2;
 
     private final BackupDependencies dependencies;
+    private final WriterRole role;
     private final String newHistoryId;
+    private final String provisionalId;
     private final boolean mayContinueHistory;
     private final List<String> rejectionReasons = new ArrayList<>();
     /// The last pieces of this cluster's histories that cannot be continued.
@@ -37,37 +48,46 @@ final class HistorySelector {
     private List<HistoryCandidate> candidates;
     private BackupMoment currentMoment;
 
-    /// The history that the leader will write, continued or new.
+    /// The history that this member will write, continued or new.
     ///
     /// @param previousWriter the writer of the history's last piece, or this member for a new
     ///     history
     /// @param rejectionReasons why earlier histories are not continued
     /// @param unprotectedSinceMs without a snapshot, changes from this time on cannot be restored
+    /// @param provisional whether a later selection must confirm the history
     record SelectedHistory(HistoryEnd end, PieceOrigin previousWriter,
-            List<String> rejectionReasons, long unprotectedSinceMs) {
+            List<String> rejectionReasons, long unprotectedSinceMs, boolean provisional) {
+
+        HistoryLineage lineage() {
+            return previousWriter.notes().lineage();
+        }
     }
 
     /// @param mayContinueHistory false if another copy of the cluster may write, as after a forced
     ///     start
-    HistorySelector(BackupDependencies dependencies, RandomGenerator random,
-            boolean mayContinueHistory) {
+    /// @param provisionalId the history of the previous selection if that was provisional, or empty
+    HistorySelector(BackupDependencies dependencies, WriterRole role, RandomGenerator random,
+            boolean mayContinueHistory, String provisionalId) {
         this.dependencies = dependencies;
+        this.role = role;
+        this.provisionalId = provisionalId;
         this.newHistoryId = BackupHistory.newId(dependencies.nowMs(), random.nextInt());
         this.mayContinueHistory = mayContinueHistory;
     }
 
     /// Lists the target and selects a history. The member catches up after the listing, so that a
     /// deposed leader does not mistake the pieces of its successor for those of another cluster.
-    CompletableFuture<SelectedHistory> choose(long term) {
+    CompletableFuture<SelectedHistory> choose() {
         long index = dependencies.source().view().appliedIndex();
         return dependencies.jobs().run(() -> HistoryCandidate.find(dependencies.archive(), index))
                 .thenCompose(found -> dependencies.jobs()
                         .completeOnLoop(dependencies.source().catchUp()).thenCompose(nothing -> {
                             ReadView view = dependencies.source().view();
-                            if (view.term() != term) {
-                                throw new IllegalStateException("another member leads");
+                            if (role.hasEnded()) {
+                                throw new IllegalStateException("another member writes");
                             }
-                            if (found.isEmpty() && term > FIRST_TERM && view.revision() > 1) {
+                            if (found.isEmpty() && view.term() > FIRST_TERM
+                                    && view.revision() > 1) {
                                 rejectionReasons.add(
                                         "there is none, although the cluster is not new; unless the"
                                         + " backup was just turned on, check --backup-url");
@@ -76,7 +96,34 @@ final class HistorySelector {
                             currentMoment = new BackupMoment(
                                     view.appliedIndex(), view.revision(), dependencies.nowMs());
                             return tryCandidatesFrom(0);
-                        }));
+                        }))
+                .thenCompose(chosen -> isFollower() && !chosen.provisional()
+                        ? deleteRivalsOf(chosen) : completedFuture(chosen));
+    }
+
+    private boolean isFollower() {
+        return role instanceof FollowerRole;
+    }
+
+    /// Deletes the empty histories that were begun in place of the chosen one. No history descends
+    /// from them, so they would never expire.
+    private CompletableFuture<SelectedHistory> deleteRivalsOf(SelectedHistory chosen) {
+        List<BackupPiece> rivals = candidates.stream()
+                .filter(candidate -> candidate.isEmpty() && seemsOfThisCluster(candidate))
+                .filter(candidate -> candidate.header().orElseThrow().origin().notes().lineage()
+                        .parentId().equals(chosen.lineage().parentId()))
+                .map(HistoryCandidate::newestPiece)
+                .filter(piece -> !piece.historyId().equals(chosen.end().historyId())).toList();
+        return dependencies.jobs().run(() -> {
+            for (BackupPiece piece : rivals) {
+                dependencies.archive().delete(piece);
+            }
+            return chosen;
+        }).exceptionally(failure -> {
+            LOG.warn("could not delete an empty history of the backup, which does no harm",
+                    "error", RetryBackoff.text(failure));
+            return chosen;
+        });
     }
 
     private CompletableFuture<SelectedHistory> tryCandidatesFrom(int position) {
@@ -96,7 +143,9 @@ final class HistorySelector {
                     PieceHeader header = candidate.header().orElseThrow();
                     return completedFuture(new SelectedHistory(
                             HistoryEnd.after(last, header.moments().getLast()), header.origin(),
-                            List.of(), unprotectedSinceMs(candidate.beginMs())));
+                            List.of(), unprotectedSinceMs(candidate.beginMs()),
+                            isFollower() && !candidate.hasSnapshot()
+                                    && !last.historyId().equals(provisionalId)));
                 });
     }
 
@@ -110,7 +159,9 @@ final class HistorySelector {
                 || LogFingerprint.differ(own, last.fingerprint())) {
             return Optional.of("it is of another cluster");
         }
-        boolean proven = own != LogFingerprint.UNKNOWN && own == last.fingerprint();
+        // Right after a snapshot, the log cannot even prove the history that this member has begun.
+        boolean proven = own != LogFingerprint.UNKNOWN && own == last.fingerprint()
+                || last.historyId().equals(provisionalId);
         // Without its log the end of a history is not known, so it must not expire as a parent.
         if (last.kind() != BackupPiece.Kind.SNAPSHOT && (proven || seemsOfThisCluster(candidate))) {
             parents.add(last);
@@ -139,7 +190,17 @@ final class HistorySelector {
     private boolean seemsOfThisCluster(HistoryCandidate candidate) {
         return candidate.header().filter(one -> one.origin().clusterId() == clusterId()).isPresent()
                 && candidate.newestPiece().revision() <= currentMoment.revision()
-                && candidate.newestPiece().timeMs() >= dependencies.settings().firstStartMs();
+                && (candidate.newestPiece().timeMs() >= dependencies.settings().firstStartMs()
+                        || isFollower() && knowsWriterOf(candidate));
+    }
+
+    /// Whether a learner or a removed member of this cluster has written the history's end, as
+    /// after the replacement of the only replica. A refounded or restored cluster begins with
+    /// neither, and the id of an added member includes the time.
+    private boolean knowsWriterOf(HistoryCandidate candidate) {
+        long writerId = candidate.header().orElseThrow().origin().memberId();
+        Membership members = dependencies.source().membership();
+        return members.isLearner(writerId) || members.wasRemoved(writerId);
     }
 
     private long clusterId() {
@@ -166,7 +227,7 @@ final class HistorySelector {
                             new HistoryEnd(newHistoryId, currentMoment.index(), print,
                                     currentMoment, HistoryEnd.NO_HOUR),
                             own.with(own.retentionMs(), notes), rejectionReasons,
-                            unprotectedSinceMs(currentMoment.timeMs()));
+                            unprotectedSinceMs(currentMoment.timeMs()), isFollower());
                 }));
     }
 

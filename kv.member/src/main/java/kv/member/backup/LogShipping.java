@@ -73,8 +73,8 @@ final class LogShipping {
         return awaitedStored;
     }
 
-    /// @param leads whether this member still leads, and so can know that the cluster is idle
-    void turn(long nowNs, boolean leads) {
+    /// @param active whether this member's role is active, so that it knows if the cluster is idle
+    void turn(long nowNs, boolean active) {
         if (end.index() >= awaitedIndex) {
             awaitedStored.complete(null);
         }
@@ -84,7 +84,7 @@ final class LogShipping {
         long last = Math.min(moments.newestIndex(), dependencies.source().durableIndex());
         if (end.isAheadOf(dependencies.nowMs())) {
             stop();
-        } else if (end.isNew() || leads && isCaughtUp() && needsIdlePiece()) {
+        } else if (end.isNew() || active && isCaughtUp() && needsIdlePiece()) {
             ship(CompletableFuture.completedFuture(idlePiece()));
         } else if (last > end.index()
                 && (shipsWithoutDelay || nowNs - nextPieceNs >= 0 || !awaitedStored.isDone())) {
@@ -103,7 +103,7 @@ final class LogShipping {
     /// Whether an empty piece is due. An idle cluster stores one each hour, which tests the target
     /// and shows other writers that the history is in use.
     private boolean needsIdlePiece() {
-        return dependencies.nowMs() / BackupPiece.HOUR_MS > end.epochHour()
+        return moments.completeUntilMs() / BackupPiece.HOUR_MS > end.epochHour()
                 && dependencies.source().view().appliedIndex() == end.moment().index();
     }
 
@@ -111,7 +111,7 @@ final class LogShipping {
         BackupMoment stored = end.moment();
         return buildPiece(List.of(), end.isNew() ? List.of(stored)
                 : List.of(stored, new BackupMoment(stored.index(), stored.revision(),
-                        Math.max(dependencies.nowMs(), stored.timeMs()))));
+                        Math.max(moments.completeUntilMs(), stored.timeMs()))));
     }
 
     private LogPiece piece(List<EncodedEntry> entries, long wanted) {

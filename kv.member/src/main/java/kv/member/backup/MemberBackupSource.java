@@ -2,10 +2,10 @@ package kv.member.backup;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.member.backup.archive.PieceOrigin;
+import kv.member.cluster.Membership;
 import kv.member.consensus.WalLoop;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.service.Reads;
@@ -20,10 +20,10 @@ import kv.store.wal.EncodedEntry;
 ///
 /// @param term see [#leadingTerm]
 /// @param settings see [#origin]
-/// @param members see [#isMember]
+/// @param members see [#membership]
 public record MemberBackupSource(MvccStore store, WalLoop wal, ApplyLoop apply, Reads reads,
         IntegrityChecks integrity, LongSupplier term, Supplier<PieceOrigin> settings,
-        LongPredicate members) implements BackupSource {
+        Supplier<Membership> members) implements BackupSource {
 
     /// The number of extra log segments kept for the backup: to bridge an outage of the target, and
     /// on followers so that they can continue the history when they are elected.
@@ -77,12 +77,17 @@ public record MemberBackupSource(MvccStore store, WalLoop wal, ApplyLoop apply, 
     }
 
     @Override
-    public boolean isMember(long memberId) {
-        return members.test(memberId);
+    public Membership membership() {
+        return members.get();
     }
 
     @Override
     public CompletableFuture<StateSnapshot> snapshot() {
+        // The snapshot gets the current time, so the state of a follower must be current.
+        return leadingTerm() != 0 ? takeSnapshot() : catchUp().thenCompose(done -> takeSnapshot());
+    }
+
+    private CompletableFuture<StateSnapshot> takeSnapshot() {
         CompletableFuture<StateSnapshot> taken = new CompletableFuture<>();
         apply.run(() -> store.orderSnapshot(snapshot -> {
             snapshot.releaseHistory();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kv.member.backup.archive.BackupMoment;
 
-/// The restorable points in time that the leader has recorded but not yet stored in the backup.
+/// The restorable points in time that the writer has recorded but not yet stored in the backup.
 /// During a long outage they are thinned out, so that their number is bounded. Confined to the
 /// writer's loop.
 final class PendingMoments {
@@ -22,13 +22,14 @@ final class PendingMoments {
     private long stepMs = STEP_MS;
     private long oldestIndex = Long.MAX_VALUE;
     private long newestIndex;
-    /// The time of the last call of [#add]; 0 before the first.
-    private long lastPollMs;
+    private long completeUntilMs;
 
     /// Records a moment, unless its index is already known. Thinning never drops the newest moment.
-    void add(BackupMoment seen) {
-        BackupMoment moment = withSinceMs(lastPollMs, seen);
-        lastPollMs = seen.timeMs();
+    ///
+    /// @param completeMs the state of the moment has all writes up to this time
+    void add(BackupMoment seen, long completeMs) {
+        BackupMoment moment = withSinceMs(completeUntilMs, seen);
+        completeUntilMs = completeMs;
         if (moment.index() <= newestIndex) {
             return;
         }
@@ -52,6 +53,17 @@ final class PendingMoments {
         return new BackupMoment(moment.index(), moment.revision(), moment.timeMs(), sinceMs);
     }
 
+    /// The time up to which the newest moment has all writes; 0 before the first moment.
+    long completeUntilMs() {
+        return completeUntilMs;
+    }
+
+    /// Whether a moment's entries may have been committed long before this member applied them.
+    private static boolean isLate(BackupMoment moment) {
+        return moment.appliedSinceMs() > 0
+                && moment.timeMs() - moment.appliedSinceMs() > PRECISION_MS;
+    }
+
     long newestIndex() {
         return newestIndex;
     }
@@ -65,7 +77,7 @@ final class PendingMoments {
                 long timeMs = Math.max(moment.timeMs(), found.getLast().timeMs());
                 long sinceMs = Math.max(moment.appliedSinceMs(), found.getLast().timeMs());
                 found.add(new BackupMoment(moment.index(), moment.revision(), timeMs,
-                        timeMs - sinceMs > PRECISION_MS ? sinceMs : timeMs));
+                        timeMs - sinceMs > PRECISION_MS || isLate(moment) ? sinceMs : timeMs));
             }
         }
         return found;
@@ -73,9 +85,12 @@ final class PendingMoments {
 
     /// The time up to which a stored moment was the newest one, as far as this member has seen.
     long currentUntilMs(BackupMoment stored) {
-        boolean seen = stored.index() >= oldestIndex && !pending.isEmpty();
-        return seen ? Math.max(stored.timeMs(), pending.getFirst().timeMs() - stepMs)
-                : stored.timeMs();
+        if (stored.index() < oldestIndex || pending.isEmpty()) {
+            return stored.timeMs();
+        }
+        BackupMoment next = pending.getFirst();
+        return Math.max(stored.timeMs(),
+                isLate(next) ? next.appliedSinceMs() : next.timeMs() - stepMs);
     }
 
     void forgetUpTo(long index) {

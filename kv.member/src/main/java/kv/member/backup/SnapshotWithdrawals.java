@@ -92,8 +92,8 @@ final class SnapshotWithdrawals {
         }
         long selfId = dependencies.source().origin().memberId();
         return dependencies.jobs().run(() -> writerId(own.snapshots().getLast()))
-                .thenApply(writer ->
-                        writer.filter(id -> id != selfId && (!dependencies.source().isMember(id)
+                .thenApply(writer -> writer.filter(id -> id != selfId
+                        && (dependencies.source().membership().find(id).isEmpty()
                                 || appliedVerdicts.trustedIds().contains(selfId))).isPresent());
     }
 

@@ -1,4 +1,5 @@
-/// Writes the continuous backup, while this member leads.
+/// Writes the continuous backup, while this member leads or stands in for an etcd leader
+/// (kv.member.backup.role). What this text says of the leader then holds for that member.
 ///
 /// Read [BackupWriter][kv.member.backup.BackupWriter] first. In each term, `HistorySelector` finds
 /// the history to continue or begins one. Then `LogShipping` stores the entries, and beside it

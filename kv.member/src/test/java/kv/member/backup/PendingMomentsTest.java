@@ -11,10 +11,34 @@ class PendingMomentsTest {
 
     private final PendingMoments moments = new PendingMoments();
 
+    private void add(BackupMoment atLeader) {
+        moments.add(atLeader, atLeader.timeMs());
+    }
+
+    @Test
+    void entriesOfALaggingFollowerHaveUnknownTimesHoweverOftenItPolls() {
+        var stored = new BackupMoment(1, 1, 5000);
+        moments.add(stored, 2000);
+        moments.add(new BackupMoment(2, 2, 5100), 2000);
+
+        assertEquals(new BackupMoment(2, 2, 5100, 5000), moments.between(stored, 2).getLast());
+    }
+
+    @Test
+    void theTimeBeforeACatchUpDoesNotCountAsBackedUp() {
+        var stored = new BackupMoment(1, 1, 5000);
+        add(stored);
+        moments.forgetUpTo(1);
+        add(new BackupMoment(1, 1, 6000));
+        add(new BackupMoment(2, 2, 60_000));
+
+        assertEquals(6000, moments.currentUntilMs(stored));
+    }
+
     @Test
     void anOutageOfHoursLeavesFewMomentsThatAreEvenlySpread() {
         for (long i = 1; i <= 200_000; i++) {
-            moments.add(new BackupMoment(i, i, i * PendingMoments.STEP_MS));
+            add(new BackupMoment(i, i, i * PendingMoments.STEP_MS));
         }
 
         List<BackupMoment> kept = moments.between(new BackupMoment(0, 0, 0), Long.MAX_VALUE);
@@ -29,8 +53,9 @@ class PendingMomentsTest {
     @Test
     void slowerClockRepeatsTheStoredTime() {
         BackupMoment stored = new BackupMoment(1, 1, 5000);
-        moments.add(new BackupMoment(2, 2, 4000));
-        moments.add(new BackupMoment(3, 3, 6000));
+        add(new BackupMoment(2, 2, 4000));
+        add(new BackupMoment(2, 2, 5900));
+        add(new BackupMoment(3, 3, 6000));
 
         assertEquals(List.of(stored, new BackupMoment(2, 2, 5000), new BackupMoment(3, 3, 6000)),
                 moments.between(stored, 3));

@@ -26,6 +26,8 @@ public final class VersionText {
         return fields(member.reportedVersion(), member) + (limits ? room(member) : "")
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + member.leaderPreference().jsonFields()
+                + (member.writesBackup()
+                        ? ",\"" + RemoteCluster.KVD_WRITES_BACKUP + "\":true" : "")
                 + (joins ? ",\"" + RemoteCluster.KVD_JOINS + "\":true" : "")
                 + ",\"" + RemoteCluster.KVD + "\":\"" + Version.own()
                 + "\",\"" + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL + "}";

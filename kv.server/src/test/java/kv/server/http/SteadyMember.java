@@ -73,6 +73,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public boolean writesBackup() {
+        return false;
+    }
+
+    @Override
     public boolean needsHashes() {
         return false;
     }

@@ -129,6 +129,11 @@ public final class MemberSurvey {
                 .orElseGet(() -> linkedSinceNs.applyAsLong(member.id()) != PeerLinks.NEVER);
     }
 
+    /// The program that a member has last reported, even if it is down now.
+    public Optional<ReportedProgram> lastProgram(long memberId) {
+        return membership.get().find(memberId).flatMap(this::lastProgram);
+    }
+
     private Optional<ReportedProgram> lastProgram(MemberRow member) {
         return member.id() == selfId ? Optional.of(ReportedProgram.local(localVersion()))
                 : Optional.ofNullable(lastPrograms.get(member.id()));

@@ -49,6 +49,8 @@ public final class RemoteCluster {
 
     /// The field of that response that is true while a learner is going to have itself promoted.
     public static final String KVD_JOINS = "kvdJoins";
+    /// The field of that response that is present if [ReportedProgram#writesBackup()] is true.
+    public static final String KVD_WRITES_BACKUP = "kvdWritesBackup";
     private static final int OK = 200;
 
     private final Network network;
@@ -96,7 +98,7 @@ public final class RemoteCluster {
                             room(json, KVD_QUOTA, KVD_QUOTA_USED), released,
                             !json.has(KVD_NEEDS_HASHES)
                                     || json.get(KVD_NEEDS_HASHES).getAsBoolean(),
-                            LeaderPreference.of(json)));
+                            LeaderPreference.of(json), json.has(KVD_WRITES_BACKUP)));
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | NumberFormatException e) {
             return Optional.empty();

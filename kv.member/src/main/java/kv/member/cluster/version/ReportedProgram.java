@@ -20,9 +20,10 @@ import kv.transport.peer.PeerVersion;
 /// @param needsHashes whether the member may compare etcd's hashes of compactions: it has no
 ///     digests, or `CompactHashCheck` is on
 /// @param preference what the member says about who should lead
+/// @param writesBackup whether the member writes the continuous backup while etcd leads
 public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<Capacity> dataMemory,
         Optional<Capacity> quota, OptionalLong releasedRevision, boolean needsHashes,
-        LeaderPreference preference) {
+        LeaderPreference preference, boolean writesBackup) {
 
     /// The level of this release of kvd. A release that adds a kind of entry or an apply rule
     /// raises the level, and uses the addition only when all members have it
@@ -39,7 +40,7 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
     /// Creates a program that reports only its release and its level.
     public ReportedProgram(EtcdRelease release, OptionalInt level) {
         this(release, level, Optional.empty(), Optional.empty(), OptionalLong.empty(), true,
-                LeaderPreference.NONE);
+                LeaderPreference.NONE, false);
     }
 
     /// The program of this member, which is this release of kvd.

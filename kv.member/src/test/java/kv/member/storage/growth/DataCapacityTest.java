@@ -61,7 +61,7 @@ class DataCapacityTest {
         ReportedProgram program =
                 new ReportedProgram(EtcdRelease.parse("3.7.1").orElseThrow(), OptionalInt.of(1),
                         reported, Optional.empty(), OptionalLong.empty(), true,
-                        LeaderPreference.NONE);
+                        LeaderPreference.NONE, false);
         capacity.update(MEMBERS, new ReportedPrograms(Map.of(2L, program), true));
     }
 

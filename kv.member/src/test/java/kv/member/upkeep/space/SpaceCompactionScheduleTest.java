@@ -424,7 +424,7 @@ class SpaceCompactionScheduleTest {
         LongFunction<Optional<SpaceUsage>> report = usedBytes -> SpaceUsage.ofQuota(2,
                 new ReportedProgram(null, OptionalInt.of(1), Optional.empty(),
                         Optional.of(new ReportedProgram.Capacity(9, usedBytes)),
-                        OptionalLong.of(7), false, LeaderPreference.NONE));
+                        OptionalLong.of(7), false, LeaderPreference.NONE, false));
         assertEquals(OptionalLong.of(7), report.apply(4).orElseThrow().releasedRevision());
         assertEquals(Optional.empty(), report.apply(0));
     }
