@@ -1,12 +1,13 @@
 package kv.store.column;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SplittableRandom;
 import kv.api.spi.storage.Slice;
 import kv.store.schema.BigEndian;
 
-/// Gives each row of a table a slot, and finds the slot by the row's id. The slots of removed rows
-/// are used again. Not thread-safe.
+/// Gives each row of a table a slot, and finds the slot by the row's id. A new row gets the lowest
+/// free slot, so that the upper pages of the columns become empty after a peak. Not thread-safe.
 ///
 /// It is a hash table whose chains consist of slots instead of objects. If rows are identified by
 /// more than a number, their ids are hashes, which several rows may share.
@@ -16,16 +17,19 @@ public final class Slots {
     public static final int NONE = -1;
 
     private static final int FIRST_BUCKETS = 16;
+    private static final int PAGE_SLOTS = LongColumn.PAGE_SLOTS;
 
     /// Random, so that clients cannot choose ids that collide. It does not affect which slot a
     /// row gets, so runs stay repeatable.
     private final long salt = new SplittableRandom().nextLong();
     private final LongColumn ids = new LongColumn(0);
-    /// The next slot in the chain of the same bucket, or in the chain of free slots.
+    /// The next slot in the chain of the same bucket.
     private final IntColumn next = new IntColumn(NONE);
+    private final BitSet usedSlots = new BitSet();
+    private final BitSet fullPages = new BitSet();
+    private final IntColumn rowsByPage = new IntColumn(0);
     private int[] buckets;
-    private int free = NONE;
-    private int end;
+    private int usedPageCount;
     private int count;
 
     /// Creates a table without rows.
@@ -38,9 +42,15 @@ public final class Slots {
         return count;
     }
 
-    /// A number above all slots.
+    /// A number above all slots in use.
     public int end() {
-        return end;
+        return usedSlots.length();
+    }
+
+    /// The number of slots that take memory in the columns: those of the rows, and the free slots
+    /// that share a page with a row.
+    public int retainedCount() {
+        return Math.min(end(), usedPageCount * PAGE_SLOTS);
     }
 
     /// The id in a slot; 0 if the slot is free.
@@ -71,11 +81,10 @@ public final class Slots {
         if (count == buckets.length) {
             rehash(2 * count);
         }
-        int slot = free == NONE ? end++ : free;
-        free = after(slot);
+        int slot = usedSlots.nextClearBit(fullPages.nextClearBit(0) * PAGE_SLOTS);
         ids.set(slot, id);
         link(slot);
-        count++;
+        setUsed(slot, true);
         return slot;
     }
 
@@ -91,17 +100,29 @@ public final class Slots {
             }
             next.set(before, after(slot));
         }
-        ids.set(slot, 0);
-        next.set(slot, free);
-        free = slot;
-        count--;
+        ids.release(slot);
+        next.release(slot);
+        setUsed(slot, false);
+        if (buckets.length > PAGE_SLOTS && count < buckets.length / 4) {
+            rehash(buckets.length / 2);
+        }
     }
 
-    /// Builds new chains. There are more rows than ever before, so no slot is free.
+    private void setUsed(int slot, boolean used) {
+        int page = slot / PAGE_SLOTS;
+        int rowsBefore = rowsByPage.get(page);
+        int rows = rowsBefore + (used ? 1 : -1);
+        usedSlots.set(slot, used);
+        rowsByPage.set(page, rows);
+        fullPages.set(page, rows == PAGE_SLOTS);
+        usedPageCount += Integer.signum(rows) - Integer.signum(rowsBefore);
+        count += rows - rowsBefore;
+    }
+
     private void rehash(int size) {
         buckets = new int[size];
         Arrays.fill(buckets, NONE);
-        for (int slot = 0; slot < end; slot++) {
+        for (int slot = usedSlots.nextSetBit(0); slot >= 0; slot = usedSlots.nextSetBit(slot + 1)) {
             link(slot);
         }
     }

@@ -33,4 +33,11 @@ public final class LeaseTable {
         serials.set(slot, serial);
         return slot;
     }
+
+    void remove(int slot) {
+        slots.remove(slot);
+        ttlSeconds.release(slot);
+        checkpointSeconds.release(slot);
+        serials.release(slot);
+    }
 }

@@ -86,10 +86,10 @@ public final class Lessor {
                 .mapToObj(slot -> read(listed, slot)).filter(Objects::nonNull);
     }
 
-    /// The heap that the leases and their keys take. The rows of revoked leases count too, because
-    /// they are kept for new ones. Called on kvd-apply.
+    /// The heap that the leases and their keys take. The row of a revoked lease counts until
+    /// its page has no lease left. Called on kvd-apply.
     public HeapFootprint footprint() {
-        long rowsBytes = (long) table.slots.end() * LEASE_BYTES;
+        long rowsBytes = (long) table.slots.retainedCount() * LEASE_BYTES;
         return attachments.footprint().plus(new HeapFootprint(rowsBytes / 2, rowsBytes));
     }
 
@@ -185,7 +185,7 @@ public final class Lessor {
             throw new IllegalStateException("lease " + lease.id() + " still has keys");
         }
         synchronized (this) {
-            table.slots.remove(lease.slot());
+            table.remove(lease.slot());
         }
         revokedTotal = revokedTotal + 1;
         listener.revoked(lease);

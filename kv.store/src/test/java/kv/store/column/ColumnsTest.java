@@ -100,4 +100,26 @@ class ColumnsTest {
             assertEquals(model, found);
         }
     }
+
+    @Test
+    void releasesAPageWithItsLastNumber() {
+        LongColumn column = new LongColumn(-1);
+        IntStream.range(0, SLOTS).forEach(slot -> column.set(slot, slot));
+        IntStream.range(0, SLOTS).filter(slot -> slot != 1_500).forEach(column::release);
+        assertEquals(2, column.pageCount());
+        assertEquals(1_500, column.get(1_500));
+        column.release(1_500);
+        assertEquals(1, column.pageCount());
+        assertEquals(-1, column.get(1_500));
+    }
+
+    @Test
+    void findsTheRowsThatRemainAfterAPeakAndFillsTheLowestSlots() {
+        Slots slots = new Slots();
+        IntStream.range(0, STEPS).forEach(slots::add);
+        IntStream.range(0, STEPS).filter(slot -> slot % 7 != 0).forEach(slots::remove);
+        for (int id = 0; id < STEPS; id++) {
+            assertEquals(id, id % 7 == 0 ? slots.find(id) : slots.add(id));
+        }
+    }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import kv.api.KvException;
 import kv.store.index.KeyIndex;
 import kv.store.schema.LeaseRow;
@@ -79,6 +80,19 @@ class LessorTest {
         Lease third = lessor.grant(7, 60);
         assertEquals(List.of(0, 0, 0), List.of(first.slot(), second.slot(), third.slot()));
         assertTrue(first.serial() < second.serial() && second.serial() < third.serial());
+    }
+
+    @Test
+    void theMemoryOfRevokedLeasesIsFreeAgain() {
+        long emptyBytes = lessor.footprint().worstCaseBytes();
+        List<Lease> leaked = LongStream.range(1, 10_000).mapToObj(id -> lessor.grant(id, 60))
+                .toList();
+        Lease newest = lessor.grant(10_000, 60);
+        leaked.forEach(lessor::remove);
+        assertEquals(emptyBytes + 1024 * Lessor.LEASE_BYTES, lessor.footprint().worstCaseBytes());
+        assertEquals(List.of(newest), lessor.all().toList());
+        lessor.remove(newest);
+        assertEquals(emptyBytes, lessor.footprint().worstCaseBytes());
     }
 
     private static Lessor restored(LeaseRow row) {

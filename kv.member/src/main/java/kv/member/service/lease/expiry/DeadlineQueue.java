@@ -34,6 +34,11 @@ final class DeadlineQueue {
         }
     }
 
+    /// Removes a deadline, and releases its memory.
+    void release(int slot) {
+        levels[0].release(slot);
+    }
+
     /// Removes the earliest deadline if it has passed.
     ///
     /// @return its slot, or [#NONE]

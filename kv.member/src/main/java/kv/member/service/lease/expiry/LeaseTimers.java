@@ -74,19 +74,22 @@ final class LeaseTimers {
         checkpoints.clear();
     }
 
-    /// Starts the timer of a new lease. Does nothing if it was started before, or if the slot
-    /// already belongs to a newer lease.
+    /// Starts the timer of a new lease. Does nothing if it was started before, or if the lease
+    /// is already revoked.
     void granted(Lease lease, long nowNs) {
-        if (serials.get(lease.slot()) < lease.serial()) {
+        if (serials.get(lease.slot()) < lease.serial() && exists(lease)) {
             start(lease, nowNs, 0);
         }
     }
 
     /// Removes the timer of a revoked lease.
-    void ended(Lease lease) {
+    synchronized void ended(Lease lease) {
         if (hasTimer(lease)) {
-            expireAt(lease, DeadlineQueue.NEVER);
-            checkpoints.set(lease.slot(), DeadlineQueue.NEVER);
+            serials.release(lease.slot());
+            deadlinesNs.release(lease.slot());
+            checkpointMarks.release(lease.slot());
+            expiries.release(lease.slot());
+            checkpoints.release(lease.slot());
         }
     }
 

@@ -35,4 +35,14 @@ class DeadlineQueueTest {
         }
         assertTrue(nowNs < queue.firstNs() && queue.firstNs() <= Collections.min(model.values()));
     }
+
+    @Test
+    void aReleasedDeadlineIsNeverDue() {
+        var deadlines = new DeadlineQueue();
+        deadlines.set(5_000, 1);
+        deadlines.set(9_000, 2);
+        deadlines.release(5_000);
+        assertEquals(9_000, deadlines.take(2));
+        assertEquals(DeadlineQueue.NONE, deadlines.take(2));
+    }
 }
