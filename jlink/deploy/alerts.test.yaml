@@ -633,6 +633,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_client_capacity_refused_total{job="kvd", instance="bad", resource="leases"}', values: 0x15 1x45}
+      - {series: 'kvd_client_capacity_refused_total{job="kvd", instance="good", resource="leases"}', values: 0x5 9x55}
+    alert_rule_test:
+      - alertname: KvdClientsRefused
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, instance: bad, resource: leases, severity: warning}
+            exp_annotations:
+              summary: Clients are refused for lack of room. kvsh status names the largest holder.
+              runbook: docs/alerts.md#kvdclientsrefused
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 70x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 100x60}
       - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="b", resource="watchers"}', values: 31x60}

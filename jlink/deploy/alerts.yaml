@@ -102,6 +102,13 @@ groups:
           summary: A port has no room for new connections. Find the client that holds them.
           runbook: docs/alerts.md#kvdportfull
 
+      - alert: KvdClientsRefused
+        expr: increase(kvd_client_capacity_refused_total{job=~"kvd|.*etcd.*"}[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Clients are refused for lack of room. kvsh status names the largest holder.
+          runbook: docs/alerts.md#kvdclientsrefused
+
       # Adds the clients of the busiest other member to each member's own. The second comparison
       # keeps the busiest member from being added to itself.
       - alert: KvdNoRoomForFailover

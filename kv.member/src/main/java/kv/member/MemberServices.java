@@ -94,6 +94,7 @@ import kv.member.service.auth.plugin.PluginCredentialChecker;
 import kv.member.service.concurrency.MemberElection;
 import kv.member.service.concurrency.MemberLock;
 import kv.member.service.lease.LeaderRoutes;
+import kv.member.service.lease.LeaseAdmission;
 import kv.member.service.lease.LeaseRouting;
 import kv.member.service.lease.LeaseTimes;
 import kv.member.service.lease.ReplicatedLease;
@@ -183,7 +184,7 @@ public final class MemberServices {
         guard(Services.none()
                 .with(KvService.class, kv())
                 .with(WatchService.class, watch)
-                .with(LeaseService.class, new ReplicatedLease(context, quota, leaseRouting, times))
+                .with(LeaseService.class, lease(times))
                 .with(ClusterService.class, cluster(reconfiguration, rules))
                 .with(MaintenanceService.class, maintenance())
                 .with(AuthService.class, new ReplicatedAuth(context, passwords, logins, survey))
@@ -412,6 +413,12 @@ public final class MemberServices {
                         config.limits().maxRequestBytes(),
                         config.timing().watchProgressNs(), world.memory()),
                 config.timing().watchProgressToAll());
+    }
+
+    private ReplicatedLease lease(LeaseTimes times) {
+        var admission = new LeaseAdmission(state.store().lessor(), world.memory().leaseHoldings(),
+                room()::limitBytes, room()::neededBytes);
+        return new ReplicatedLease(context, quota, admission, leaseRouting, times);
     }
 
     private MemberCluster cluster(Reconfiguration reconfiguration, ReconfigurationRules rules) {

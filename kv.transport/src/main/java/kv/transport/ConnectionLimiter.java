@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,9 @@ import kv.transport.netty.IdleMark;
 /// If only the memory is used up, an operator must still get in to delete data. So the listener has
 /// a reserve for connections from this machine, which include those of the member's console. While
 /// the reserve has room, the listener keeps accepting, and closes other connections at once.
+///
+/// The last tenth of the room is for addresses with few connections. A listener learns an address
+/// only by accepting, so it closes the connections of the other addresses at once.
 ///
 /// A listener with many connections is checked once a second. If it is full, it closes those that
 /// have not begun a protocol or have had an [IdleMark] for some seconds, so that they keep nobody
@@ -54,6 +58,8 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicLong checks = new AtomicLong();
     private long accepted;
+    /// After a refusal of an address, silent connections are closed up to this check.
+    private volatile long crowdedUntilCheck;
 
     /// @param number a newer connection has a higher one
     /// @param checks the checks that had run before it
@@ -99,21 +105,45 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         Channel child = (Channel) message;
         if (memory.freeConnectionBytes() >= connectionBytes) {
-            admit(ctx, child, connectionBytes);
+            admitUnlessAddressHasMany(ctx, child);
         } else if (isFromThisMachine(child)) {
             inReserve.add(child);
             admit(ctx, child, 0);
         } else {
             report.onRefusalForMemory();
-            child.unsafe().closeForcibly(); // the channel has no event loop yet
-            adjust(ctx.channel());
+            refuse(ctx.channel(), child);
         }
     }
 
+    private void admitUnlessAddressHasMany(ChannelHandlerContext ctx, Channel child) {
+        long freeDescriptors = Math.max(
+                budget.headroomCount(), budget.files().minConnectionsPerPort() - open.size());
+        long freeCount = Math.max(0, Math.min(freeCountInMemory(), freeDescriptors));
+        if (hasAddressOfThisMachine(child) || memory.leavesRoomForOthers(child, freeCount)) {
+            admit(ctx, child, connectionBytes);
+        } else {
+            crowdedUntilCheck = checks.get() + 2 * SILENT_CHECKS;
+            refuse(ctx.channel(), child);
+        }
+    }
+
+    private void refuse(Channel server, Channel child) {
+        memory.connectionRefusals().record();
+        child.unsafe().closeForcibly(); // the channel has no event loop yet
+        adjust(server);
+    }
+
     private static boolean isFromThisMachine(Channel child) {
+        return hasAddressOfThisMachine(child)
+                || ((InetSocketAddress) child.remoteAddress()).getAddress().isLoopbackAddress();
+    }
+
+    /// Whether a connection has the address that all programs on this machine get by default. To
+    /// refuse that address would also lock out kvsh, the console and probes.
+    private static boolean hasAddressOfThisMachine(Channel child) {
         if (child.remoteAddress() instanceof InetSocketAddress remote && !remote.isUnresolved()
                 && child.localAddress() instanceof InetSocketAddress local) {
-            return remote.getAddress().isLoopbackAddress()
+            return remote.getAddress().equals(InetAddress.getLoopbackAddress())
                     || remote.getAddress().equals(local.getAddress());
         }
         return true;
@@ -153,6 +183,10 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         return freeCountInMemory() <= 0 || lacksDescriptors();
     }
 
+    private boolean isCrowded() {
+        return checks.get() < crowdedUntilCheck;
+    }
+
     private boolean lacksDescriptors() {
         return hasMany() && !budget.hasHeadroom();
     }
@@ -175,7 +209,8 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
             server.config().setAutoRead(!paused);
             report.setFull(full);
             if (full == isFull() && paused == mustPause()) {
-                if ((full || paused || hasMany()) && checking.compareAndSet(false, true)) {
+                if ((full || paused || hasMany() || isCrowded())
+                        && checking.compareAndSet(false, true)) {
                     inASecond.execute(() -> check(server));
                 }
                 return;
@@ -188,6 +223,11 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         budget.measureOtherDescriptors();
         if (isFull()) {
             report.onFullForASecond();
+        }
+        if (mustPause()) {
+            memory.connectionRefusals().record(); // the clients that wait cannot be counted
+        }
+        if (isFull() || isCrowded()) {
             makeRoom();
         }
         checking.set(false);

@@ -15,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import kv.api.process.OpenFileLimit;
+import kv.api.spi.memory.Refusals;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.http.AccessControl;
 import kv.transport.http.HttpConfig;
@@ -25,6 +27,8 @@ import kv.transport.netty.ConnectionMemory;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.TcpTransport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Listeners in a process that may open 400 files.
 class DescriptorBudgetTest {
@@ -166,7 +170,7 @@ class DescriptorBudgetTest {
     }
 
     /// Whether the listener at 192.0.2.1 passes on a connection from an address.
-    private static boolean admits(EmbeddedChannel listener, String address) {
+    private boolean admits(EmbeddedChannel listener, String address) {
         var connection = new EmbeddedChannel() {
             @Override
             public SocketAddress remoteAddress() {
@@ -179,6 +183,7 @@ class DescriptorBudgetTest {
             }
         };
         assertTrue(listener.config().isAutoRead());
+        connections.add(connection);
         listener.writeInbound(connection);
         boolean admitted = listener.readInbound() != null;
         assertEquals(admitted, connection.isOpen());
@@ -204,5 +209,60 @@ class DescriptorBudgetTest {
         assertEquals(250, limiter.freeCount());
         leaveMemoryFor(100);
         assertEquals(100, limiter.freeCount());
+    }
+
+    private int leak(EmbeddedChannel listener, String address) {
+        int count = 0;
+        while (listener.config().isAutoRead() && admits(listener, address)) {
+            count++;
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 90", "1000, 225"})
+    void anAddressLeavesATenthOfTheMemoryOrOfTheDescriptors(int inMemory, int expected) {
+        leaveMemoryFor(inMemory);
+        EmbeddedChannel listener = listener();
+        assertEquals(expected, leak(listener, "192.0.2.2"));
+        assertTrue(admits(listener, "192.0.2.3"));
+        assertEquals(new Refusals.Batch(1, Optional.of("address 192.0.2.2")),
+                memory.connectionRefusals().drain());
+    }
+
+    @Test
+    void theAddressOfThisMachineMayFillAPortAndIsNamed() {
+        leaveMemoryFor(100);
+        assertEquals(100 + 16, leak(listener(), "127.0.0.1"));
+        passSeconds(1);
+        assertEquals(Optional.of("address 127.0.0.1"),
+                memory.connectionRefusals().drain().largestHolder());
+    }
+
+    @Test
+    void aPortWithoutALimitOfMemoryRefusesNoAddress() {
+        assertEquals(250, leak(listener(), "192.0.2.2"));
+    }
+
+    @Test
+    void silentConnectionsMakeRoomForTheOtherClientsOfABalancer() {
+        leaveMemoryFor(10);
+        EmbeddedChannel listener = listener();
+        leak(listener, "192.0.2.2");
+        connections.getFirst().pipeline()
+                .addLast(new DetectorFactory(config, MetricRegistry.none()).detector());
+        passSeconds(ConnectionLimiter.SILENT_CHECKS + 1);
+        assertEquals(1, leak(listener, "192.0.2.2"));
+    }
+
+    @Test
+    void theAddressWithTheMostConnectionsGivesMemoryBack() {
+        leaveMemoryFor(100);
+        EmbeddedChannel listener = listener();
+        leak(listener, "192.0.2.2");
+        assertTrue(admits(listener, "192.0.2.3"));
+        leaveMemoryFor(50);
+        assertEquals(50, openConnectionCount());
+        assertTrue(connections.getLast().isOpen());
     }
 }

@@ -23,6 +23,7 @@ public final class Advisor {
             TrustRules::differentAuthorities,
             TrustRules::unusableFiles,
             ClusterRules::fullPorts,
+            ShortageRules::refusedClients,
             FailoverRules::roomForClients,
             StorageRules::dataMemory,
             StorageRules::neverCompacted,

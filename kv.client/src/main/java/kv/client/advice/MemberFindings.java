@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.report.ClientTlsReport;
 import kv.api.report.PeerUrlReport;
+import kv.api.report.ShortagesReport;
 import kv.api.report.TrustReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
@@ -27,16 +28,17 @@ import kv.net.WaitingThreads;
 /// @param peerUrls the reports of the members that have answered, by their ids
 /// @param clientTls likewise; empty unless the caller has the rights of root
 /// @param trust likewise, and also only for root
+/// @param shortages likewise, and also only for root
 public record MemberFindings(DataSafety safety, List<Verdict> faults,
         Map<Long, PeerUrlReport> peerUrls, Map<Long, ClientTlsReport> clientTls,
-        Map<Long, TrustReport> trust) {
+        Map<Long, TrustReport> trust, Map<Long, ShortagesReport> shortages) {
 
     /// The result if no member reports anything.
     public static final MemberFindings UNKNOWN = of(DataSafety.UNKNOWN);
 
     /// The result if the members report only on the backup and on damage.
     public static MemberFindings of(DataSafety safety) {
-        return new MemberFindings(safety, List.of(), Map.of(), Map.of(), Map.of());
+        return new MemberFindings(safety, List.of(), Map.of(), Map.of(), Map.of(), Map.of());
     }
 
     /// Asks the members that have just returned their status. The caller blocks.
@@ -52,9 +54,12 @@ public record MemberFindings(DataSafety safety, List<Verdict> faults,
                 UNKNOWN.clientTls);
         var trust = start(() -> reports(calls, view, TrustReport.CALL, TrustReport.class),
                 UNKNOWN.trust);
+        var shortages = start(
+                () -> reports(calls, view, ShortagesReport.CALL, ShortagesReport.class),
+                UNKNOWN.shortages);
         return new MemberFindings(DataSafety.read(calls, view),
                 Stream.concat(joins.join().stream(), connections.join().stream()).toList(),
-                peerUrls.join(), clientTls.join(), trust.join());
+                peerUrls.join(), clientTls.join(), trust.join(), shortages.join());
     }
 
     private static <T> CompletableFuture<T> start(Supplier<T> question, T ifRefused) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.report.PeerUrlReport;
+import kv.api.report.ShortagesReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.LearnerState;
@@ -94,6 +95,20 @@ class AdvisorTest {
         assertAdvice(Level.WARNING, "If m1 stops and its clients move to m2, m2 needs 150 %",
                 ofThreeMembers(capacity("watchers", 30, 100), capacity("watchers", 0, 20),
                         capacity("watchers", 0, 25)));
+    }
+
+    @Test
+    void warnsOfRefusalsAtASingleMemberAndNamesTheHolderToRoot() {
+        String metric = "kvd_client_capacity_shortage{resource=\"leases\"} ";
+        assertEquals(List.of(), Advisor.advise(local(metric + 0)));
+        Evidence ofUser = local(metric + 1);
+        assertAdvice(Level.WARNING, "m1 has refused leases", ofUser);
+        assertEquals(1, ClusterHealth.of(ofUser).warnings().size());
+
+        var findings = new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(), Map.of(),
+                Map.of(), Map.of(1L, new ShortagesReport(Map.of("leases", "user a"))));
+        assertAdvice(Level.WARNING, "The largest holder was user a.", new Evidence(ofUser.view(),
+                ofUser.metrics(), ofUser.checksRights(), NOW, findings, Optional.empty()));
     }
 
     @Test
@@ -253,7 +268,8 @@ class AdvisorTest {
         ClusterHealth health = health(
                 local("kvd_tls_certificate_expiry_timestamp_seconds{port=\"peer\"} 1864000"),
                 new MemberFindings(
-                        DataSafety.UNKNOWN, List.of(), Map.of(1L, urls), Map.of(), Map.of()),
+                        DataSafety.UNKNOWN, List.of(), Map.of(1L, urls), Map.of(), Map.of(),
+                        Map.of()),
                 Optional.of(NOW.plusSeconds(7_200)));
         assertEquals(Verdict.Level.HEALTHY, health.verdict().level());
         assertEquals(List.of("A certificate of m1 expires in 10 days.",
@@ -300,7 +316,7 @@ class AdvisorTest {
                 .verdict().sentence());
         var fault = new Verdict(Verdict.Level.CONCERN, "No new connections.", "", List.of());
         var findings = new MemberFindings(
-                DataSafety.UNKNOWN, List.of(fault), Map.of(), Map.of(), Map.of());
+                DataSafety.UNKNOWN, List.of(fault), Map.of(), Map.of(), Map.of(), Map.of());
         assertEquals(fault, health(local(), findings, Optional.empty()).verdict());
     }
 

@@ -96,7 +96,8 @@ class ClientTlsRulesTest {
         }
         var view = new ClusterView(Optional.empty(), 7, 1, 1, 2, 3, members, List.of(),
                 new ClusterView.Read(Optional.empty(), 500));
-        var findings = new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(), byId, Map.of());
+        var findings = new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(), byId, Map.of(),
+                Map.of());
         var evidence = new Evidence(
                 view, Map.of(), Optional.empty(), Instant.EPOCH, findings, Optional.empty());
         return ClusterHealth.of(evidence).warnings().stream().map(Advice::sentence).toList();

@@ -59,7 +59,8 @@ class TrustRulesTest {
         var view = new ClusterView(Optional.empty(), 7, 1, 1, 2, 3, members, List.of(),
                 new ClusterView.Read(Optional.empty(), 500));
         var findings =
-                new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(), Map.of(), reports);
+                new MemberFindings(DataSafety.UNKNOWN, List.of(), Map.of(), Map.of(), reports,
+                        Map.of());
         return ClusterHealth.of(new Evidence(
                 view, Map.of(), Optional.empty(), Instant.EPOCH, findings, Optional.empty()));
     }

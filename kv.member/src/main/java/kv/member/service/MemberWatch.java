@@ -87,21 +87,13 @@ public final class MemberWatch implements WatchService {
         WatchHub hub = hubs.computeIfAbsent(
                 call.loop(), loop -> new WatchHub(feed, loop, shared));
         TrackedCall tracked = TrackedCall.of(call);
-        WatchStream stream = hub.open(reply, tracked::maySendEvents);
-        Runnable closed = call.internal() ? () -> { } : open.add(call, user(call), stream);
+        WatchStream stream = hub.open(reply, tracked::maySendEvents, context.holder(call));
+        Runnable closed = call.internal() ? () -> { } : open.add(call, context.user(call), stream);
         call.onCancel(() -> {
             closed.run();
             stream.close();
         });
         return new Requests(tracked, stream, context, reportsToAll);
-    }
-
-    private String user(CallContext call) {
-        try {
-            return context.callers().identify(call).user();
-        } catch (KvException invalidToken) {
-            return "";
-        }
     }
 
     /// See [OpenWatches#countWatchers()].

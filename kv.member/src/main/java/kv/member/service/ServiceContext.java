@@ -2,6 +2,7 @@ package kv.member.service;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.CallContext;
@@ -41,6 +42,24 @@ public record ServiceContext(Proposer proposer, CallerIdentifier callers, Reads 
     /// @throws kv.api.KvException if the caller lacks one
     public void checkPermissions(CallContext call, TxnRequest request) {
         viewFor(call, access -> access.txn(request));
+    }
+
+    /// The client that holds the watchers and leases of a call: its user, or else its connection.
+    public String holder(CallContext call) {
+        String user = user(call);
+        if (!user.isEmpty()) {
+            return "user " + user;
+        }
+        return call.peer().isEmpty() ? "a local client" : "connection " + call.peer();
+    }
+
+    /// The user of a call; empty without authentication or without a valid token.
+    String user(CallContext call) {
+        try {
+            return callers.identify(call).user();
+        } catch (KvException invalidToken) {
+            return "";
+        }
     }
 
     /// Creates a response header with the current revision.

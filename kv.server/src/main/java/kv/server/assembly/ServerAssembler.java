@@ -271,9 +271,10 @@ final class ServerAssembler {
         ServerMetrics.bind(registry(), config, member);
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
-        new ClientCapacity(memory, binding.assembler().clientConnections(),
-                Stream.concat(clients.stream(), http.stream()).toList())
-                .start(registry(), binding.assembler().loops().group());
+        var capacity = new ClientCapacity(memory, binding.assembler().clientConnections(),
+                Stream.concat(clients.stream(), http.stream()).toList());
+        capacity.start(registry(), binding.assembler().loops().group());
+        member.localCalls().add(capacity.shortagesCall());
     }
 
     /// A member without a log asks the others before it serves them. Members that start together

@@ -2,11 +2,15 @@ package kv.server.port;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import kv.api.report.ShortagesReport;
+import kv.api.spi.memory.Holdings;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.member.call.local.LocalCall;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
@@ -14,7 +18,7 @@ import kv.transport.Listener;
 import kv.transport.netty.ConnectionMemory;
 
 /// Keeps a member's connections, streams and watchers within the heap that its data leaves, and
-/// shows their usage and limits in metrics. One thread adjusts the limits; any may read them.
+/// shows their usage, limits and refusals. One thread adjusts the limits; any may read them.
 ///
 /// The data comes first. A member must store whatever the cluster commits, while a client can go to
 /// another member.
@@ -24,6 +28,7 @@ public final class ClientCapacity {
     private final MemoryBudget watchers;
     private final ConnectionMemory connections;
     private final List<Listener> listeners;
+    private final List<Shortage> shortages;
     /// The part of the watchers' share that the data occupies.
     private volatile long withheldWatcherBytes;
 
@@ -34,21 +39,44 @@ public final class ClientCapacity {
         this.watchers = memory.budget(MemoryShare.WATCHERS);
         this.connections = connections;
         this.listeners = List.copyOf(listeners);
+        this.shortages = List.of(new Shortage("connections", connections.connectionRefusals()),
+                new Shortage("streams", connections.streamRefusals()),
+                new Shortage("watchers", memory.watcherHoldings().refusals()),
+                new Shortage("leases", memory.leaseHoldings().refusals()));
     }
 
     /// Registers the metrics, and adjusts the limits now and every second until `timer` ends.
     public void start(MetricRegistry metrics, ScheduledExecutorService timer) {
         adjustLimits();
-        timer.scheduleWithFixedDelay(this::adjustLimits, 1, 1, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::onSecond, 1, 1, TimeUnit.SECONDS);
         register(metrics, "connections", this::connectionCount, this::connectionLimit);
         register(metrics, "streams", connections::streamCount, this::streamLimit);
-        register(metrics, "watchers", () -> watchers.usedBytes() - withheldWatcherBytes,
-                () -> watchers.limitBytes() - withheldWatcherBytes);
+        register(metrics, "watchers", memory.watcherHoldings()::total,
+                () -> Holdings.limitOfOneHolder(watchers.limitBytes() - withheldWatcherBytes));
+        shortages.forEach(shortage -> shortage.registerMetrics(metrics));
+    }
+
+    /// Creates the call `/kvd/shortages`. Only root may make it, because it names other clients.
+    public LocalCall shortagesCall() {
+        return LocalCall.forRoot(ShortagesReport.CALL, (request, user) -> {
+            Map<String, String> holders = new TreeMap<>();
+            for (Shortage shortage : shortages) {
+                shortage.largestHolder().ifPresent(name -> holders.put(shortage.resource(), name));
+            }
+            return new ShortagesReport(holders);
+        });
+    }
+
+    void onSecond() {
+        adjustLimits();
+        shortages.forEach(Shortage::onSecond);
     }
 
     void adjustLimits() {
         MemoryPlan plan = memory.plan();
         long freeDataBytes = memory.freeDataBytes();
+        memory.setBorrowedDataBytes(plan.borrowedDataBytes(
+                connections.usedConnectionBytes(), connections.usedStreamBytes()));
         connections.resize(plan.connectionBytes(freeDataBytes), plan.streamBytes(freeDataBytes));
 
         // The data may have been stored before the watchers were given a part of its share.
@@ -70,10 +98,10 @@ public final class ClientCapacity {
         return listeners.stream().mapToLong(Listener::connections).sum();
     }
 
-    /// Assumes that further clients come to the listener with the least room.
+    /// Assumes that all clients have one address, and come to the listener with the least room.
     private long connectionLimit() {
-        return connectionCount()
-                + listeners.stream().mapToLong(Listener::freeConnections).min().orElse(0);
+        return Holdings.limitOfOneHolder(connectionCount()
+                + listeners.stream().mapToLong(Listener::freeConnections).min().orElse(0));
     }
 
     private static void register(
@@ -83,7 +111,7 @@ public final class ClientCapacity {
                 "The connections, the streams, or the bytes of watchers that clients have here.",
                 labels, used);
         metrics.gauge("kvd_client_capacity_limit",
-                "The connections, the streams, or the bytes of watchers that fit here now.",
+                "The connections, the streams, or the bytes of watchers that one client can have.",
                 labels, limit);
     }
 }

@@ -2,8 +2,12 @@ package kv.server.port;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
+import java.util.Map;
+import kv.api.report.ShortagesReport;
 import kv.api.spi.memory.MemoryBudget;
+import kv.member.call.local.LocalCall;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
@@ -50,5 +54,38 @@ class ClientCapacityTest {
         assertEquals(7 * MB, freeWatcherBytes());
         store(0);
         assertEquals(12 * MB, freeWatcherBytes());
+    }
+
+    @Test
+    void clientsBorrowWhatMustStayFreeSoThatNoneIsClosed() {
+        var channel = new EmbeddedChannel();
+        connections.add(channel, 25 * MB, channel::close);
+        store(25 * MB);
+        assertEquals(20 * MB, memory.borrowedDataBytes());
+        assertEquals(0, connections.freeConnectionBytes());
+
+        ConnectionMemory.accountOf(channel).setStreamCount(6000);
+        store(0);
+        assertEquals(6000 * 1536, memory.plan().streamBytes(memory.borrowedDataBytes()));
+
+        ConnectionMemory.accountOf(channel).setStreamCount(0);
+        channel.close();
+        store(0);
+        assertEquals(0, memory.borrowedDataBytes());
+    }
+
+    @Test
+    void rootSeesTheLargestHolderForTenMinutes() {
+        LocalCall call = capacity.shortagesCall();
+        assertEquals(LocalCall.Rights.ROOT, call.rights());
+        memory.leaseHoldings().add("user a", 1);
+        memory.leaseHoldings().refusals().record();
+        for (int i = 0; i < Shortage.SHOWN_SECONDS; i++) {
+            capacity.onSecond();
+            assertEquals(new ShortagesReport(Map.of("leases", "user a")),
+                    call.handler().answer(null, "root"));
+        }
+        capacity.onSecond();
+        assertEquals(new ShortagesReport(Map.of()), call.handler().answer(null, "root"));
     }
 }

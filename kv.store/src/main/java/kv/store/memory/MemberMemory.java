@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import kv.api.spi.memory.ClientMemory;
+import kv.api.spi.memory.Holdings;
 import kv.api.spi.memory.MemoryBudget;
 
 /// The memory plan of one member, and how much of each share is used. Thread-safe.
@@ -21,6 +22,9 @@ public final class MemberMemory {
     private final SharedHeap.Tenant tenant;
     private final Map<MemoryShare, MemoryBudget> budgets = new EnumMap<>(MemoryShare.class);
     private final List<Meter> meters = new CopyOnWriteArrayList<>();
+    private final Holdings watcherHoldings = new Holdings();
+    private final Holdings leaseHoldings = new Holdings();
+    private volatile long borrowedDataBytes;
 
     /// Creates the memory of a member that ignores other members in its JVM.
     public MemberMemory(MemoryPlan plan) {
@@ -60,6 +64,26 @@ public final class MemberMemory {
     /// How much more heap the stored data may take; negative if it has outgrown its share.
     public long freeDataBytes() {
         return Math.min(plannedBytes(MemoryShare.DATA), tenant.roomBytes()) - tenant.measure();
+    }
+
+    /// The part of the share for data that must stay free for the present connections and streams.
+    public long borrowedDataBytes() {
+        return borrowedDataBytes;
+    }
+
+    /// Sets [#borrowedDataBytes()].
+    public void setBorrowedDataBytes(long bytes) {
+        borrowedDataBytes = bytes;
+    }
+
+    /// The bytes that each client has of the share for watchers.
+    public Holdings watcherHoldings() {
+        return watcherHoldings;
+    }
+
+    /// The estimated number of leases that each client has got from this member.
+    public Holdings leaseHoldings() {
+        return leaseHoldings;
     }
 
     /// The budget of a share, which all consumers of that share use together.

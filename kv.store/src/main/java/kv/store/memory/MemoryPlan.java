@@ -94,6 +94,14 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
         return percentOfHeap(2, Long.MAX_VALUE) + Math.max(0, freeDataBytes) / 4;
     }
 
+    /// How much of the share for data must be free, so that [#connectionBytes] and [#streamBytes]
+    /// cover this usage.
+    public long borrowedDataBytes(long usedConnectionBytes, long usedStreamBytes) {
+        long forConnections = (usedConnectionBytes - connectionBytes(0)) / 3 * 4;
+        long forStreams = (usedStreamBytes - streamBytes(0)) * 4;
+        return Math.max(0, Math.max(forConnections, forStreams));
+    }
+
     /// The options of the storage engine.
     ///
     /// @param settings from `--storage-option`; they may replace the sizes

@@ -8,19 +8,26 @@ final class StreamWatchers {
 
     private final WatcherTable table;
     private final WatchStream stream;
+    private final String holder;
     private final long idOffset;
     private int first = NONE;
     private int firstBehind = NONE;
     private int size;
 
-    StreamWatchers(WatcherTable table, WatchStream stream, long streamNumber) {
+    StreamWatchers(WatcherTable table, WatchStream stream, long streamNumber, String holder) {
         this.table = table;
         this.stream = stream;
+        this.holder = holder;
         idOffset = table.idOffset(streamNumber);
     }
 
     WatchStream stream() {
         return stream;
+    }
+
+    /// The client for which the [WatcherMemory] counts these watchers.
+    String holder() {
+        return holder;
     }
 
     long idOffset() {

@@ -90,16 +90,19 @@ public final class WatchHub {
 
     /// Opens the stream of a client.
     public WatchStream open(ReplyStream<WatchResponse> reply) {
-        return open(reply, () -> true);
+        return open(reply, () -> true, "");
     }
 
     /// Opens the stream of a client that may be limited.
     ///
     /// @param takesEvents while it is false, watchers fall behind, but requests get their
     ///     responses. The reply must become ready again afterwards
-    public WatchStream open(ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents) {
+    /// @param holder the client for which the [WatcherMemory] counts the watchers
+    public WatchStream open(
+            ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents, String holder) {
         counts().streams(1);
-        return new WatchStream(this, reply, takesEvents, shared.limits(), feed.nextStream());
+        return new WatchStream(
+                this, reply, takesEvents, shared.limits(), feed.nextStream(), holder);
     }
 
     Executor loop() {

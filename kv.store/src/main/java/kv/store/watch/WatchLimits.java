@@ -17,7 +17,7 @@ import kv.store.memory.MemoryShare;
 /// @param watchers the memory for the watchers of all streams
 /// @param responses the memory for the responses of all calls
 public record WatchLimits(int fragmentBytes, int responseBytes, long revisionBytes,
-        long waitingBytes, long progressNs, MemoryBudget watchers, MemoryBudget responses) {
+        long waitingBytes, long progressNs, WatcherMemory watchers, MemoryBudget responses) {
 
     /// etcd's interval of progress notifications.
     public static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(10);
@@ -32,6 +32,7 @@ public record WatchLimits(int fragmentBytes, int responseBytes, long revisionByt
         this(fragmentBytes, RESPONSE_BYTES,
                 Math.min(MAX_REVISION_BYTES, memory.plannedBytes(MemoryShare.EVENTS)),
                 memory.plannedBytes(MemoryShare.EVENTS), progressNs,
-                memory.budget(MemoryShare.WATCHERS), memory.budget(MemoryShare.RESPONSES));
+                new WatcherMemory(memory.budget(MemoryShare.WATCHERS), memory.watcherHoldings()),
+                memory.budget(MemoryShare.RESPONSES));
     }
 }

@@ -49,12 +49,12 @@ public final class WatchStream {
     private final WatchSendPermit turn;
 
     WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents,
-            WatchLimits limits, long number) {
+            WatchLimits limits, long number, String holder) {
         this.hub = hub;
         this.reply = reply;
         this.takesEvents = takesEvents;
         this.limits = limits;
-        watchers = new StreamWatchers(hub.table(), this, number);
+        watchers = new StreamWatchers(hub.table(), this, number, holder);
         times = new StreamTimes(hub, this, limits.progressNs(), number);
         turn = new WatchSendPermit(hub, this::drain);
         reply.onReady(this::drain);
@@ -73,12 +73,9 @@ public final class WatchStream {
             refuse(EMPTY_RANGE);
         } else if (wantedId != 0 && watchers.find(wantedId) != null) {
             refuse(DUPLICATE_ID);
-        } else if (!limits.watchers().tryTake(
+        } else if (!limits.watchers().tryTake(watchers.holder(),
                 WATCHER_BYTES + WatchedKeys.sizeBytes(options.interval()))) {
-            refuse("kvd: too many watchers: they and their keys fill this member's "
-                    + (limits.watchers().limitBytes() >> 10) + " KiB for them; cancel some, watch"
-                    + " on another member, or give this one more memory or a higher"
-                    + " --watcher-memory-percent");
+            refuse(limits.watchers().refusalText());
         } else {
             add(wantedId == 0 ? freeId() : wantedId, options);
         }
@@ -131,7 +128,8 @@ public final class WatchStream {
     }
 
     private void remove(Watcher watcher) {
-        limits.watchers().release(WATCHER_BYTES + hub.table().keys.sizeBytes(watcher.slot()));
+        limits.watchers().release(
+                watchers.holder(), WATCHER_BYTES + hub.table().keys.sizeBytes(watcher.slot()));
         hub.unregister(watcher);
         watchers.remove(watcher);
     }

@@ -35,8 +35,8 @@ class WatchHistoryHoldsTest {
     private final TestClient client = new TestClient();
     private boolean limited;
     private final WatchStream stream = world.hub(new WatchLimits(1 << 20, 100, 1 << 20, 1,
-            Long.MAX_VALUE / 2, new MemoryBudget(1 << 20), responses))
-            .open(client, () -> !limited);
+            Long.MAX_VALUE / 2, new WatcherMemory(1 << 20), responses))
+            .open(client, () -> !limited, "");
 
     /// Stores revisions 2 and 3, and creates the watcher.
     private void watch() {

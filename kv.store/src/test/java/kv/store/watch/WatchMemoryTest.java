@@ -1,11 +1,14 @@
 package kv.store.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.memory.Refusals;
 import org.junit.jupiter.api.Test;
 
 class WatchMemoryTest {
@@ -13,7 +16,7 @@ class WatchMemoryTest {
     private static final int MB = 1 << 20;
 
     private final WatchedStore store = new WatchedStore();
-    private final MemoryBudget watchers = new MemoryBudget(1 << 10);
+    private final WatcherMemory watchers = new WatcherMemory(1 << 10);
     private final MemoryBudget responses = new MemoryBudget(MB);
     private final WatchHub hub =
             store.hub(new WatchLimits(MB, MB, MB, 1, 1L << 50, watchers, responses));
@@ -27,14 +30,27 @@ class WatchMemoryTest {
         assertTrue(client.last().getCanceled());
         assertTrue(client.last().getCancelReason().startsWith("kvd: too many watchers"));
         stream.cancel(1);
-        for (int id = 2; id <= 11; id++) {
+        for (int id = 2; id <= 10; id++) {
             stream.create(id, TestClient.options("a", "", 0));
             assertEquals(id, client.last().getWatchId());
         }
         stream.create(12, TestClient.options("a", "", 0));
         assertTrue(client.last().getCanceled());
         stream.close();
-        assertEquals(0, watchers.usedBytes());
+        assertEquals(0, watchers.budget().usedBytes());
+        assertEquals(0, watchers.holdings().total());
+    }
+
+    @Test
+    void aUserThatLeaksOnManyStreamsLeavesRoomForAnother() {
+        for (int i = 0; i < 20; i++) {
+            hub.open(new TestClient(), () -> true, "user a")
+                    .create(1, TestClient.options("a", "", 0));
+        }
+        hub.open(client, () -> true, "user b").create(1, TestClient.options("b", "", 0));
+        assertFalse(client.last().getCanceled());
+        assertEquals(new Refusals.Batch(11, Optional.of("user a")),
+                watchers.holdings().refusals().drain());
     }
 
     @Test
@@ -60,7 +76,7 @@ class WatchMemoryTest {
     @Test
     void aCrowdThatCatchesUpQueuesNoMoreThanTheLimit() {
         var roomy = store.hub(new WatchLimits(MB, 1000, 8 * MB, 1, 1L << 50,
-                new MemoryBudget(MB), responses));
+                new WatcherMemory(MB), responses));
         for (String key : List.of("a", "b", "c")) {
             store.put(key, "x".repeat(100_000));
         }

@@ -32,7 +32,7 @@ final class WatchedStore {
     /// Limits that a few hundred bytes reach.
     static final WatchLimits LIMITS =
             new WatchLimits(1000, 2000, 1 << 20, 1 << 20, TimeUnit.SECONDS.toNanos(10),
-                    new MemoryBudget(1L << 40), new MemoryBudget(1L << 40));
+                    new WatcherMemory(1L << 40), new MemoryBudget(1L << 40));
 
     private final StorageEngine engine;
     final MvccStore store;

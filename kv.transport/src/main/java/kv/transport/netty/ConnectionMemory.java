@@ -2,12 +2,21 @@ package kv.transport.netty;
 
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import kv.api.spi.memory.Holdings;
+import kv.api.spi.memory.Refusals;
 
 /// The heap for the connections of several listeners, and for their streams. Any thread.
 ///
@@ -21,6 +30,7 @@ public final class ConnectionMemory {
     /// Usage may exceed a limit by the limit divided by this number before connections are closed,
     /// so that a limit that varies a little closes nothing.
     private static final int TOLERANCE_DIVISOR = 16;
+    private static final String LOCAL_CLIENT = "a local client";
     private static final AttributeKey<Account> ACCOUNT =
             AttributeKey.valueOf(ConnectionMemory.class, "account");
 
@@ -28,6 +38,8 @@ public final class ConnectionMemory {
     private final AtomicLong nextAccountNumber = new AtomicLong();
     private final AtomicLong connectionBytes = new AtomicLong();
     private final AtomicLong streamCount = new AtomicLong();
+    private final Holdings holdings = new Holdings();
+    private final Refusals streamRefusals = new Refusals(this::connectionWithMostStreams);
     private volatile long maxConnectionBytes = Long.MAX_VALUE;
     private volatile long maxStreamCount = Integer.MAX_VALUE;
 
@@ -39,25 +51,69 @@ public final class ConnectionMemory {
     ///
     /// @param evict closes the connection when its memory is needed; runs in [#resize]
     public void add(Channel channel, long bytes, Runnable evict) {
-        var account = new Account(bytes, evict);
+        var account = new Account(channel.remoteAddress(), bytes, evict);
         channel.attr(ACCOUNT).set(account);
         accounts.add(account);
+        holdings.add(holder(account.peer), 1);
         connectionBytes.addAndGet(bytes);
         channel.closeFuture().addListener(closed -> {
             accounts.remove(account);
+            holdings.remove(holder(account.peer), 1);
             connectionBytes.addAndGet(-bytes);
         });
+    }
+
+    /// Whether a new connection leaves the room that its address must leave to other addresses, by
+    /// the rule of [Holdings]. Always true without limits.
+    ///
+    /// @param freeCount the connections that fit into the listener, including the new connection
+    public boolean leavesRoomForOthers(Channel channel, long freeCount) {
+        long toLeave =
+                holdings.roomToLeave(holder(channel.remoteAddress()), holdings.total() + freeCount);
+        return maxConnectionBytes == Long.MAX_VALUE || toLeave == 0 || freeCount > toLeave;
+    }
+
+    private static String holder(SocketAddress peer) {
+        return peer instanceof InetSocketAddress remote && !remote.isUnresolved()
+                ? "address " + NetUtil.toAddressString(remote.getAddress()) : LOCAL_CLIENT;
+    }
+
+    /// The connections that were closed, or had to wait, for lack of room.
+    public Refusals connectionRefusals() {
+        return holdings.refusals();
+    }
+
+    /// The streams that were refused for lack of room.
+    public Refusals streamRefusals() {
+        return streamRefusals;
+    }
+
+    private Optional<String> connectionWithMostStreams() {
+        return accounts.stream().max(Comparator.comparingInt(account -> account.streams))
+                .map(account -> account.peer instanceof InetSocketAddress remote
+                        ? "connection " + NetUtil.toSocketAddressString(remote) : LOCAL_CLIENT);
     }
 
     /// The account of a connection; without limits if the channel was never [added][#add].
     public static Account accountOf(Channel channel) {
         Account account = channel.attr(ACCOUNT).get();
-        return account == null ? new ConnectionMemory().new Account(0, channel::close) : account;
+        return account != null ? account
+                : new ConnectionMemory().new Account(channel.remoteAddress(), 0, channel::close);
     }
 
     /// The heap that is left for further connections; negative above the limit.
     public long freeConnectionBytes() {
         return maxConnectionBytes - connectionBytes.get();
+    }
+
+    /// The heap that the connections take, without their further streams.
+    public long usedConnectionBytes() {
+        return connectionBytes.get();
+    }
+
+    /// The heap that the streams of [#streamCount()] take.
+    public long usedStreamBytes() {
+        return streamCount() * STREAM_BYTES;
     }
 
     /// The streams that are counted in all accounts.
@@ -80,20 +136,27 @@ public final class ConnectionMemory {
         long excessStreams = streamCount() - maxStreamCount;
         // One kind at a time, because an evicted connection also frees its streams.
         if (excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR) {
-            evictNewest(excessBytes);
+            evictNewestOfLargestHolders(excessBytes);
         } else if (excessStreams > maxStreamCount / TOLERANCE_DIVISOR) {
             evictThoseWithMostStreams(excessStreams);
         }
     }
 
-    private void evictNewest(long excessBytes) {
+    /// Ranks each connection by how many older connections its address has.
+    private void evictNewestOfLargestHolders(long excessBytes) {
+        List<Account> oldestFirst = new ArrayList<>(accounts);
+        oldestFirst.sort(Comparator.comparingLong(account -> account.number));
+        Map<String, Long> countsByHolder = new HashMap<>();
         List<Candidate> candidates = new ArrayList<>();
-        for (Account account : accounts) {
+        for (Account account : oldestFirst) {
             if (account.bytes > 0) {
-                candidates.add(new Candidate(account, account.number, account.bytes));
+                long rank = countsByHolder.merge(holder(account.peer), 1L, Long::sum);
+                candidates.add(new Candidate(account, rank, account.bytes));
             }
         }
-        evict(candidates, excessBytes);
+        // The sort by rank is stable, so the newest of equal ranks is evicted first.
+        Collections.reverse(candidates);
+        evict(candidates, excessBytes, connectionRefusals());
     }
 
     private void evictThoseWithMostStreams(long excessStreams) {
@@ -104,10 +167,10 @@ public final class ConnectionMemory {
                 candidates.add(new Candidate(account, streams, streams));
             }
         }
-        evict(candidates, excessStreams);
+        evict(candidates, excessStreams, streamRefusals);
     }
 
-    private static void evict(List<Candidate> candidates, long excess) {
+    private static void evict(List<Candidate> candidates, long excess, Refusals refusals) {
         candidates.sort(Comparator.comparingLong(Candidate::rank).reversed());
         long freed = 0;
         for (Candidate candidate : candidates) {
@@ -115,6 +178,7 @@ public final class ConnectionMemory {
                 return;
             }
             freed += candidate.usage();
+            refusals.record();
             candidate.account().evict.run();
         }
     }
@@ -129,11 +193,13 @@ public final class ConnectionMemory {
     public final class Account {
 
         private final long number = nextAccountNumber.getAndIncrement();
+        private final SocketAddress peer;
         private final long bytes;
         private final Runnable evict;
         private volatile int streams;
 
-        private Account(long bytes, Runnable evict) {
+        private Account(SocketAddress peer, long bytes, Runnable evict) {
+            this.peer = peer;
             this.bytes = bytes;
             this.evict = evict;
         }

@@ -2,6 +2,8 @@
 ///
 /// A protocol or HTTP handler gets [ClientMemory] when it is created, and counts what it holds for
 /// clients in its [MemoryBudget]s. A storage engine gets its sizes in `StorageOptions`.
+/// [Holdings] keep one client from taking all connections, watchers or leases, and [Refusals] tell
+/// the member when clients get none.
 ///
 /// A member's shares hold these bytes:
 ///

@@ -35,15 +35,17 @@ public final class ReplicatedLease implements LeaseService {
 
     private final ServiceContext context;
     private final Quota quota;
+    private final LeaseAdmission admission;
     private final LeaseRouting routing;
     private final LeaseTimes times;
 
     /// @param routing forwards requests to the leader
     /// @param times creates the responses of this member
-    public ReplicatedLease(
-            ServiceContext context, Quota quota, LeaseRouting routing, LeaseTimes times) {
+    public ReplicatedLease(ServiceContext context, Quota quota, LeaseAdmission admission,
+            LeaseRouting routing, LeaseTimes times) {
         this.context = context;
         this.quota = quota;
+        this.admission = admission;
         this.routing = routing;
         this.times = times;
     }
@@ -52,12 +54,18 @@ public final class ReplicatedLease implements LeaseService {
     public void leaseGrant(
             CallContext call, LeaseGrantRequest request, Reply<LeaseGrantResponse> reply) {
         quota.check(GrowthCost.LEASE_GRANT);
+        String holder = context.holder(call);
+        admission.admit(holder);
         LeaseGrantRequest named = request;
         while (named.getID() == 0) {
             named = named.toBuilder().setID(context.proposer().nextLeaseId()).build();
         }
         context.proposer().propose(call, InternalRaftRequest.newBuilder().setLeaseGrant(named),
-                new CommandReply<>(reply, LeaseGrantResponse.class::cast));
+                new CommandReply<>(reply, result -> {
+                    var granted = (LeaseGrantResponse) result;
+                    admission.onGrant(holder, granted.getID());
+                    return granted;
+                }));
     }
 
     @Override

@@ -42,12 +42,19 @@ final class StreamQuota {
         ConnectionMemory memory = account.memory();
         boolean fits = fitsInto(maxPortStreams, portStreams.openCount())
                 && fitsInto(memory.streamPoolSize(), memory.streamCount());
-        if (!fits && portStreams.tryLogRefusal(System.nanoTime())) {
+        if (!fits) {
+            reportRefusal(peer);
+        }
+        return fits && openCount < maxConnectionStreams;
+    }
+
+    private void reportRefusal(String peer) {
+        account.memory().streamRefusals().record();
+        if (portStreams.tryLogRefusal(System.nanoTime())) {
             LOG.log(System.Logger.Level.WARNING, "refused a call of " + peer
                     + ", which has " + openCount
                     + " open. Next: see whether it leaks streams, or give the process more memory");
         }
-        return fits && openCount < maxConnectionStreams;
     }
 
     private boolean fitsInto(long poolSize, long usedCount) {

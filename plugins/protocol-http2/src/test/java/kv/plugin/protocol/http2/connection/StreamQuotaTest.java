@@ -46,6 +46,7 @@ class StreamQuotaTest {
         assertEquals(limits.portStreams() / 4, leak(connect()));
         first.setOpenCount(0);
         assertEquals(limits.portStreams() / 4, ofPort.openCount());
+        assertEquals(2, memory.streamRefusals().drain().count());
     }
 
     @Test

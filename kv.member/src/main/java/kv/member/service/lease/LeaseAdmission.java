@@ -1,0 +1,101 @@
+package kv.member.service.lease;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.spi.memory.Holdings;
+import kv.store.lease.Lessor;
+
+/// Refuses a grant before it is proposed, if its client would leave too little room for the leases
+/// of others. Any thread; the instance's lock protects the samples.
+///
+/// A stored lease has no owner. So the member remembers the client for a random sample of its own
+/// grants, as long as these leases exist. Grants by other members, or before the start, count for
+/// nobody.
+public final class LeaseAdmission {
+
+    /// The expected number of samples if this member has granted all leases that fit.
+    private static final int SAMPLE_COUNT = 512;
+
+    private final Lessor lessor;
+    private final Holdings holdings;
+    private final LongSupplier dataLimitBytes;
+    private final LongSupplier dataNeededBytes;
+    private final List<Sample> samples = new ArrayList<>();
+    /// The fixed seed keeps simulations repeatable.
+    private final SplittableRandom random = new SplittableRandom(0);
+    private long lastRevokedTotal;
+
+    /// @param serial tells the lease from a later lease with the same id
+    /// @param weight the number of leases for which the sample stands
+    private record Sample(long leaseId, long serial, String holder, long weight) {
+    }
+
+    /// @param dataLimitBytes returns the heap that the stored data may take
+    /// @param dataNeededBytes returns the heap that the stored data takes, including the leases
+    public LeaseAdmission(Lessor lessor, Holdings holdings, LongSupplier dataLimitBytes,
+            LongSupplier dataNeededBytes) {
+        this.lessor = lessor;
+        this.holdings = holdings;
+        this.dataLimitBytes = dataLimitBytes;
+        this.dataNeededBytes = dataNeededBytes;
+    }
+
+    /// @throws KvException if this client gets no further lease
+    void admit(String holder) {
+        long freeBytes = dataLimitBytes.getAsLong() - dataNeededBytes.getAsLong();
+        if (freeBytes < Lessor.LEASE_BYTES) {
+            return; // the proposal is refused like a put, with the advice for a full store
+        }
+        long count = lessor.count();
+        long limit = Math.min(maxCount(), count + freeBytes / Lessor.LEASE_BYTES);
+        if (count < Holdings.limitOfOneHolder(limit)) {
+            return;
+        }
+        forgetRevoked();
+        if (limit - count <= holdings.roomToLeave(holder, limit)) {
+            holdings.refusals().record();
+            throw new KvException(ErrorCode.NO_SPACE.status(), ErrorCode.NO_SPACE.text()
+                    + ": too many leases: " + count + " of " + limit + " exist, and the last tenth"
+                    + " is for clients with few leases. Next: revoke leases or let them expire, or"
+                    + " give the members more memory");
+        }
+    }
+
+    /// Leases leave a quarter of the memory for data to the keys.
+    private long maxCount() {
+        return Math.max(0, dataLimitBytes.getAsLong()) / 4 * 3 / Lessor.LEASE_BYTES;
+    }
+
+    /// Called when a grant of this member is applied.
+    synchronized void onGrant(String holder, long leaseId) {
+        long weight = 1 + maxCount() / SAMPLE_COUNT;
+        if (random.nextLong(weight) == 0) {
+            forgetRevoked();
+            lessor.find(leaseId).ifPresent(lease -> {
+                samples.add(new Sample(leaseId, lease.serial(), holder, weight));
+                holdings.add(holder, weight);
+            });
+        }
+    }
+
+    private synchronized void forgetRevoked() {
+        long revokedTotal = lessor.revokedTotal();
+        if (revokedTotal == lastRevokedTotal) {
+            return;
+        }
+        lastRevokedTotal = revokedTotal;
+        for (Iterator<Sample> all = samples.iterator(); all.hasNext();) {
+            Sample sample = all.next();
+            if (lessor.find(sample.leaseId()).filter(lease -> lease.serial() == sample.serial())
+                    .isEmpty()) {
+                all.remove();
+                holdings.remove(sample.holder(), sample.weight());
+            }
+        }
+    }
+}

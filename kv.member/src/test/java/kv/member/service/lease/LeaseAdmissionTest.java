@@ -1,0 +1,86 @@
+package kv.member.service.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import kv.api.KvException;
+import kv.api.spi.memory.Holdings;
+import kv.api.spi.memory.Refusals;
+import kv.store.lease.Lease;
+import kv.store.lease.Lessor;
+import org.junit.jupiter.api.Test;
+
+/// The memory for data has the size of 40,000 leases.
+class LeaseAdmissionTest {
+
+    private static final long LIMIT_BYTES = 40_000L * Lessor.LEASE_BYTES;
+
+    private final Lessor lessor = new Lessor(1);
+    private final Holdings holdings = new Holdings();
+    private LeaseAdmission admission = start(holdings);
+    private long keyBytes;
+
+    private LeaseAdmission start(Holdings ofMember) {
+        return new LeaseAdmission(lessor, ofMember, () -> LIMIT_BYTES,
+                () -> keyBytes + (long) lessor.count() * Lessor.LEASE_BYTES);
+    }
+
+    private Lease grant(String holder, long id) {
+        admission.admit(holder);
+        Lease lease = lessor.grant(id, 60);
+        admission.onGrant(holder, id);
+        return lease;
+    }
+
+    private int leak(String holder) {
+        int before = lessor.count();
+        KvException refusal = assertThrows(KvException.class, () -> {
+            while (lessor.count() < 40_000) {
+                grant(holder, lessor.grantedTotal() + 1);
+            }
+        });
+        assertTrue(refusal.getMessage().contains("too many leases"), refusal::getMessage);
+        return lessor.count() - before;
+    }
+
+    @Test
+    void aClientWithManyShortLeasesWorksBesideALeak() {
+        assertEquals(27_000, leak("a"));
+        for (int i = 0; i < 5_000; i++) {
+            lessor.remove(grant("b", -1));
+        }
+        assertEquals(0, leak("a"));
+        assertEquals(new Refusals.Batch(2, Optional.of("a")), holdings.refusals().drain());
+    }
+
+    @Test
+    void aLeakLeavesATenthOfWhatTheKeysLeave() {
+        keyBytes = LIMIT_BYTES / 2;
+        assertEquals(18_000, leak("a"));
+    }
+
+    @Test
+    void afterARestartALeakGetsAboutHalfOfTheRest() {
+        leak("a");
+        admission = start(new Holdings());
+        assertEquals(1_500, leak("a"), 400);
+    }
+
+    @Test
+    void allClientsTogetherLeaveAQuarterForKeys() {
+        for (int i = 0; i < 30; i++) {
+            leak("client " + i);
+        }
+        assertEquals(30_000, lessor.count());
+    }
+
+    @Test
+    void revokedLeasesCountForNobody() {
+        leak("a");
+        lessor.all().forEach(lessor::remove);
+        leak("b");
+        assertEquals(0, holdings.roomToLeave("a", 30_000));
+    }
+}
