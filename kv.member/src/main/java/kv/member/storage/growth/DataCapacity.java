@@ -43,6 +43,7 @@ public final class DataCapacity {
     private final long localLimitBytes;
     private final int watcherPercent;
     private final LongSupplier neededBytesSource;
+    private final MemberMemory memory;
     private final SharedHeap.Tenant tenant;
     private final Map<Long, Limit> limits = new HashMap<>();
     private volatile Limit smallestLimit;
@@ -66,6 +67,7 @@ public final class DataCapacity {
             long selfId, String name, MemberMemory memory, LongSupplier neededBytesSource) {
         this.selfId = selfId;
         this.neededBytesSource = neededBytesSource;
+        this.memory = memory;
         tenant = memory.tenant();
         tenant.measureDataBy(neededBytesSource);
         localLimitBytes = memory.plan().bytes(MemoryShare.DATA);
@@ -89,6 +91,12 @@ public final class DataCapacity {
     /// This member's heap limit for data, and how much of it the data needs now.
     public ReportedProgram.Capacity localCapacity() {
         return new ReportedProgram.Capacity(localLimitBytes, neededBytes());
+    }
+
+    /// The part of [#limitBytes] into which the data can grow only by closing connections.
+    public long borrowedBytes() {
+        long ownLimitBytes = Math.min(localLimitBytes, tenant.roomBytes());
+        return Math.max(0, limitBytes() - (ownLimitBytes - memory.borrowedDataBytes()));
     }
 
     /// Whether the data has clearly outgrown this member's limit. That can happen because etcd and

@@ -76,6 +76,6 @@ public record SpaceCompactionMode(
         var room = new ReportedProgram.Capacity(growth.capacity().limitBytes(),
                 growth.capacity().neededBytes());
         return new SpaceUsage("memory for data", room, growth.rowsInHeap(),
-                OptionalLong.of(store.view().compactRevision()));
+                OptionalLong.of(store.view().compactRevision()), growth.capacity().borrowedBytes());
     }
 }

@@ -15,6 +15,9 @@ import kv.store.mvcc.MvccStore;
 
 /// Compacts the oldest history step by step while a quota or the heap for data is nearly used up.
 /// All fractions are of such a limit.
+///
+/// Memory that clients have borrowed makes steps begin earlier and go further. It does not decide
+/// which history is protected, so that a leak of connections cannot remove that history.
 final class SpaceCompactionSchedule implements CompactionSchedule {
 
     static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -129,8 +132,9 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
         double step = 0;
         for (int span = 0; span < HistorySizeEstimate.SPAN_COUNT && step < removable; span++) {
             double weight = fill.fractionOf(weights.bytesIn(span, fill.countsRows()));
-            if (limit.usedFraction() - step
-                    < (weight < HEAVY_SPAN_FRACTION ? TARGET_FRACTION : heavyFrom)) {
+            if (weight < HEAVY_SPAN_FRACTION
+                    ? limit.usedOrBorrowedFraction() - step < TARGET_FRACTION
+                    : limit.usedFraction() - step < heavyFrom) {
                 break;
             }
             step += weight;
@@ -163,7 +167,7 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
                     absent -> new UsageTracker(TARGET_FRACTION, compacted, writtenBytes, nowNs));
             limit.onMeasurement(fill, writtenBytes, nowNs);
             return limit;
-        }).filter(limit -> limit.usedFraction() >= BEGIN_FRACTION).toList();
+        }).filter(limit -> limit.usedOrBorrowedFraction() >= BEGIN_FRACTION).toList();
         warned &= fills.isEmpty()
                 || fills.stream().anyMatch(fill -> fill.fraction() >= BEGIN_FRACTION);
     }

@@ -10,12 +10,19 @@ import kv.member.cluster.version.ReportedProgram;
 /// @param countsRows whether the rows count against this limit, or only the key index
 /// @param releasedRevision the newest compaction whose freed space `capacity` fully reflects; empty
 ///     if unknown
+/// @param borrowedBytes the part of the limit that connections and streams use
 record SpaceUsage(String name, ReportedProgram.Capacity capacity, boolean countsRows,
-        OptionalLong releasedRevision) {
+        OptionalLong releasedRevision, long borrowedBytes) {
 
     /// The used fraction from which a limit counts as full, because the next writes would use up
     /// the rest.
     static final double FULL_FRACTION = 0.95;
+
+    /// Creates the usage of a limit from which clients borrow nothing.
+    SpaceUsage(String name, ReportedProgram.Capacity capacity, boolean countsRows,
+            OptionalLong releasedRevision) {
+        this(name, capacity, countsRows, releasedRevision, 0);
+    }
 
     /// The usage of another member's quota. Empty if the member reports no usage, as it does while
     /// it compacts or replays its log.

@@ -72,6 +72,11 @@ final class UsageTracker {
         return usedFraction;
     }
 
+    /// [#usedFraction()] plus what connections and streams have borrowed.
+    double usedOrBorrowedFraction() {
+        return usedFraction + lastMeasurement.fractionOf(lastMeasurement.borrowedBytes());
+    }
+
     SpaceUsage lastMeasurement() {
         return lastMeasurement;
     }

@@ -48,8 +48,8 @@ class DataCapacityTest {
     private long inFlightBytes;
     private int leases;
     private final SharedHeap heap = new SharedHeap(PLAN);
-    private final DataCapacity capacity =
-            new DataCapacity(1, "m1", new MemberMemory(PLAN, heap), () -> neededBytes);
+    private final MemberMemory memory = new MemberMemory(PLAN, heap);
+    private final DataCapacity capacity = new DataCapacity(1, "m1", memory, () -> neededBytes);
     private final GrowthCheck check = new GrowthCheck(ProposalCheck.NONE, capacity,
             new HeapCost(false), () -> inFlight, () -> inFlightBytes, () -> leases, () -> false);
 
@@ -139,6 +139,17 @@ class DataCapacityTest {
         report(64 * MB, 0);
         report(Optional.empty());
         assertEquals(OWN_LIMIT, capacity.limitBytes());
+    }
+
+    @Test
+    void borrowedMemoryCountsOnlyWhereTheDataCanReachIt() {
+        memory.setBorrowedDataBytes(100 * MB);
+        assertEquals(100 * MB, capacity.borrowedBytes());
+        assertEquals(OWN_LIMIT, capacity.limitBytes());
+        report(OWN_LIMIT - 70 * MB, 0);
+        assertEquals(30 * MB, capacity.borrowedBytes());
+        report(64 * MB, 0);
+        assertEquals(0, capacity.borrowedBytes());
     }
 
     @Test

@@ -179,6 +179,33 @@ class SpaceCompactionScheduleTest {
         assertEquals(20, compactions.size(), 2);
     }
 
+    private void lendToClients(int percent) {
+        usages = () -> List.of(new SpaceUsage("memory", quota(QUOTA_BYTES).capacity(), true,
+                OptionalLong.of(releasedRevision), percent * PERCENT_BYTES));
+    }
+
+    @Test
+    void historyMakesRoomForWhatClientsHaveBorrowed() {
+        lendToClients(35);
+        assertEquals(35, write("k", 100, 1), 2);
+    }
+
+    @Test
+    void clientsThatBorrowEverythingLeaveTheNewestTenthOfHistory() {
+        lendToClients(100);
+        write("k", 100, 1);
+        assertEquals(11, keptRevisions(), 2);
+    }
+
+    @Test
+    void clientsDoNotCauseTheRemovalOfAHeavyRevision() {
+        lendToClients(60);
+        put("f", 19, 19);
+        long deletion = delete("f");
+        write("k", 30, 1);
+        assertTrue(store.view().compactRevision() < deletion);
+    }
+
     @Test
     void historyIsWeighedByItsBytes() {
         put("k", 40, 1);
