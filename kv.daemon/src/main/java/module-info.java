@@ -21,6 +21,7 @@ module kv.daemon {
     opens kv.daemon.backup.config to info.picocli;
     opens kv.daemon.offline to info.picocli;
     opens kv.daemon.recover to info.picocli;
+    opens kv.daemon.rehearsal to info.picocli;
     // Gson reads the settings of a cluster in the same way.
     opens kv.daemon.init to info.picocli, com.google.gson;
 }

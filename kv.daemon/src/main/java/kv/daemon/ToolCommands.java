@@ -21,6 +21,7 @@ import kv.daemon.manual.ProgramModel;
 import kv.daemon.offline.OfflineProgram;
 import kv.daemon.program.CommandFirst;
 import kv.daemon.program.ProgramProcess;
+import kv.daemon.rehearsal.RehearseCommand;
 import kv.member.config.LogConfig;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
@@ -71,6 +72,9 @@ final class ToolCommands {
         if (name.equals(CheckCommand.NAME)) {
             return OptionalInt.of(runCheck(arguments.subList(1, arguments.size())));
         }
+        if (name.equals(RehearseCommand.NAME)) {
+            return OptionalInt.of(runRehearsal(arguments.subList(1, arguments.size())));
+        }
         if (name.equals(PluginsCommand.NAME)) {
             return OptionalInt.of(runPlugins(arguments.subList(1, arguments.size())));
         }
@@ -112,6 +116,14 @@ final class ToolCommands {
         return CheckCommand.run(arguments, System.getenv(), OUT, ERR).number();
     }
 
+    /// Runs `kvd rehearse`. It logs nothing, because log records may name keys and users.
+    private static int runRehearsal(List<String> arguments) {
+        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
+        Logging.level(System.Logger.Level.OFF);
+        return RehearseCommand.create(new ToolPlugins(), OUT, ERR)
+                .execute(arguments.toArray(String[]::new));
+    }
+
     private static int runPlugins(List<String> arguments) {
         Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
         return PluginsCommand.run(arguments, System.getenv(), OUT, ERR).number();
@@ -133,6 +145,7 @@ final class ToolCommands {
                 new SnapshotProgram(plugins, OUT, ERR).commands());
         commands.put("backup", new BackupProgram(plugins, OUT, ERR).commands());
         commands.put(CheckCommand.NAME, CheckCommand.model());
+        commands.put(RehearseCommand.NAME, RehearseCommand.create(plugins, OUT, ERR));
         commands.put(PluginsCommand.NAME, PluginsCommand.model());
         commands.putAll(new OfflineProgram(plugins, OUT, ERR).commands());
         List<ProgramProvider> programs = PluginCatalog.inspect(PluginConfig.STANDARD).programs()

@@ -6,6 +6,7 @@
 /// | signals, systemd and memory of the process | `process` |
 /// | `kvd snapshot` and `kvd backup` | `backup` |
 /// | `kvd init` | `init` |
+/// | `kvd rehearse` | `rehearsal` |
 /// | commands for the files of a stopped member | `offline` |
 /// | programs of plugins, such as `kvd gateway` | `program` |
 /// | man page and completions | `manual` |

@@ -29,7 +29,7 @@ import kv.transport.peer.PeerVersion;
 /// @param at position in the log that the engine has applied
 /// @param target the version of etcd that will read the file
 /// @param cluster the version of the cluster
-record ExportedDatabase(
+public record ExportedDatabase(
         StorageEngine engine, SnapshotMeta at, PeerVersion target, PeerVersion cluster) {
 
     private static final int BLOCK_BYTES = 1 << 20;
@@ -42,7 +42,7 @@ record ExportedDatabase(
     /// Writes the file. On return its content is durable, but its name in the directory is not.
     ///
     /// @param progress receives the bytes written so far, after each 256 MB
-    void write(FileAccess files, Path path, LongConsumer progress) throws IOException {
+    public void write(FileAccess files, Path path, LongConsumer progress) throws IOException {
         try (StorageSnapshot rows = engine.snapshot();
                 StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
             BoltStream stream = BoltStream.of(new ExportedRows(new RowsWithoutCheckpoints(rows),

@@ -119,6 +119,11 @@ public final class EngineReplay {
         }
     }
 
+    /// The heap that the data needs, as a member counts it against its share for data.
+    public long neededHeapBytes() {
+        return store.footprint().worstCaseBytes();
+    }
+
     /// The index of the last applied entry.
     public long appliedIndex() {
         return store.appliedIndex();

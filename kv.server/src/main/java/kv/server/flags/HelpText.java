@@ -24,6 +24,10 @@ final class HelpText {
                 Write certificates and configuration files for a cluster with TLS, and change its
                 members, users, keys and settings. kvd init --help lists the commands.
 
+              kvd rehearse SNAPSHOT [--later SNAPSHOT --wal-dir DIR]
+                Try kvd offline on copies of etcd's files: compare its results with etcd's, and
+                show the memory, disk space and settings that the data needs.
+
               kvd check [flags]
                 Tell whether kvd can take over the member of etcd that has these flags. Changes
                 nothing, and works while etcd runs.

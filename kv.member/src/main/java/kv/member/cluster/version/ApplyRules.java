@@ -44,7 +44,7 @@ public record ApplyRules(Set<ApplyDeviation> deviations) {
     }
 
     /// The rules of a release of etcd.
-    static ApplyRules of(EtcdRelease release) {
+    public static ApplyRules of(EtcdRelease release) {
         return new ApplyRules(Stream.of(ApplyDeviation.values())
                 .filter(deviation -> deviation.isPresentIn(release)).collect(Collectors.toSet()));
     }

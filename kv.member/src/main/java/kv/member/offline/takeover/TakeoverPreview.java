@@ -74,7 +74,8 @@ public final class TakeoverPreview {
         }
     }
 
-    private static Set<Feature> features(TableRows tables) {
+    /// The features that are active in these tables.
+    public static Set<Feature> features(TableRows tables) {
         Set<Feature> on = EnumSet.noneOf(Feature.class);
         if (tables.get(Table.AUTH, AuthRows.enabledKey()).filter(AuthRows::enabled).isPresent()) {
             on.add(Feature.USERS);
