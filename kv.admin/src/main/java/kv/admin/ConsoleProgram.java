@@ -43,7 +43,7 @@ public final class ConsoleProgram implements ProgramProvider {
             new ProgramFlag("environment", Kind.TEXT, "",
                     "name and colour on every page, such as production:red"),
             new ProgramFlag("read-only", Kind.SWITCH, "false", "refuse all changes"),
-            new ProgramFlag("masked-keys", Kind.WORDS, "/registry/secrets/*",
+            new ProgramFlag("masked-keys", Kind.WORDS, "*/secrets/*",
                     "keys whose values are shown only after a click, which is logged"));
 
     @Override

@@ -129,7 +129,7 @@ final class OperationFlags {
             served("admin-environment", TEXT, "",
                     "Name and colour of the environment in the console, such as production:red."),
             served("admin-read-only", BOOL, "false", "Refuse all changes through the console."),
-            served("admin-masked-keys", WORDS, "/registry/secrets/*",
+            served("admin-masked-keys", WORDS, "*/secrets/*",
                     "Keys whose values the console shows only after a click, which is logged; * is"
                             + " any text."));
 

@@ -211,7 +211,7 @@ class ConsoleGuardsIT {
 
     @Test
     void onlyARevealReturnsAMaskedValue() {
-        String key = "/registry/secrets/a";
+        String key = "/tenant-a/secrets/a";
         long revision = root.put(key, "hush");
         List.of(root.value(key), ConsoleClient.json(root.get("keys/history?key=" + key)),
                 root.get("keys/compare?from=1&key=" + key).body(),
