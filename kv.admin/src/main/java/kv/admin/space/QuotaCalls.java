@@ -15,6 +15,7 @@ import kv.api.report.QuotaDefinition;
 import kv.client.keys.KeySpace;
 import kv.client.quota.ClusterQuotas;
 import kv.client.quota.QuotaDefinitions;
+import kv.client.quota.QuotaReview;
 import kv.client.quota.QuotaRow;
 
 /// The console's API calls that list, set and remove prefix quotas. Stateless.
@@ -43,6 +44,10 @@ final class QuotaCalls {
     record QuotaChange(String sentence) {
     }
 
+    /// The quota that was set, with its [QuotaReview].
+    record QuotaSetting(String sentence, String usage, List<String> warnings) {
+    }
+
     private QuotaCalls() {
     }
 
@@ -54,11 +59,10 @@ final class QuotaCalls {
     static Call set() {
         return Call.change("space/set-quota", "Sets or replaces the quota of a prefix.")
                 .needs("prefix", Type.STRING, PREFIX_HELP)
-                .takes("bytes", Type.STRING, "The limit of live bytes, such as 2GiB.")
+                .takes("bytes", Type.STRING, "The limit of live bytes, such as 500MiB.")
                 .takes("keys", Type.INTEGER, "The limit of live keys.")
                 .takes("warnOnly", Type.BOOLEAN, "Reports the usage, but refuses no write.")
-                .returns(QuotaChange.class, visit -> new QuotaChange(QuotaDefinitions.set(
-                        KeySpace.of(visit.cluster()), definition(visit.values()))));
+                .returns(QuotaSetting.class, QuotaCalls::onSet);
     }
 
     static Call remove() {
@@ -86,6 +90,13 @@ final class QuotaCalls {
         ClusterQuotas members = ClusterQuotas.read(visit.members());
         return new Quotas(
                 true, members.rows(keys).stream().map(Quota::of).toList(), members.warnings());
+    }
+
+    private static QuotaSetting onSet(Visit visit) {
+        QuotaDefinition quota = definition(visit.values());
+        String sentence = QuotaDefinitions.set(KeySpace.of(visit.cluster()), quota);
+        QuotaReview review = QuotaReview.read(visit.members(), quota);
+        return new QuotaSetting(sentence, review.usage(), review.warnings());
     }
 
     private static QuotaChange onRemove(Visit visit) {

@@ -3,7 +3,7 @@
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
-import { at, button, element, run, say } from "../frame/dom.js";
+import { at, button, element, report, run, say } from "../frame/dom.js";
 import { bytes, number } from "../frame/format.js";
 import { fragment, fromFragment, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
@@ -16,7 +16,10 @@ const WARNING_PERCENT = 80;
 const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
 
 let permitted = true;
-const apply = reporter(() => refresh());
+const apply = reporter(() => {
+  say("quota-review", "");
+  return refresh();
+});
 
 /** A size without rounding, so that a field that the user leaves alone keeps its limit. @param {number | undefined} size */
 function exactSize(size) {
@@ -42,11 +45,14 @@ async function setQuota(quota, isNew) {
   if (!await askUser("Quota of a prefix", [
     element("p", { class: "quiet" }, "A full prefix cannot grow. Reads and deletions keep working. History does not count."),
     element("label", {}, "Keys that begin with", prefix),
-    element("div", { class: "row" }, element("label", {}, "Size, such as 2GiB", size), element("label", {}, "Number of keys", keys)),
+    element("div", { class: "row" }, element("label", {}, "Size, such as 500MiB", size), element("label", {}, "Number of keys", keys)),
     element("label", {}, warnOnly, "Only warn, and refuse no write")],
   { accept: "Set the quota", ready: () => prefix.value !== "" && size.value + keys.value !== "" })) return;
-  await apply(change("space/set-quota", { prefix: prefix.value, warnOnly: warnOnly.checked,
-    ...size.value && { bytes: size.value.replace(" ", "") }, ...keys.value && { keys: keys.valueAsNumber } }));
+  const done = await change("space/set-quota", { prefix: prefix.value, warnOnly: warnOnly.checked,
+    ...size.value && { bytes: size.value.replace(" ", "") }, ...keys.value && { keys: keys.valueAsNumber } });
+  report(done.sentence + " " + done.usage);
+  say("quota-review", done.warnings.join(" "));
+  await refresh();
 }
 
 /** @param {(value: number | undefined) => string} format @param {number | undefined} used @param {number | undefined} limit */

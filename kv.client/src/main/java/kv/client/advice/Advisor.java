@@ -30,6 +30,7 @@ public final class Advisor {
             QuotaRules::notEnforced,
             QuotaRules::invalidDefinitions,
             QuotaRules::nearlyFull,
+            QuotaRules::noRoomInStore,
             ClusterRules::storedPeerUrls);
     /// The other rules; of equally urgent findings, those of the first rule come first.
     private static final List<Function<Evidence, Stream<Advice>>> RULES = List.of(

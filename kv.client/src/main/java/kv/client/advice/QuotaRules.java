@@ -8,8 +8,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
+import kv.client.quota.StoreRoom;
 
 /// The rules about prefix quotas. They only warn, because a full prefix harms no other client, and
 /// they read metrics, so that they need no role. Stateless.
@@ -18,6 +20,7 @@ public final class QuotaRules {
     /// Every member that enforces quotas has this metric.
     private static final String INVALID = "kvd_prefix_quota_invalid_definitions";
     private static final String LIMIT = "kvd_prefix_quota_limit";
+    private static final String ENFORCED = "kvd_prefix_quota_enforced";
     /// The same as in the alert `KvdPrefixQuotaNearlyFull`.
     private static final int WARNING_PERCENT = 80;
     private static final int MAX_NAMED_PREFIXES = 3;
@@ -60,6 +63,24 @@ public final class QuotaRules {
         }
         return warning(count + (count == 1 ? " quota definition is" : " quota definitions are")
                 + " invalid and ignored.", "Read the reason, then set or remove the quota:");
+    }
+
+    /// Only voters count, because a member without a vote limits nobody's writes.
+    static Stream<Advice> noRoomInStore(Evidence evidence) {
+        long storeBytes = evidence.view().members().stream().filter(member -> !member.learner())
+                .flatMap(member -> member.status().stream())
+                .mapToLong(StatusResponse::getDbSizeQuota).filter(bytes -> bytes > 0)
+                .min().orElse(0);
+        double sumBytes = evidence.metrics().values().stream()
+                .mapToDouble(QuotaRules::enforcedSumBytes).max().orElse(0);
+        return StoreRoom.shortage(sumBytes, storeBytes).stream()
+                .flatMap(sentence -> warning(sentence, StoreRoom.REMEDY));
+    }
+
+    private static double enforcedSumBytes(Scrape scrape) {
+        Map<String, Double> enforced = scrape.by("prefix", ENFORCED, labels -> true);
+        return scrape.value(LIMIT, labels -> "bytes".equals(labels.get("resource"))
+                && enforced.getOrDefault(labels.get("prefix"), 0.0) > 0).orElse(0);
     }
 
     static Stream<Advice> nearlyFull(Evidence evidence) {

@@ -69,6 +69,12 @@ public record MemberCalls(ClientSession session, List<String> endpoints,
                 (user + ":" + password).getBytes(StandardCharsets.UTF_8)));
     }
 
+    /// Calls etcd's services as the same user, for an answer that is not worth a long wait.
+    public Caller briefCaller() {
+        return new Caller(session.services(),
+                () -> ClientCall.within(stragglerTimeout).with(context.get().metadata()));
+    }
+
     /// Asks all members.
     ///
     /// @param name the path after `/kvd/`

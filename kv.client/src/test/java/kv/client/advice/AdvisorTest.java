@@ -301,6 +301,29 @@ class AdvisorTest {
     }
 
     @Test
+    void comparesTheEnforcedQuotasWithTheSmallestStoreOfAVoter() {
+        String metrics = """
+                kvd_prefix_quota_invalid_definitions 0
+                kvd_prefix_quota_enforced{prefix="/a/"} 1
+                kvd_prefix_quota_enforced{prefix="/b/"} %d
+                kvd_prefix_quota_limit{prefix="/a/",resource="bytes"} 800
+                kvd_prefix_quota_limit{prefix="/a/",resource="keys"} 5000
+                kvd_prefix_quota_limit{prefix="/b/",resource="bytes"} 1
+                """;
+        List<MemberView> members = List.of(
+                member(1, false, LOCAL, STATUS.toBuilder().setDbSizeQuota(9_000).build()),
+                member(2, false, LOCAL, STATUS.toBuilder().setDbSizeQuota(1_000).build()),
+                voter(3, LOCAL),
+                member(4, true, LOCAL, STATUS.toBuilder().setDbSizeQuota(10).build()));
+        assertEquals(List.of(), ClusterHealth.of(
+                evidence(members, Optional.empty(), metrics.formatted(0))).warnings());
+        assertEquals("The prefix quotas add up to 801 bytes, which is more than 80 % of the"
+                + " storage quota of 1000 bytes.",
+                ClusterHealth.of(evidence(members, Optional.empty(), metrics.formatted(1)))
+                        .warnings().getFirst().sentence());
+    }
+
+    @Test
     void warnsOnceOfARootPasswordWithoutAuthentication() {
         String off = "kvd_auth_unexpectedly_off 1";
         assertEquals(List.of("Authentication is off although --root-password-file is set."),

@@ -10,6 +10,7 @@ import kv.api.text.SizeText;
 import kv.client.keys.KeySpace;
 import kv.client.quota.ClusterQuotas;
 import kv.client.quota.QuotaDefinitions;
+import kv.client.quota.QuotaReview;
 import kv.client.quota.QuotaRow;
 import kv.shell.command.access.Invocation;
 import kv.shell.line.TypedBytes;
@@ -42,10 +43,10 @@ final class QuotaCommand {
     @Command(name = "set", description = {
         "Sets the quota of a prefix, and replaces all settings of its earlier quota.",
         "Writes that exceed the quota fail with ResourceExhausted. Prefixes must not overlap."},
-            footer = "Example: quota set /tenant-a/ --bytes 2GiB --keys 500000")
+            footer = "Example: quota set /tenant-a/ --bytes 500MiB --keys 500000")
     void set(@Parameters(paramLabel = "KEY_PREFIX") String prefix,
             @Option(names = "--bytes", paramLabel = "SIZE",
-                    description = "size of the live keys and values, such as 2GiB") String bytes,
+                    description = "size of the live keys and values, such as 500MiB") String bytes,
             @Option(names = "--keys", paramLabel = "N", description = "number of live keys")
             Long keys,
             @Option(names = "--warn-only", description = "report the usage, but refuse no write")
@@ -56,6 +57,11 @@ final class QuotaCommand {
         try (var store = new ConnectedKeys(kvsh.connection())) {
             printChange(TypedBytes.of(quota.prefix()), QuotaDefinitions.set(store, quota));
         }
+        QuotaReview review = kvsh.connection().atMembers(calls -> QuotaReview.read(calls, quota));
+        if (isForPeople()) {
+            kvsh.out().println(review.usage());
+        }
+        review.warnings().forEach(warning -> kvsh.err().println("warning: " + warning));
         members.warnings().forEach(kvsh.err()::println);
     }
 

@@ -365,6 +365,7 @@ class ConsoleIT {
         tab.click("Add a quota");
         tab.fill("dialog [name=prefix]", "/<b>/");
         tab.enter("dialog [name=bytes]", "2 gb");
+        tab.shows("#quota-review", "The prefix quotas add up to 2.0 GiB");
         tab.click("Change the quota of /<b>/");
         assertThat(at("dialog [name=bytes]")).hasValue("2GiB");
         tab.enter("dialog [name=keys]", "1");

@@ -78,6 +78,23 @@ class QuotaCommandIT {
     }
 
     @Test
+    void comparesANewQuotaWithTheCluster() throws IOException {
+        try (ProcessMember member = ProcessMember.kvd(folder).start()) {
+            endpoint = member.clientUrl();
+            member.rpc().put("/a/1", "value");
+            awaitPrints("quota set a/ --keys 1", "warning: No key begins with");
+            awaitPrints("quota set /a/ --bytes 500MiB", "Present usage: 9 bytes and 1 key.");
+            assertFalse(run("status").output().contains("add up"));
+            CommandResult result = run("quota set /b/ --bytes 1500MiB -w jsonl");
+            result.requireSuccess();
+            assertEquals(1, result.out().lines().count());
+            assertTrue(result.err().contains("--quota-backend-bytes"), result.err());
+            awaitPrints("status", "warning: The prefix quotas add up to 2.0 GiB");
+            run("status").requireSuccess();
+        }
+    }
+
+    @Test
     void oneOfTwoRacingOperatorsWins() throws IOException {
         try (ProcessMember member = ProcessMember.kvd(folder).start();
                 var other = new EmbeddedKvsh()) {
