@@ -31,7 +31,7 @@ module kv.client {
     // They ask each member who uses it, and who has changed what.
     exports kv.client.local to kv.shell, kv.admin;
     exports kv.client.traffic to kv.shell, kv.admin;
-    exports kv.client.limit to kv.shell, kv.admin;
+    exports kv.client.limit to kv.shell, kv.admin, kv.daemon;
     exports kv.client.quota to kv.shell, kv.admin;
     exports kv.client.safety to kv.shell, kv.admin;
     exports kv.client.audit to kv.shell, kv.admin;

@@ -10,6 +10,7 @@ import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Values;
+import kv.admin.frame.Visit;
 import kv.client.limit.ClientLimit;
 import kv.client.limit.ClusterLimits;
 import kv.client.local.MissingAnswer;
@@ -62,8 +63,7 @@ final class LimitCalls {
                 .needs("name", Type.STRING, NAME_HELP)
                 .takes("requests", Type.INTEGER, "Requests per second at each member; 0 blocks.")
                 .takes("bytes", Type.INTEGER, "Bytes per second at each member.")
-                .returns(Done.class, visit ->
-                        done("set", ClusterLimits.set(visit.members(), limit(visit.values()))));
+                .returns(Done.class, LimitCalls::onSet);
     }
 
     static Call lift() {
@@ -72,6 +72,13 @@ final class LimitCalls {
                 .needs("name", Type.STRING, NAME_HELP)
                 .returns(Done.class, visit -> done("lifted",
                         ClusterLimits.lift(visit.members(), subject(visit.values()))));
+    }
+
+    private static Done onSet(Visit visit) {
+        ClientLimit limit = limit(visit.values());
+        Done done = done("set", ClusterLimits.set(visit.members(), limit));
+        return ClusterLimits.unknownUserWarning(visit.members(), limit.subject())
+                .map(warning -> new Done(done.sentence() + " " + warning)).orElse(done);
     }
 
     private static Entries entries(ClusterLimits limits) {

@@ -75,18 +75,11 @@ public record ClientFlood(ClientLimit.Subject subject, ClientTraffic.Row row, do
 
     /// Describes the flood, with the command that limits it.
     public Verdict verdict() {
-        ClientLimit limit = suggestedLimit();
-        String rate = limit.bytesPerSecond().isPresent()
-                ? "--bytes " + SizeText.binary(limit.bytesPerSecond().getAsLong())
-                        .replaceAll("\\.0| |bytes", "")
-                : "--requests " + limit.requestsPerSecond().getAsLong();
-        String name = subject.name().matches("\\w[\\w.:@/-]*")
-                ? subject.name() : "'" + subject.name().replace("'", "'\\''") + "'";
         return new Verdict(Verdict.Level.CONCERN, String.format(Locale.ROOT,
                 "A client floods the cluster: %s causes %.0f %% of the load, with %.0f requests and"
                         + " %s a second.", subject, 100 * loadFraction, row.requests(),
                 SizeText.binary((long) totalBytesPerSecond())),
                 "If that is not intended, limit it:",
-                List.of("limit set " + subject.kind() + " " + name + " " + rate));
+                List.of(suggestedLimit().setCommand()));
     }
 }

@@ -3,6 +3,7 @@ package kv.client.limit;
 import java.util.Locale;
 import java.util.OptionalLong;
 import kv.api.report.LimitRecord;
+import kv.api.text.SizeText;
 
 /// A rate limit: the requests and bytes per second that a user or an address may use at each
 /// member.
@@ -32,6 +33,21 @@ public record ClientLimit(Subject subject, OptionalLong requestsPerSecond,
         public String toString() {
             return kind + " " + name;
         }
+    }
+
+    /// The command of kvsh that sets exactly this limit.
+    public String setCommand() {
+        String name = subject.name().matches("\\w[\\w.:@/-]*")
+                ? subject.name() : "'" + subject.name().replace("'", "'\\''") + "'";
+        var command = new StringBuilder("limit set " + subject.kind() + " " + name);
+        requestsPerSecond.ifPresent(requests -> command.append(" --requests ").append(requests));
+        bytesPerSecond.ifPresent(bytes -> command.append(" --bytes ").append(exactSize(bytes)));
+        return command.toString();
+    }
+
+    private static String exactSize(long bytes) {
+        String rounded = SizeText.binary(bytes).replaceAll("\\.0| ", "");
+        return SizeText.parse(rounded).orElse(-1) == bytes ? rounded : Long.toString(bytes);
     }
 
     static ClientLimit of(LimitRecord given) {

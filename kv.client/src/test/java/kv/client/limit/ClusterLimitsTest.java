@@ -2,8 +2,10 @@ package kv.client.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kv.api.report.LimitsReport;
 import kv.api.report.ReportJson;
 import kv.client.local.MemberAnswer;
@@ -58,6 +60,27 @@ class ClusterLimitsTest {
                 + " requests_per_second: " + requests + "}]" + more + "}", LimitsReport.class);
         return new MemberAnswer<>(
                 1, member, Optional.of(ClusterLimits.ofMember(member, json)), Optional.empty());
+    }
+
+    @Test
+    void namesTheMembersWithoutALimitAndTheCommonestRate() {
+        List<MemberAnswer<ClusterLimits>> answers = new ArrayList<>(List.of(
+                answer("m1", 9, ""), answer("m2", 5, ""), answer("m3", 5, ""),
+                new MemberAnswer<>(4, "m4", Optional.empty(), Optional.of("hung"))));
+        assertEquals(List.of(), ClusterLimits.of(new MemberAnswers<>(answers)).missingLimits());
+
+        var none = new ClusterLimits(List.of(), List.of("m5"), List.of());
+        answers.add(new MemberAnswer<>(5, "m5", Optional.of(none), Optional.empty()));
+        assertEquals(List.of("[m5] limit set user a --requests 5"),
+                ClusterLimits.of(new MemberAnswers<>(answers)).missingLimits().stream()
+                        .map(one -> one.members() + " " + one.limit().setCommand()).toList());
+    }
+
+    @Test
+    void aCommandDoesNotRoundTheLimit() {
+        var subject = new ClientLimit.Subject(ClientLimit.Kind.USER, "a");
+        assertEquals("limit set user a --requests 0 --bytes 1025",
+                new ClientLimit(subject, OptionalLong.of(0), OptionalLong.of(1025)).setCommand());
     }
 
     @Test

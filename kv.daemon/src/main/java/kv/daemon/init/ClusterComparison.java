@@ -8,6 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import kv.api.pb.etcdserverpb.Member;
+import kv.api.report.LimitsReport;
+import kv.client.limit.ClusterLimits;
+import kv.client.limit.MissingLimit;
 import kv.daemon.init.ClusterProbe.Access;
 import kv.daemon.init.ClusterProbe.Answer;
 
@@ -54,6 +57,7 @@ final class ClusterComparison {
                         + " that member, and keep its data:", shell.shutOff(answer.member()));
             }
         }
+        comparison.compareLimits(present);
         return comparison.problems;
     }
 
@@ -186,6 +190,18 @@ final class ClusterComparison {
                         + " with --no-password for an application:",
                         shell.kvsh("user add " + user));
             }
+        }
+    }
+
+    /// The folder has no rate limits, so the members are compared with each other.
+    private void compareLimits(List<Answer> answers) {
+        Map<String, LimitsReport> reports = new LinkedHashMap<>();
+        for (Answer answer : answers) {
+            answer.limits().ifPresent(report -> reports.put(answer.member().name(), report));
+        }
+        for (MissingLimit missing : ClusterLimits.ofReports(reports).missingLimits()) {
+            add(missing.sentence() + "\n" + MissingLimit.REMEDY,
+                    shell.kvsh(missing.limit().setCommand()));
         }
     }
 

@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.AuthStatusRequest;
 import kv.api.pb.etcdserverpb.AuthUserListRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
+import kv.api.report.LimitsReport;
 import kv.api.report.ReportJson;
 import kv.api.report.TrustReport;
 import kv.api.service.AuthService;
@@ -31,10 +32,12 @@ record ClusterProbe(ClientProvider clients, Path root, int clientPort) {
     /// What one member has answered. Parts are empty after a failure.
     ///
     /// @param trust also empty if the member's version lacks that call
+    /// @param limits likewise
     /// @param access present only if the member is in contact with a quorum
     /// @param failure the error of the first call that has failed, or an empty text
     record Answer(MemberEntry member, Optional<MemberListResponse> list,
-            Optional<TrustReport> trust, Optional<Access> access, String failure) {
+            Optional<TrustReport> trust, Optional<LimitsReport> limits, Optional<Access> access,
+            String failure) {
 
         boolean hasAnswered() {
             return trust.isPresent() || list.isPresent();
@@ -67,21 +70,25 @@ record ClusterProbe(ClientProvider clients, Path root, int clientPort) {
         Optional<MemberListResponse> list = Optional.empty();
         try (ClientSession session = connect(List.of(url))) {
             var caller = new Caller(session.servicesOf(url), () -> ClientCall.within(TIMEOUT));
-            trust = askTrust(session, url);
+            trust = askReport(session, url, TrustReport.CALL, TrustReport.class);
             list = Optional.of(caller.ask(ClusterService.class, ClusterService::memberList,
                     MemberListRequest.getDefaultInstance()));
             list = Optional.of(caller.ask(ClusterService.class, ClusterService::memberList,
                     MemberListRequest.newBuilder().setLinearizable(true).build()));
-            return new Answer(member, list, trust, Optional.of(askAccess(caller)), "");
+            return new Answer(member, list, trust,
+                    askReport(session, url, "limits", LimitsReport.class),
+                    Optional.of(askAccess(caller)), "");
         } catch (KvException | IllegalArgumentException failure) {
-            return new Answer(member, list, trust, Optional.empty(), failure.getMessage());
+            return new Answer(
+                    member, list, trust, Optional.empty(), Optional.empty(), failure.getMessage());
         }
     }
 
-    private static Optional<TrustReport> askTrust(ClientSession session, String url) {
+    private static <T> Optional<T> askReport(
+            ClientSession session, String url, String call, Class<T> type) {
         try {
-            return Optional.of(ReportJson.read(session.post(url, "/kvd/" + TrustReport.CALL, "{}",
-                    ClientCall.within(TIMEOUT)), TrustReport.class));
+            return Optional.of(ReportJson.read(session.post(url, "/kvd/" + call, "{}",
+                    ClientCall.within(TIMEOUT)), type));
         } catch (KvException failure) {
             if (failure.status() == StatusCode.UNIMPLEMENTED) {
                 return Optional.empty();

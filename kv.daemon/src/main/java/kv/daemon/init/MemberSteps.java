@@ -47,6 +47,8 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
         procedure.afterCopying(Instruction.of("Start " + member.name() + " within a week, before"
                 + " its certificate for joining expires.\n"
                 + startNotice(member), shell.install(member, false)));
+        procedure.endWith("A new member has no rate limits. If other members have any, the check"
+                + " prints the commands to set them.\n");
         return "%s joins the cluster as a %s at its first start.\n"
                 .formatted(member.name(), member.isReplica() ? "replica" : "voter");
     }

@@ -50,7 +50,7 @@ final class Procedure {
         }
     }
 
-    /// @param text names the procedure that follows after the check
+    /// @param text says what follows after the check
     void endWith(String text) {
         ending = text;
     }

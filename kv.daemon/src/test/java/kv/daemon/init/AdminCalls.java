@@ -33,9 +33,22 @@ record AdminCalls(Caller caller) {
         boolean hasEndpoints = words.getFirst().equals("--endpoints");
         String endpoints = hasEndpoints ? words.get(1) : cluster.endpoints();
         try (ClientSession session = probe.connect(List.of(endpoints.split(",")))) {
+            if (words.getFirst().equals("limit")) {
+                setLimit(session, cluster, words.get(3), words.getLast());
+                return;
+            }
             var caller =
                     new Caller(session.services(), () -> ClientCall.within(Duration.ofSeconds(10)));
             new AdminCalls(caller).call(words.subList(hasEndpoints ? 2 : 0, words.size()));
+        }
+    }
+
+    private static void setLimit(
+            ClientSession session, ClusterDescription cluster, String user, String requests) {
+        for (MemberEntry member : cluster.members()) {
+            session.post(member.url(cluster.clientPort()), "/kvd/set-limit",
+                    "{\"user\":\"%s\",\"requests_per_second\":%s}".formatted(user, requests),
+                    ClientCall.within(Duration.ofSeconds(10)));
         }
     }
 

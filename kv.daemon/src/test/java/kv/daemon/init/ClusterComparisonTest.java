@@ -57,7 +57,7 @@ class ClusterComparisonTest {
         for (MemberEntry member : cluster.members()) {
             list.setHeader(list.getHeader().toBuilder().setClusterId(clusterIds[answers.size()]));
             answers.add(new Answer(member, Optional.of(list.build()), Optional.empty(),
-                    Optional.of(new Access(true, List.of("root", "app"))), ""));
+                    Optional.empty(), Optional.of(new Access(true, List.of("root", "app"))), ""));
         }
         return Instruction.numbered(
                 ClusterComparison.problems(new ShellCommands(root, cluster, init.now()), answers));

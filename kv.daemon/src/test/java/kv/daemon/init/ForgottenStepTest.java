@@ -130,6 +130,19 @@ class ForgottenStepTest {
     }
 
     @Test
+    void theCheckNamesANewMemberThatLacksARateLimit() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            machines.follow(prepare(machines, "found"));
+            awaitCheck(0, "matches");
+            AdminCalls.run(init.root(), List.of("limit", "set", "user", "app", "--requests", "5"));
+            machines.follow(init.run(0, "member m4=127.0.0.4"));
+            awaitCheck(1, "1. The rate limit of user app is missing at m4.");
+            machines.follow(init.run(1, CHECK));
+            awaitCheck(0, "matches");
+        }
+    }
+
+    @Test
     void theCommandsOfTheCheckMendWhatIsMissing() throws IOException {
         try (LocalMachines machines = newMachines()) {
             prepare(machines, "user app, revoke app");

@@ -49,7 +49,12 @@ final class LimitCommand {
         ClientLimit limit = new ClientLimit(subject(kind, name),
                 requests == null ? OptionalLong.empty() : OptionalLong.of(requests),
                 bytes == null ? OptionalLong.empty() : OptionalLong.of(size(bytes)));
-        return change("Limited " + limit.subject(), calls -> ClusterLimits.set(calls, limit));
+        int exitCode =
+                change("Limited " + limit.subject(), calls -> ClusterLimits.set(calls, limit));
+        kvsh.connection()
+                .atMembers(calls -> ClusterLimits.unknownUserWarning(calls, limit.subject()))
+                .ifPresent(warning -> kvsh.err().println("warning: " + warning));
+        return exitCode;
     }
 
     private static long size(String text) {

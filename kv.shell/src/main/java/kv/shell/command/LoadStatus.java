@@ -2,10 +2,10 @@ package kv.shell.command;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.client.audit.AuditTrail;
@@ -16,6 +16,7 @@ import kv.client.history.RevisionPeriod;
 import kv.client.keys.KeySpace;
 import kv.client.limit.ClientFlood;
 import kv.client.limit.ClusterLimits;
+import kv.client.limit.MissingLimit;
 import kv.client.traffic.ClientTraffic;
 import kv.shell.command.history.RevertCommandLine;
 import kv.shell.session.CommandFailure;
@@ -37,11 +38,17 @@ final class LoadStatus {
             return List.of();
         }
         try {
-            return connection.atMembers(calls -> Stream.of(
-                    ClientFlood.find(ClientTraffic.read(calls)).map(ClientFlood::verdict),
-                    limits(ClusterLimits.read(calls)),
-                    deletion(connection, place, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES)))
-                    .flatMap(Optional::stream).toList());
+            return connection.atMembers(calls -> {
+                List<Verdict> findings = new ArrayList<>();
+                ClientFlood.find(ClientTraffic.read(calls)).map(ClientFlood::verdict)
+                        .ifPresent(findings::add);
+                ClusterLimits limits = ClusterLimits.read(calls);
+                limits(limits).ifPresent(findings::add);
+                missingLimits(limits.missingLimits()).ifPresent(findings::add);
+                deletion(connection, place, AuditTrail.latest(calls, AuditTrail.MAX_ENTRIES))
+                        .ifPresent(findings::add);
+                return findings;
+            });
         } catch (KvException refusal) {
             return refusal.status() != StatusCode.PERMISSION_DENIED ? List.of()
                     : List.of(new Verdict(Verdict.Level.HEALTHY, "Unchecked: floods, limits and"
@@ -59,6 +66,15 @@ final class LoadStatus {
                         "If that was a mistake, undo it before the next compaction:",
                         List.of(RevertCommandLine.ofPrefix(place, found.prefix(),
                                 RevisionPeriod.of(found.entry().revision())))));
+    }
+
+    /// Lists all commands together, so that they can be pasted at once.
+    private static Optional<Verdict> missingLimits(List<MissingLimit> missing) {
+        return missing.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Verdict.Level.HEALTHY,
+                missing.stream().map(one -> "warning: " + one.sentence())
+                        .collect(Collectors.joining("\n")),
+                MissingLimit.REMEDY,
+                missing.stream().map(one -> one.limit().setCommand()).toList()));
     }
 
     private static Optional<Verdict> limits(ClusterLimits limits) {
