@@ -34,7 +34,8 @@
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
 /// release of kvd before 0.4, or has not responded since this one started, unless it was added and
 /// has never run. A member that is down counts as what it last was. The needs of others count from
-/// the end of the log's replay. `HashKV` then responds in this way:
+/// the end of the log's replay. A compaction without a hash adopts an equal one that `HashKV` has
+/// computed before. `HashKV` then responds in this way:
 ///
 /// - At a revision after the compaction, or 0, it is always computed from the rows.
 /// - At the compact revision, it is the compaction's hash, and `compact_revision` is the previous

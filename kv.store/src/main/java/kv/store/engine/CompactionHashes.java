@@ -3,6 +3,7 @@ package kv.store.engine;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The ten newest hashes and digests that compactions have computed. They are not stored, so a
 /// restart loses them. Any thread; the lock of the instance guards the lists.
@@ -13,6 +14,11 @@ public final class CompactionHashes {
     private final ArrayDeque<KvHash> hashes = new ArrayDeque<>();
     private final ArrayDeque<CompactionDigest> digests = new ArrayDeque<>();
     private final ArrayDeque<Long> withoutKeys = new ArrayDeque<>();
+    /// The newest hashes that `HashKV` has computed.
+    private final ArrayDeque<KvHash> requested = new ArrayDeque<>();
+    /// Requested hashes that stand in for those of compactions. Members do not compare them,
+    /// because only some members have them.
+    private final ArrayDeque<KvHash> adopted = new ArrayDeque<>();
 
     /// @param hasKeys whether any key exists at the hash's revision
     synchronized void add(KvHash hash, boolean hasKeys) {
@@ -31,6 +37,21 @@ public final class CompactionHashes {
             list.removeFirst();
         }
         list.addLast(newest);
+    }
+
+    /// Remembers the result of a `HashKV`, in case a compaction at its revision follows.
+    public synchronized void onRequested(KvHash hash) {
+        requested.remove(hash);
+        add(requested, hash);
+    }
+
+    /// Keeps the hash of a compaction that has computed none, if that hash was requested before.
+    ///
+    /// @param previous the previous compact revision, -1 for none
+    synchronized void adoptRequested(long revision, long previous) {
+        requested.stream()
+                .filter(hash -> hash.revision() == revision && hash.compactRevision() == previous)
+                .findAny().ifPresent(hash -> add(adopted, hash));
     }
 
     /// Whether there is neither a hash nor a digest.
@@ -60,8 +81,9 @@ public final class CompactionHashes {
         return List.copyOf(hashes.reversed());
     }
 
-    /// The hash computed by the compaction at this revision.
+    /// The hash of the compaction at this revision.
     public synchronized Optional<KvHash> find(long revision) {
-        return hashes.stream().filter(hash -> hash.revision() == revision).findFirst();
+        return Stream.concat(hashes.stream(), adopted.stream())
+                .filter(hash -> hash.revision() == revision).findFirst();
     }
 }

@@ -175,6 +175,9 @@ public final class CompactionPass {
     private void finish(StorageEngine engine, CompactionHashes hashes) {
         if (hash != null) {
             hashes.add(hash.result(), walk.foundKeys());
+        } else if (order.previous() < 0 || walk.foundKeys()) {
+            // Otherwise etcd's compaction and its `HashKV` count different rows.
+            hashes.adoptRequested(order.revision(), order.previous());
         }
         if (order.acceptedAt().isPresent()) {
             hashes.add(walk.digest());

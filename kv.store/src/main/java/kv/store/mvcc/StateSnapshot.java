@@ -73,8 +73,10 @@ public final class StateSnapshot implements AutoCloseable {
             return left.get();
         }
         requireHashable(revision, position.compactRevision(), position.revision());
-        return StateHash.hashKv(untilStopped(), this::newestTree, position.compactRevision(),
+        KvHash hash = StateHash.hashKv(untilStopped(), this::newestTree, position.compactRevision(),
                 revision == 0 ? position.revision() : revision);
+        hashes.onRequested(hash);
+        return hash;
     }
 
     private IndexRoot newestTree() {

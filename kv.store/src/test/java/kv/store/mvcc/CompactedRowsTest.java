@@ -24,6 +24,7 @@ import kv.api.spi.storage.Table;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.engine.CompactionDigest;
+import kv.store.engine.KvHash;
 import kv.store.file.CheckedFile;
 import kv.store.file.DiskFiles;
 import kv.store.memory.MemberMemory;
@@ -106,6 +107,34 @@ class CompactedRowsTest {
             case 0 -> live.crash();
             case 1, 2 -> live.restart(directory);
             default -> live.store().hashCompactionsWhile(random::nextBoolean);
+        }
+    }
+
+    /// As etcd's tests do, asks for the hash at a deletion, compacts there, and asks again.
+    @Test
+    void keepsARequestedHashIfTheCompactionWouldHaveComputedTheSame() {
+        live.store().hashCompactionsWhile(() -> false);
+        neverRestarted.store().hashCompactionsWhile(() -> true);
+        List<Boolean> kept = new ArrayList<>();
+        for (int deletedKeys : List.of(2, 1, 2)) {
+            applyToAll(txn -> put(txn, 0));
+            applyToAll(txn -> put(txn, 1));
+            applyToAll(txn -> delete(txn, 0, deletedKeys));
+            long revision = live.view().revision();
+            final KvHash before = hashKv(live, revision);
+
+            compact(revision);
+            assertCompacted(revision);
+
+            kept.add(before.equals(hashKv(live, revision)));
+            assertEquals(before.equals(hashKv(neverRestarted, revision)), kept.getLast());
+        }
+        assertEquals(List.of(true, true, false), kept);
+    }
+
+    private static KvHash hashKv(LiveStore of, long revision) {
+        try (StateSnapshot snapshot = of.snapshot()) {
+            return snapshot.hashKv(revision);
         }
     }
 
