@@ -58,9 +58,12 @@ import kv.member.upkeep.FileVerification;
 import kv.member.upkeep.IntegrityChecks;
 import kv.member.upkeep.LiveKeyComparison;
 import kv.member.upkeep.PeerHashes;
+import kv.member.upkeep.agreement.AgreementFile;
+import kv.member.upkeep.agreement.EtcdComparison;
 import kv.member.upkeep.space.SpaceCompactionMode;
 import kv.member.upkeep.timeline.RevisionSampler;
 import kv.member.upkeep.timeline.RevisionTimelineFile;
+import kv.store.file.DataDirectory;
 import kv.store.memory.MemoryShare;
 import kv.store.wal.WalDirectory;
 
@@ -81,6 +84,7 @@ public final class Member {
     private final DataQuarantine quarantine;
     private final IntegrityChecks integrity;
     private final LiveKeyComparison keyComparison;
+    private final Optional<EtcdComparison> etcdComparison;
     private final FollowerRole backupRole;
     private final RevisionSampler sampler;
     private final List<Loop> tasks;
@@ -114,6 +118,8 @@ public final class Member {
         corruption = new CorruptionChecks(state.id(), state.store(), peers, this::storedBytes);
         integrity = newIntegrity();
         keyComparison = newKeyComparison();
+        etcdComparison = config.cluster().replica() || config.storage().backup().isPresent()
+                ? Optional.of(newEtcdComparison(peers)) : Optional.empty();
         backupRole = new FollowerRole(state.id(), services.versions().survey(),
                 () -> loops.raft().view().leader(), context.reads()::catchUp);
         state.store().hashCompactionsWhile(
@@ -184,8 +190,27 @@ public final class Member {
         return comparison;
     }
 
-    private IntegrityReport integrityReport() {
-        return integrity.report(keyComparison.differences());
+    private EtcdComparison newEtcdComparison(PeerHashes peers) {
+        var member = new EtcdComparison.Dependencies(state.cluster()::membership,
+                services.versions().survey(), () -> loops.raft().view().leader(),
+                () -> state.store().committer().hashes(),
+                () -> context.reads().catchUp().thenCompose(current ->
+                        corruption.localHash(maintenance(), state.store().view().revision())),
+                (voter, revision) -> peers.askOne(voter, revision, storedBytes()),
+                quarantine, world.clock());
+        var file = new AgreementFile(
+                world.files(), DataDirectory.etcdAgreement(config.member().dataDirectory()));
+        return new EtcdComparison(member, file, config.corruption().periodicNs());
+    }
+
+    private MaintenanceService maintenance() {
+        return services.guarded(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow();
+    }
+
+    /// The response to the call `/kvd/integrity`. Any thread.
+    public IntegrityReport integrityReport() {
+        return integrity.report(
+                keyComparison.differences(), etcdComparison.flatMap(EtcdComparison::report));
     }
 
     /// @param thread wakes the thread of the engine, which runs the tasks
@@ -198,13 +223,13 @@ public final class Member {
                 world.metrics(), () -> state.cluster().membership().version())
                 .loop());
         all.addAll(corruption.loops(config.corruption(), () -> loops.raft().view().leads(),
-                services.guarded(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow(),
-                context.reads(), context.proposer()));
+                maintenance(), context.reads(), context.proposer()));
         all.add(new KeyIndexSaver(new KeyIndexSaver.Dependencies(indexFile, state.store(),
                 () -> loops.engine().sizes().totalBytes(), context.pool().threads(ReadLane.INDEX),
                 thread), world.limits().unsavedBytes()));
         all.addAll(integrity.loops());
         all.add(keyComparison);
+        etcdComparison.map(EtcdComparison::loop).ifPresent(all::add);
         all.add(new ContradictedStepDown(
                 () -> quarantine.isContradicted() && loops.raft().view().leads(),
                 loops.raft()::tell, world.clock(), config.timing().electionMs(),

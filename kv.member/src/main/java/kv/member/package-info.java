@@ -24,8 +24,10 @@
 /// | `storage`, `storage.snapshot` | the engine in the data directory, and snapshots of it |
 /// | `storage.growth` | how much data fits into the heap |
 /// | `backup`, `backup.archive` | the writer of the continuous backup, and its format |
+/// | `backup.role` | which member writes the backup |
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
+/// | `upkeep.agreement` | the comparison of a replica with etcd |
 /// | `upkeep.space` | compactions that follow the quota and the memory |
 /// | `quota` | the metrics and the report of prefix quotas |
 /// | `events` | the record of elections, lost members, stalled disks and the like |

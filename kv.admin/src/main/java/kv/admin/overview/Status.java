@@ -14,9 +14,11 @@ import kv.admin.frame.Inline;
 /// @param rates the requests per second in the last hour, every ten seconds, the oldest first
 /// @param missing what the server does not report, in words
 /// @param backup only with `--backup-url`
+/// @param agreements how the data of members compares with that of etcd
 record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<List<Member>> members,
         Optional<List<Alarm>> alarms, Map<String, Double> figures, Map<String, Double> calls,
-        List<Double> rates, List<String> missing, Optional<Backup> backup) {
+        List<Double> rates, List<String> missing, Optional<Backup> backup,
+        List<String> agreements) {
 
     /// The continuous backup.
     ///

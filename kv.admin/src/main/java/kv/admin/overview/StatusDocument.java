@@ -51,7 +51,8 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
                 ifResponded(view.members().stream().map(member -> member(member, lost)).toList()),
                 ifResponded(view.alarms().stream().map(this::alarm).toList()),
                 figures(), calls(), rates, missing(),
-                findings.safety().backup().map(StatusDocument::backup));
+                findings.safety().backup().map(StatusDocument::backup),
+                findings.safety().agreements().stream().map(Verdict::sentence).toList());
     }
 
     private <T> Optional<T> ifResponded(T part) {

@@ -51,6 +51,7 @@ import { drawHour, markEvents } from "./hour.js";
  * @property {number} atMs
  * @property {Verdict} verdict
  * @property {{sentence: string}} [backup]
+ * @property {string[]} agreements
  * @property {Cluster} cluster
  * @property {Member[]} members
  * @property {{kind: string, member: string}[]} alarms
@@ -239,6 +240,8 @@ function draw(now) {
   drawSize(now.members);
   drawTable(at("members"), memberColumns(seconds), byName(now.members), { key: member => member.id, none: "no members" });
   drawAlarms(now);
+  say("agreements", now.agreements.join(" "));
+  at("agreements").hidden = now.agreements.length === 0;
   say("backup", now.backup?.sentence ?? "");
   at("backup").hidden = !now.backup;
   drawFigures(now, seconds);

@@ -207,7 +207,8 @@ class ClusterReaderTest {
         var late = new BackupStatus(
                 true, Optional.of(Duration.ofMinutes(2)), Duration.ofSeconds(5), 7, "", false);
         Status status = new StatusDocument(view, Measurements.of(""), Map.of(), List.of(), 0, 1)
-                .document(MemberFindings.of(new DataSafety(Optional.of(late), List.of())),
+                .document(MemberFindings.of(
+                                new DataSafety(Optional.of(late), List.of(), List.of())),
                         LostMembers.UNKNOWN);
         assertEquals("concern", status.verdict().level());
         assertEquals(Optional.of(new Status.Backup(status.verdict().sentence(), Optional.of(7L),

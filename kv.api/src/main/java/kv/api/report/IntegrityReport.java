@@ -14,9 +14,11 @@ import java.util.List;
 /// @param keptTombstoneBytes the size of the tombstones at the compact revision, which do not count
 ///     towards the quota
 /// @param keyDifferences the members whose revision or live keys differ from this member's
+/// @param etcdAgreement null unless this member compares itself with voters that run etcd
 public record IntegrityReport(long revision, List<String> different, boolean majority,
         boolean contradicted, boolean trusted, boolean logDamaged, long garbageBytes,
-        long missingBytes, long keptTombstoneBytes, List<KeyDifference> keyDifferences) {
+        long missingBytes, long keptTombstoneBytes, List<KeyDifference> keyDifferences,
+        EtcdAgreement etcdAgreement) {
 
     /// Refuses a partial report, so that its member counts as one whose answer cannot be read.
     /// Members of release 0.7.0 and earlier send no `keyDifferences`.

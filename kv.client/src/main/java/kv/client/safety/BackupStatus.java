@@ -23,9 +23,11 @@ import kv.client.local.MemberCalls;
 /// @param snapshotTime the time of the newest snapshot that was read back; empty if it is not known
 /// @param checkedTime when that snapshot and the log after it were last read back
 /// @param cleanUpError why expired pieces cannot be deleted; empty if they can
+/// @param follower present if the member writes while etcd leads
 public record BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
         String error, boolean dataDiffers, Optional<Instant> snapshotTime,
-        Optional<Instant> checkedTime, String cleanUpError) {
+        Optional<Instant> checkedTime, String cleanUpError,
+        Optional<BackupReport.Follower> follower) {
 
     /// How far the backup's age may exceed `maxLag` before it is a concern. A leader change or one
     /// slow request stays below this.
@@ -38,7 +40,7 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     public BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
             String error, boolean dataDiffers) {
         this(writing, age, maxLag, revision, error, dataDiffers, Optional.empty(),
-                Optional.empty(), "");
+                Optional.empty(), "", Optional.empty());
     }
 
     /// Orders the member that writes the backup to store a snapshot now.
@@ -55,7 +57,7 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
                         .filter(duration -> !report.ageUnknown()),
                 Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
                 report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()),
-                report.cleanUpError());
+                report.cleanUpError(), Optional.ofNullable(report.follower()));
     }
 
     private static Optional<Instant> time(long unixMs) {
@@ -63,33 +65,44 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
                 .filter(instant -> unixMs > 0);
     }
 
+    /// Whether the writer follows etcd's leader, and cannot confirm that it has all writes.
+    boolean isUnconfirmed() {
+        return follower.filter(BackupReport.Follower::unconfirmed).isPresent();
+    }
+
     /// Judges the state of the backup, and describes it in a sentence.
     public Verdict verdict() {
         if (!writing) {
             return concern("Nothing is backed up: no member writes the continuous backup.",
-                    "A leader that runs etcd, or kvd without --backup-url, does not. Use"
-                            + " move-leader, or give all members the flag.");
+                    "A kvd leader needs --backup-url: use move-leader, or give all members the"
+                            + " flag. Under an etcd leader, a member with the flag must first catch"
+                            + " up.");
         }
         if (age.isEmpty()) {
-            return concern("The age of the backup is unknown: the leader has not reached the"
-                    + " target since its election.", error.isEmpty()
-                            ? "If this lasts, check the target, and the leader's log."
+            return concern("The age of the backup is unknown: " + (follower.isPresent()
+                    ? "the writer has not selected a history yet."
+                    : "the leader has not reached the target since its election."), error.isEmpty()
+                            ? "If this lasts, check the target, and " + writer() + "'s log."
                             : "Check the target: " + error);
         }
-        String state = revision == 0 ? "its first snapshot is not stored yet"
-                : "it can be restored up to revision " + revision + ", "
-                        + GoDuration.format(Duration.ofSeconds(age.get().toSeconds())) + " ago";
+        String state = state(age.get());
+        if (isUnconfirmed()) {
+            return concern("The backup is behind: " + state + ".", "Its writer is cut off from"
+                    + " etcd's leader, or is catching up. Check that member's network and log.");
+        }
         if (!error.isEmpty()) {
             return concern("The backup fails: " + state + ".", "Check the target: " + error);
         }
         if (dataDiffers) {
-            return concern("The backup gets no snapshots, because the leader's data differs: "
-                    + state + ".", "Use move-leader, and then replace that member.");
+            return concern("The backup gets no snapshots, because " + writer() + "'s data differs: "
+                    + state + ".", follower.isPresent()
+                            ? "Save snapshots with etcdctl until you have replaced that member."
+                            : "Use move-leader, and then replace that member.");
         }
         if (age.get().compareTo(
                 maxLag.plus(revision == 0 ? FIRST_SNAPSHOT_TOLERANCE : LAG_TOLERANCE)) > 0) {
             return concern("The backup is behind: " + state + ".",
-                    "Check the speed of the target, and the leader's log.");
+                    "Check the speed of the target, and " + writer() + "'s log.");
         }
         if (revision > 0 && !cleanUpError.isEmpty()) {
             return concern("The backup is current, and only its clean-up fails: " + state + ".",
@@ -98,6 +111,21 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
         }
         return new Verdict(Level.HEALTHY, "Backup: " + state + "." + readBackSentence(), "",
                 List.of());
+    }
+
+    private String writer() {
+        return follower.isPresent() ? "the writer" : "the leader";
+    }
+
+    private String state(Duration knownAge) {
+        String gap = follower.flatMap(writer -> time(writer.gapEndMs()))
+                .map(end -> ". It has a gap before " + end + ", see kvd backup list").orElse("");
+        if (revision == 0) {
+            return (dataDiffers && follower.isPresent() ? "it has no recent snapshot to rely on"
+                    : "its first snapshot is not stored yet") + gap;
+        }
+        return "it can be restored up to revision " + revision + ", "
+                + GoDuration.format(Duration.ofSeconds(knownAge.toSeconds())) + " ago" + gap;
     }
 
     private String readBackSentence() {

@@ -23,10 +23,12 @@ import kv.client.local.MemberCalls;
 /// @param backup the report of the member that writes the backup, or else of any that could; empty
 ///     if no member has `--backup-url`
 /// @param damage one verdict for each finding
-public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
+/// @param agreements one verdict for each member that compares itself with etcd and does not differ
+public record DataSafety(
+        Optional<BackupStatus> backup, List<Verdict> damage, List<Verdict> agreements) {
 
     /// The result if no member reports on the backup or on damage.
-    public static final DataSafety UNKNOWN = new DataSafety(Optional.empty(), List.of());
+    public static final DataSafety UNKNOWN = new DataSafety(Optional.empty(), List.of(), List.of());
 
     /// Asks only the members that have just returned their status, so that a hung member costs no
     /// further time. Asks none if no leader responds, because the missing leader is then the
@@ -51,17 +53,23 @@ public record DataSafety(Optional<BackupStatus> backup, List<Verdict> damage) {
         List<Verdict> damage = new ArrayList<>();
         // First, because other findings advise a replacement, and the copies must precede that.
         KeyDifferenceVerdict.of(reports.values()).ifPresent(damage::add);
+        List<Verdict> agreements = new ArrayList<>();
         for (MemberAnswer<IntegrityReport> answer : reports.all()) {
-            answer.value().ifPresent(report -> damage.addAll(findings(answer.member(), report)));
+            answer.value().stream().flatMap(report -> findings(answer.member(), report).stream())
+                    .forEach(one -> (one.level() == Level.HEALTHY ? agreements : damage).add(one));
         }
-        return new DataSafety(
-                backups.values().stream().max(Comparator.comparing(BackupStatus::writing)),
-                List.copyOf(damage));
+        // A writer that is cut off from etcd's leader may not know that another has taken over.
+        return new DataSafety(backups.values().stream().max(Comparator
+                .comparing(BackupStatus::writing).thenComparing(one -> !one.isUnconfirmed())),
+                List.copyOf(damage), List.copyOf(agreements));
     }
 
     static List<Verdict> findings(String member, IntegrityReport report) {
         List<Verdict> found = new ArrayList<>();
-        if (report.contradicted()) {
+        if (report.etcdAgreement() != null) {
+            found.add(
+                    EtcdAgreementVerdict.of(member, report.etcdAgreement(), report.contradicted()));
+        } else if (report.contradicted()) {
             found.add(new Verdict(Level.CONCERN, "A majority contradicts the data of " + member
                     + ", so it gives up the leadership and sends no snapshot.", "Replace it. If its"
                     + " data is the right one, see Members differ in docs/recovery.md.",

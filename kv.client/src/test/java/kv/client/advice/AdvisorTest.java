@@ -190,7 +190,7 @@ class AdvisorTest {
                 true, Optional.of(Duration.ofSeconds(9)), Duration.ofSeconds(5), 7, "full", false);
         assertAdvice(Level.WARNING, "The backup fails", new Evidence(old.view(), old.metrics(),
                 old.checksRights(), NOW,
-                MemberFindings.of(new DataSafety(Optional.of(failing), List.of())),
+                MemberFindings.of(new DataSafety(Optional.of(failing), List.of(), List.of())),
                 Optional.empty()));
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.report.BackupReport;
+import kv.api.report.EtcdAgreement;
 import kv.api.report.IntegrityReport;
 import kv.api.report.KeyDifference;
 import kv.api.report.KeyDifference.Side;
@@ -120,7 +121,38 @@ class DataSafetyTest {
 
     private static IntegrityReport differing(boolean contradicted, Side local, Side... others) {
         return new IntegrityReport(0, List.of(), true, contradicted, false, false, 0, 0, 0,
-                Stream.of(others).map(remote -> new KeyDifference(32, local, remote)).toList());
+                Stream.of(others).map(remote -> new KeyDifference(32, local, remote)).toList(),
+                null);
+    }
+
+    private static DataSafety besideEtcd(boolean contradicted) {
+        return DataSafety.of(answers(List.of()), answers(List.of(new IntegrityReport(0, List.of(),
+                true, contradicted, false, false, 0, 0, 0, List.of(),
+                new EtcdAgreement(1000, 7, 2000, "")))));
+    }
+
+    @Test
+    void agreementWithEtcdIsNoConcernButADifferenceIs() {
+        assertEquals(List.of(), besideEtcd(false).concerns());
+        assertEquals("m1 has followed etcd since 1970-01-01T00:00:01Z. Its hash equalled etcd's up"
+                + " to revision 7, at 1970-01-01T00:00:02Z.",
+                besideEtcd(false).agreements().getFirst().sentence());
+        assertEquals(List.of(), besideEtcd(true).agreements());
+        assertEquals(1, besideEtcd(true).concerns().size());
+    }
+
+    private static BackupStatus followerBackup(boolean unconfirmed, long gapEndMs) {
+        return BackupStatus.of(new BackupReport(true, 6000, false, false, 5000, 7, 0, 0, "", "",
+                new BackupReport.Follower(unconfirmed, gapEndMs)));
+    }
+
+    @Test
+    void aFollowerReportsThatItIsCutOffAndItsGap() {
+        assertEquals(List.of("CONCERN The backup is behind: it can be restored up to revision 7, 6s"
+                + " ago."), verdictTexts(followerBackup(true, 0)));
+        assertEquals(List.of("HEALTHY Backup: it can be restored up to revision 7, 6s ago. It has a"
+                + " gap before 1970-01-01T00:00:01Z, see kvd backup list."),
+                verdictTexts(followerBackup(true, 0), followerBackup(false, 1000)));
     }
 
     @Test

@@ -64,8 +64,8 @@ public record CorruptionChecks(long selfId, MvccStore store, PeerHashes peers,
                 hash.compactRevision() < 0 || store.view().hasKeysAt(hash.revision()));
     }
 
-    private CompletableFuture<MemberHash> localHash(
-            MaintenanceService maintenance, long revision) {
+    /// Computes this member's hash up to a revision; 0 means the newest.
+    public CompletableFuture<MemberHash> localHash(MaintenanceService maintenance, long revision) {
         CompletableFuture<MemberHash> own = new CompletableFuture<>();
         maintenance.hashKv(new InternalCall(),
                 HashKVRequest.newBuilder().setRevision(revision).build(), new Reply<>() {

@@ -77,6 +77,20 @@ public final class DataQuarantine implements SnapshotGate, Loop {
         return verdict.kind() == DataVerdict.Kind.TRUSTED;
     }
 
+    /// Whether this member's data is neither contradicted nor declared correct.
+    public boolean isClear() {
+        return verdict.kind() == DataVerdict.Kind.CLEAR;
+    }
+
+    /// Updates the verdict after a majority of the voters, which run etcd, has sent the same hash.
+    ///
+    /// @param compared the compaction hashes of the state that was compared
+    /// @param agrees whether this member has that hash too
+    public void onMajorityOfEtcd(CompactionHashes compared, long revision, boolean agrees) {
+        updateVerdict(compared, new VoterChecksums.Majority(revision, agrees));
+        rememberLocalVerdict();
+    }
+
     /// Which members the comparisons since this member's start have shown contradicted or trusted.
     KnownDataVerdicts knownVerdicts() {
         return knownVerdicts;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import kv.api.report.EtcdAgreement;
 import kv.api.report.IntegrityReport;
 import kv.api.report.KeyDifference;
 import kv.api.spi.metrics.MetricRegistry;
@@ -88,13 +89,15 @@ public final class IntegrityChecks {
     /// The answer to `/kvd/integrity`.
     ///
     /// @param keyDifferences the result of the [LiveKeyComparison], on which no check here depends
-    public IntegrityReport report(List<KeyDifference> keyDifferences) {
+    /// @param agreement the result of the comparison with etcd, if this member makes one
+    public IntegrityReport report(
+            List<KeyDifference> keyDifferences, Optional<EtcdAgreement> agreement) {
         DigestMonitor.ComparisonResult result = digestMonitor.result();
         Garbage waiting = engine.garbage();
         return new IntegrityReport(result.revision(), List.copyOf(result.differingMembers()),
                 result.hasMajority(), quarantine.isContradicted(), quarantine.isTrusted(),
                 fileVerification.flatMap(FileVerification::logDamage).isPresent(), waiting.bytes(),
                 waiting.missingBytes(), store.tombstones().storedBytes(engine.releasedRevision()),
-                keyDifferences);
+                keyDifferences, agreement.orElse(null));
     }
 }

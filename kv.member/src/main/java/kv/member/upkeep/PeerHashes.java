@@ -57,12 +57,17 @@ public final class PeerHashes {
     ///
     /// @param storedBytes extends the timeout by the time for hashing that much data
     public CompletableFuture<List<PeerHash>> ask(long revision, long storedBytes) {
-        long limitMs = timeoutMs + TimeUnit.SECONDS.toMillis(storedBytes / HASHED_BYTES_PER_SECOND);
         List<CompletableFuture<PeerHash>> asked = membership.get().members().stream()
                 .filter(member -> member.id() != selfId && !member.peerUrls().isEmpty())
-                .map(member -> ask(member, member.peerUrls(), revision, limitMs, ""))
+                .map(member -> askOne(member, revision, storedBytes))
                 .toList();
         return all(asked);
+    }
+
+    /// Like [#ask(long, long)], for one member.
+    public CompletableFuture<PeerHash> askOne(MemberRow member, long revision, long storedBytes) {
+        long limitMs = timeoutMs + TimeUnit.SECONDS.toMillis(storedBytes / HASHED_BYTES_PER_SECOND);
+        return ask(member, member.peerUrls(), revision, limitMs, "");
     }
 
     /// Collects the digests and hashes that all members hold from their compactions.

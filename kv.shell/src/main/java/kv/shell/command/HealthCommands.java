@@ -63,6 +63,7 @@ final class HealthCommands {
                     .forEach(kvsh.out()::println);
             health.further().forEach(this::print);
             load.forEach(this::print);
+            evidence.findings().safety().agreements().forEach(this::print);
             evidence.findings().safety().backup().map(BackupStatus::verdict)
                     .filter(Status::isHealthy).ifPresent(this::print);
             health.warnings().forEach(warning -> kvsh.out().println(text(kvsh, warning)));

@@ -221,6 +221,11 @@ public final class DataDirectory implements AutoCloseable {
         return directory.resolve("member").resolve("backup.since");
     }
 
+    /// The file that tells since when a member follows etcd, and when their hashes were equal.
+    public static Path etcdAgreement(Path directory) {
+        return directory.resolve("member").resolve("etcd-agreement");
+    }
+
     /// The directory `member`, which contains the log, the engine and the received snapshots.
     public Path memberDirectory() {
         return root.resolve("member");

@@ -31,6 +31,7 @@ final class KvdOnlyFiles {
         parts.addAll(DataDirectory.revisionTimes(directory.root()));
         parts.add(DataDirectory.verification(directory.root()));
         parts.add(DataDirectory.verdict(directory.root()));
+        parts.add(DataDirectory.etcdAgreement(directory.root()));
         parts.add(DataDirectory.ownAlarm(directory.root()));
         parts.add(DataDirectory.soleFounding(directory.root()));
         return parts.stream().filter(files::exists).toList();

@@ -68,7 +68,8 @@ final class OperationFlags {
             served("enable-v2", BOOL, "false",
                     "Serve the v2 API of etcd 3.4 and 3.5 under /v2 on the client port."),
             served("corrupt-check-time", DURATION, "0s",
-                    "Interval of corruption checks between members; 0s for none."),
+                    "Interval of corruption checks between members; 0s for none. At a replica of"
+                            + " etcd, of its comparison with etcd; 0s for one hour."),
             served("compact-hash-check-time", DURATION, "1m0s",
                     "Interval of checks of compaction hashes."),
             served("compaction-batch-limit", INT, "0",

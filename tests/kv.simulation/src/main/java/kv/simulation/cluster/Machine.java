@@ -285,7 +285,8 @@ final class Machine implements NetworkHost, Clock {
         for (int i = 0; i < threads.length; i++) {
             threads[i] = created.get(i);
         }
-        Optional<BackupWriter> backup = shared.generation().map(own -> backUp(member, own));
+        Optional<BackupWriter> backup = shared.generation()
+                .filter(_ -> config.storage().backup().isPresent()).map(own -> backUp(member, own));
         backup.ifPresent(writer -> created.add(thread(List.of(writer))));
         running = new Running(member, observer, created, loop, new PeerRequestHandler(member),
                 backup, new CompletableFuture<>());

@@ -45,6 +45,8 @@ final class PeerRequestHandler {
                     + "\",\"" + RemoteCluster.KVD + "\":\"simulated\",\""
                     + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes() + ",\""
                     + RemoteCluster.KVD_LEVEL + "\":" + ReportedProgram.LEVEL
+                    + (member.writesBackup()
+                            ? ",\"" + RemoteCluster.KVD_WRITES_BACKUP + "\":true" : "")
                     + member.services().leadership().priorities().local().jsonFields() + "}"));
             case "/members" -> asked.respond(200, Map.of(PeerIdentity.CLUSTER_ID, clusterId),
                     text(MembersText.of(member.state().cluster().membership().members())));

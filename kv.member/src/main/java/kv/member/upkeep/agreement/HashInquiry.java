@@ -1,0 +1,83 @@
+package kv.member.upkeep.agreement;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import kv.member.upkeep.MemberHash;
+import kv.member.upkeep.PeerHash;
+import kv.store.engine.KvHash;
+import kv.store.schema.MemberRow;
+
+/// Compares one hash with those of etcd's voters. Each step follows the previous one, on any
+/// thread.
+///
+/// An etcd member cannot commit to its database while it computes a hash. So the next voter is
+/// asked only after a response: a voter that has timed out may still be busy.
+final class HashInquiry {
+
+    private final MemberHash own;
+    private final Function<MemberRow, CompletableFuture<PeerHash>> ask;
+    private final int votersToConfirm;
+    private final int votersToContradict;
+    private final Map<Integer, Integer> votersByHash = new HashMap<>();
+    private String remark = "";
+
+    /// How the member's hash compares with etcd's.
+    enum Outcome { EQUAL, DIFFERENT, NOT_COMPARED }
+
+    /// The end of an inquiry.
+    ///
+    /// @param remark why nothing was compared, or which voter differs; may be empty
+    record Result(Outcome outcome, long revision, String remark) {
+    }
+
+    HashInquiry(MemberHash own, Function<MemberRow, CompletableFuture<PeerHash>> ask,
+            int votersToConfirm, int votersToContradict) {
+        this.own = own;
+        this.ask = ask;
+        this.votersToConfirm = votersToConfirm;
+        this.votersToContradict = votersToContradict;
+    }
+
+    /// Asks the voters in this order, until enough of them have the same hash.
+    CompletableFuture<Result> askInTurn(List<MemberRow> voters) {
+        if (!own.comparable()) {
+            return notCompared("etcd's hash of a compacted store without keys varies");
+        }
+        if (voters.isEmpty()) {
+            return notCompared("too few voters of etcd respond with the same hash");
+        }
+        return ask.apply(voters.getFirst()).thenCompose(response ->
+                onResponse(voters.getFirst().name(), response, voters.subList(1, voters.size())));
+    }
+
+    private CompletableFuture<Result> onResponse(
+            String voter, PeerHash response, List<MemberRow> others) {
+        if (response.held().isEmpty()) {
+            return notCompared(voter + " has sent no hash; this member's log has the error");
+        }
+        KvHash theirs = response.held().get().hash();
+        if (theirs.compactRevision() != own.hash().compactRevision()) {
+            return notCompared(voter + " was at another compaction");
+        }
+        int count = votersByHash.merge(theirs.hash(), 1, Integer::sum);
+        if (theirs.hash() == own.hash().hash()) {
+            return count < votersToConfirm ? askInTurn(others) : end(Outcome.EQUAL);
+        }
+        remark += " " + voter + " has another hash at revision " + own.hash().revision() + ".";
+        return count < votersToContradict ? askInTurn(others) : end(Outcome.DIFFERENT);
+    }
+
+    private CompletableFuture<Result> notCompared(String reason) {
+        remark += " The last comparison had no result: " + reason + ".";
+        return end(Outcome.NOT_COMPARED);
+    }
+
+    private CompletableFuture<Result> end(Outcome outcome) {
+        return completedFuture(new Result(outcome, own.hash().revision(), remark.strip()));
+    }
+}
