@@ -343,7 +343,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, zone: bad, severity: critical}
             exp_annotations:
-              summary: No member writes the backup. The leader needs kvd and --backup-url.
+              summary: No member writes the backup. Give all kvd members --backup-url.
               runbook: docs/alerts.md#kvdnobackupwriter
 
   - interval: 1m

@@ -301,7 +301,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: No member writes the backup. The leader needs kvd and --backup-url.
+          summary: No member writes the backup. Give all kvd members --backup-url.
           runbook: docs/alerts.md#kvdnobackupwriter
 
       - alert: KvdBackupFailing

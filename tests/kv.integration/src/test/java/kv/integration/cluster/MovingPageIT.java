@@ -109,12 +109,13 @@ class MovingPageIT {
     }
 
     private void moveByJoining() throws IOException {
-        String added = page.run("By joining").replaceFirst("(?s).*Member +(\\S+) added.*", "$1");
+        String added =
+                page.run("Joining etcd 3.4").replaceFirst("(?s).*Member +(\\S+) added.*", "$1");
         page.replace("2be1eb8f84b7f63e", added)
                 .replace("8e9e05c52164694d", Long.toHexString(m1.id()));
         page.start("By joining");
         awaitKeys(m2.clientUrl(), "--consistency=s");
-        page.run("By joining");
+        page.run("Joining etcd 3.4");
         page.run("Member by member");
         page.run("Member by member");
         page.run("By joining");
