@@ -78,12 +78,18 @@ final class StorageRules {
         return evidence.each((member, metrics) -> {
             double used = metrics.value("kvd_data_needed_bytes").orElse(0)
                     / metrics.value("kvd_data_limit_bytes").orElse(Double.MAX_VALUE);
-            return used < NEARLY_FULL_MEMORY ? Optional.empty() : Optional.of(new Advice(
-                    used < FULL_MEMORY ? Level.WARNING : Level.PROBLEM,
-                    "The data of " + member.shownName() + " needs " + Math.round(100 * used)
-                            + " % of the memory for it. Writes fail if they do not fit.",
-                    "Add memory, or delete keys and remove the key history:",
-                    List.of("compact now"), Advice.MAINTENANCE));
+            if (used < NEARLY_FULL_MEMORY) {
+                return Optional.empty();
+            }
+            Level level = used < FULL_MEMORY ? Level.WARNING : Level.PROBLEM;
+            String usage = "The data of " + member.shownName() + " needs " + Math.round(100 * used)
+                    + " % of the memory for it.";
+            return Optional.of(member.learner()
+                    ? Advice.of(level, usage + " This learner stops if the data does not fit.",
+                            "Restart it with more memory (--memory-limit).", Advice.MEMBERS)
+                    : new Advice(level, usage + " Writes fail if they do not fit.",
+                            "Add memory, or delete keys and remove the key history:",
+                            List.of("compact now"), Advice.MAINTENANCE));
         });
     }
 

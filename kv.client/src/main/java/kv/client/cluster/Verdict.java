@@ -1,9 +1,11 @@
 package kv.client.cluster;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -137,7 +139,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     List.of("endpoint hashkv --cluster")));
         }
         if (has(view, "NOSPACE")) {
-            faults.add(noSpace());
+            faults.add(onlyFullVoter(view).map(full -> noSpaceAt(full, view)).orElse(noSpace()));
         }
         view.members().stream().flatMap(member -> member.status().stream())
                 .flatMap(status -> status.getErrorsList().stream())
@@ -146,6 +148,32 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                         "Writes fail, reads work: " + error.substring(NO_MEMORY.length()) + ".",
                         "After deleting keys that are not needed, remove the key history:",
                         List.of("compact now"))));
+    }
+
+    /// The voter that has raised `NOSPACE`, if other voters respond and have room.
+    private static Optional<MemberView> onlyFullVoter(ClusterView view) {
+        List<MemberView> full = view.members().stream()
+                .filter(member -> !member.learner() && isFull(member)).toList();
+        boolean only = full.size() == 1 && view.respondingVoters() > 1
+                && view.alarms().equals(
+                        List.of(new ClusterView.Alarm(full.getFirst().id(), "NOSPACE")));
+        return only ? Optional.of(full.getFirst()) : Optional.empty();
+    }
+
+    /// A voter with the same quota as another voter is probably only the first to be full.
+    private static Verdict noSpaceAt(MemberView full, ClusterView view) {
+        String sentence = "The space quota of " + full.shownName()
+                + " is used up (alarm NOSPACE): writes fail, reads work.";
+        long quotaBytes = full.status().orElseThrow().getDbSizeQuota();
+        if (view.members().stream().filter(member -> !member.learner() && member.id() != full.id())
+                .flatMap(member -> member.status().stream())
+                .anyMatch(status -> status.getDbSizeQuota() == quotaBytes)) {
+            return new Verdict(Level.DEGRADED, sentence, "Raise its --quota-backend-bytes, or free"
+                    + " space. " + noSpace().advice(), noSpace().commands());
+        }
+        return new Verdict(Level.DEGRADED, sentence, "No other voter reports a full quota. Restart "
+                + full.shownName() + " with a higher --quota-backend-bytes, then clear the alarm:",
+                List.of("alarm disarm"));
     }
 
     /// The verdict if the space quota is used up.
@@ -251,12 +279,23 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     }
 
     private static void space(ClusterView view, List<Verdict> faults) {
-        view.members().stream().filter(Verdict::isFull).forEach(member -> faults.add(new Verdict(
-                Level.CONCERN,
-                "The cluster works; " + member.shownName() + " has used "
-                        + Math.round(100 * member.quotaUsed()) + " % of its space quota.",
+        view.members().stream().filter(Verdict::isFull)
+                .sorted(Comparator.comparing(MemberView::learner))
+                .forEach(member -> faults.add(nearlyFull(member)));
+    }
+
+    /// The voters' history must not be given up for a learner.
+    private static Verdict nearlyFull(MemberView member) {
+        String sentence = "The cluster works; " + member.shownName() + " has used "
+                + Math.round(100 * member.quotaUsed()) + " % of its space quota.";
+        if (member.learner()) {
+            return new Verdict(Level.CONCERN, sentence,
+                    "Check the free disk space of this learner, and raise its"
+                            + " --quota-backend-bytes.");
+        }
+        return new Verdict(Level.CONCERN, sentence,
                 "Remove the key history and release the space, or raise --quota-backend-bytes.",
-                noSpace().commands())));
+                noSpace().commands());
     }
 
     static boolean isFull(MemberView member) {

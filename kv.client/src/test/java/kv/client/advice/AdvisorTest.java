@@ -66,6 +66,15 @@ class AdvisorTest {
     }
 
     @Test
+    void warnsThatALearnerWithoutMemoryStops() {
+        Evidence evidence = evidence(List.of(voter(1, LOCAL), member(2, true, LOCAL, STATUS)),
+                Optional.empty(), "", "kvd_data_limit_bytes 100\nkvd_data_needed_bytes 80");
+        Advice advice = StorageRules.dataMemory(evidence).findFirst().orElseThrow();
+        assertTrue(advice.sentence().contains("This learner stops"), advice.sentence());
+        assertEquals(List.of(), advice.commands());
+    }
+
+    @Test
     void findsNothingInAGoodCluster() {
         assertEquals(List.of(), Advisor.advise(local()));
         assertEquals(List.of(), Advisor.advise(evidence(

@@ -167,4 +167,30 @@ class VerdictTest {
         assertVerdict(Level.CONCERN, "Not reachable: m3",
                 view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), denied)));
     }
+
+    @Test
+    void namesTheOnlyFullVoterAndItsFlag() {
+        MemberView full = member(1, "3.7.1", 1_000);
+        assertVerdict(Level.DEGRADED, "quota of m1",
+                view(List.of(full, member(2, "3.7.1", 100)), "NOSPACE"));
+        var larger = new MemberView(2, "m2", false, List.of(),
+                full.status().map(status -> status.toBuilder().setDbSizeQuota(9_000).build()),
+                Optional.empty());
+        Verdict one = Verdict.of(view(List.of(full, larger), "NOSPACE"));
+        assertTrue(one.advice().contains("m1 with a higher --quota-backend-bytes"), one.advice());
+        assertEquals(List.of("alarm disarm"), one.commands());
+
+        for (MemberView other : List.of(member(2, "3.7.1", 900), silent(2))) {
+            assertEquals(Verdict.noSpace(), Verdict.of(view(List.of(full, other), "NOSPACE")));
+        }
+    }
+
+    @Test
+    void doesNotAdviseRemovingHistoryForALearner() {
+        var learner = new MemberView(2, "m2", true, List.of(),
+                member(2, "3.7.1", 1_500).status(), Optional.empty());
+        ClusterView view = view(List.of(member(1, "3.7.1", 1), learner));
+        assertVerdict(Level.CONCERN, "m2 has used 150 %", view);
+        assertEquals(List.of(), Verdict.of(view).commands());
+    }
 }
