@@ -42,6 +42,7 @@ import kv.member.call.local.LocalCallHandler;
 import kv.member.call.local.UserCall;
 import kv.member.call.traffic.TrafficMeter;
 import kv.member.cluster.LearnerLimit;
+import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.peer.ApplyRulesAgreement;
 import kv.member.cluster.peer.LeaderChangeWaits;
 import kv.member.cluster.peer.MemberSurvey;
@@ -51,10 +52,12 @@ import kv.member.cluster.reconfiguration.LearnerProgress;
 import kv.member.cluster.reconfiguration.PeerUrlSchemeCheck;
 import kv.member.cluster.reconfiguration.Promotion;
 import kv.member.cluster.reconfiguration.PromotionCounts;
+import kv.member.cluster.reconfiguration.PromotionRoomCheck;
 import kv.member.cluster.reconfiguration.Reconfiguration;
 import kv.member.cluster.reconfiguration.ReconfigurationRules;
 import kv.member.cluster.version.ApplyDeviation;
 import kv.member.cluster.version.EtcdVersions;
+import kv.member.cluster.version.MemberRoom;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.member.config.LimitConfig;
@@ -307,13 +310,34 @@ public final class MemberServices {
                         () -> state.store().tombstones()
                                 .storedBytes(loops.engine().releasedRevision()),
                         room()::isOverfull),
-                state.alarms(), context.proposer(), state.id());
+                state.alarms(), context.proposer(), state.id(), this::votes);
         state.alarms().onGrowth(costBytes -> {
+            stopLearnerIfOverfull();
             if (growth.isReplayAndCompactionDone()) {
                 made.applied(costBytes);
             }
         });
         return made;
+    }
+
+    private boolean votes() {
+        return state.cluster().membership().isVoter(state.id());
+    }
+
+    /// Ends kvd-apply at once, because a replay would fill the rest of the heap during a slower
+    /// stop. A new replica is not listed until it has applied its own addition.
+    private void stopLearnerIfOverfull() {
+        boolean learner = config.cluster().replica()
+                ? !votes() : state.cluster().membership().isLearner(state.id());
+        if (learner && !state.store().compacting() && room().isOverfull()) {
+            throw room().learnerStop();
+        }
+    }
+
+    /// See [RunningMember#withholdsHash()]. Before its replay, a member may not know all voters.
+    boolean withholdsHash() {
+        return !votes()
+                && (growth.isReplaying() || survey.programMix() != MemberPrograms.KVD_ALONE);
     }
 
     /// A start waits for the responses, so they have less time than those to other requests.
@@ -393,9 +417,12 @@ public final class MemberServices {
             LeaderChangeWaits leaderChanges) {
         RemoteCluster remote = new RemoteCluster(
                 world.network(), config.timing().requestTimeoutMs());
+        var roomCheck = new PromotionRoomCheck(state.id(), state.cluster()::membership,
+                () -> new MemberRoom(room().localCapacity(), quota.room()), survey);
         return new Promotion(loops.raft(), state.cluster()::membership, reconfiguration,
                 new Promotion.Forwarding(remote, leaderChanges, context.reads()::catchUp),
-                config.cluster().strictReconfigCheck() ? rules::checkPromote : membership -> { },
+                new Promotion.Checks(roomCheck, config.cluster().strictReconfigCheck()
+                        ? rules::checkPromote : membership -> { }),
                 new PromotionCounts(world.metrics()));
     }
 

@@ -104,6 +104,7 @@ public final class ThreadedMember implements RunningMember {
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
         member.duplicateCluster().thenAccept(failure::complete);
+        loops.install().learnerFailure().thenAccept(failure::complete);
         loops.peers().expulsion().thenRunAsync(
                 () -> failure.complete(new RemovedMember()),
                 CompletableFuture.delayedExecutor(REMOVAL_DELAY_MS, TimeUnit.MILLISECONDS));
@@ -278,6 +279,21 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public boolean learner() {
         return membership().find(memberId()).map(MemberRow::learner).orElse(false);
+    }
+
+    /// Whether this member knows that it is a voter.
+    public boolean votes() {
+        return membership().isVoter(memberId());
+    }
+
+    /// Whether a snapshot from another member has replaced the state since the start.
+    public boolean hasInstalledSnapshot() {
+        return loops.install().installed().isPresent();
+    }
+
+    @Override
+    public boolean withholdsHash() {
+        return services.withholdsHash();
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import kv.member.config.ServerConfig;
@@ -102,18 +101,6 @@ class JoinTest {
         return answer.get();
     }
 
-    /// Whether a replica with too little memory is refused. On a busy machine, the voter may answer
-    /// too late for the comparison.
-    private boolean refusesSmallReplica() {
-        try (TestServer small = start("b", JOIN, "--replica", "--memory-limit=256m")) {
-            small.url();
-            return false;
-        } catch (StartException | CompletionException refusal) {
-            assertTrue(refusal.toString().contains("as much memory"), refusal::toString);
-            return true;
-        }
-    }
-
     private Path intent(String name) {
         return temp.resolve(name).resolve("member/join.intent");
     }
@@ -192,7 +179,6 @@ class JoinTest {
         network.heal("b");
         replica.close();
 
-        Polling.await(this::refusesSmallReplica);
         assertTrue(start("b", JOIN).ask("/v3/kv/put", "{'key':'YQ=='}").contains("for learner"));
         assertFalse(Files.exists(intent("b")));
     }
@@ -216,7 +202,7 @@ class JoinTest {
             await(first, "/v3/kv/put", put, "'revision'");
         }
 
-        assertTrue(refusal("b", JOIN, "--replica").contains("the cluster has 4000000000"));
+        assertTrue(refusal("b", JOIN).contains("the cluster has 4000000000"));
         assertTrue(refusal("b", JOIN, "--memory-limit=128m", "--quota-backend-bytes=4000000000")
                 .contains("the stored data already needs"));
         assertFalse(first.ask("/v3/cluster/member/list", "{}").contains("memory://b"));

@@ -65,6 +65,11 @@ public final class Membership {
         return hasLearners && find(id).filter(MemberRow::learner).isPresent();
     }
 
+    /// Whether the member `id` is listed, and has a vote.
+    public boolean isVoter(long id) {
+        return find(id).filter(member -> !member.learner()).isPresent();
+    }
+
     /// Whether a member with this id was removed. Such an id is never used again.
     public boolean wasRemoved(long id) {
         return removed.contains(id);

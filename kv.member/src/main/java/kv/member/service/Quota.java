@@ -18,7 +18,7 @@ import kv.member.log.Log;
 /// Enforces `--quota-backend-bytes`. Refuses client requests that would exceed it, and raises the
 /// alarm `NOSPACE`. Also checks each applied command, because members may differ in their quota and
 /// in the size of their data. It raises the same alarm if the data outgrows this member's memory.
-/// Any thread.
+/// The alarm stops the writes of all members, so a learner only warns. Any thread.
 public final class Quota {
 
     private static final Log LOG = Log.of(Quota.class);
@@ -30,8 +30,10 @@ public final class Quota {
     private final Alarms alarms;
     private final Proposer proposer;
     private final long memberId;
+    private final BooleanSupplier votes;
     private final AtomicBoolean proposing = new AtomicBoolean();
     private final AtomicBoolean raised = new AtomicBoolean();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /// What is measured of the stored data.
     ///
@@ -44,7 +46,9 @@ public final class Quota {
     }
 
     /// @param quotaBytes maximum size of the data; 0 or less means no limit
-    public Quota(long quotaBytes, Usage usage, Alarms alarms, Proposer proposer, long memberId) {
+    /// @param votes whether this member is a voter now
+    public Quota(long quotaBytes, Usage usage, Alarms alarms, Proposer proposer, long memberId,
+            BooleanSupplier votes) {
         this.tombstoneBytes = usage.tombstoneBytes();
         this.overfull = usage.overfull();
         this.quotaBytes = quotaBytes;
@@ -52,6 +56,7 @@ public final class Quota {
         this.alarms = alarms;
         this.proposer = proposer;
         this.memberId = memberId;
+        this.votes = votes;
     }
 
     /// The quota in bytes, for the response to `Status`.
@@ -75,7 +80,7 @@ public final class Quota {
     /// @param costBytes the bytes that the request adds, see [kv.member.consensus.apply.GrowthCost]
     /// @throws KvException if the request would exceed the quota
     public void check(long costBytes) {
-        if (exceeds(costBytes)) {
+        if (exceeds(costBytes) && votes.getAsBoolean()) {
             raise();
             throw new KvException(ErrorCode.NO_SPACE);
         }
@@ -85,10 +90,20 @@ public final class Quota {
     /// applied, as on all members. Not called until the replay and its compactions have ended.
     public void applied(long costBytes) {
         if (exceeds(costBytes)) {
-            raise();
-        } else if (overfull.getAsBoolean() && raise()) {
+            raiseOrWarn();
+        } else if (overfull.getAsBoolean() && votes.getAsBoolean() && raise()) {
             LOG.error("raising alarm NOSPACE, because the stored data has outgrown the memory;"
                     + " delete keys and compact, or restart with more memory; then disarm it");
+        }
+    }
+
+    private void raiseOrWarn() {
+        if (votes.getAsBoolean()) {
+            raise();
+        } else if (!warned.getAndSet(true)) {
+            LOG.warn("this learner is above its quota; writes go on", "quota-bytes", quotaBytes,
+                    "in-use-bytes", storedBytes.getAsLong(), "next-step", "check its free disk"
+                            + " space, and raise its --quota-backend-bytes before it gets a vote");
         }
     }
 

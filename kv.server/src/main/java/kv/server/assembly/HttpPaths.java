@@ -57,9 +57,7 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         String clusterId = Long.toHexString(member.clusterId());
         List<HttpHandler> handlers = new ArrayList<>(join.peerHandlers(links, member.memberId()));
         handlers.add(new ProbingHandler(InstantSource.system()));
-        // The voters would keep the limit of a learner that is then refused as too small.
-        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member, join.wantsVote(),
-                !join.mayRefuse() || serves.getAsBoolean())));
+        handlers.add(JsonDocument.version(() -> VersionText.forPeers(member, join.wantsVote())));
         handlers.add(JsonDocument.members(clusterId, () -> MembersText.of(member.members())));
         handlers.add(JsonDocument.at(RunningMember.HASHES_PATH, member::compactionHashes));
         handlers.add(JsonDocument.at(RunningMember.DIGESTS_PATH, member::digests));
@@ -68,7 +66,8 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         handlers.add(new LeaseHandler(member.leaderLeases()));
         handlers.add(new DowngradeHandler(clusterId, member));
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class)
-                .ifPresent(hashes -> handlers.add(new HashKvHandler(clusterId, hashes)));
+                .ifPresent(hashes -> handlers.add(
+                        new HashKvHandler(clusterId, hashes, member::withholdsHash)));
         return new HttpProtocol(
                 peerConfig(), plugins.with(handlers, Port.PEER), metrics.registry());
     }

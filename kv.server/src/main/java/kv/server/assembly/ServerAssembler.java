@@ -41,6 +41,8 @@ import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
 import kv.server.flags.ConfigSource;
 import kv.server.join.JoinCoordinator;
+import kv.server.join.LearnerRestartLimit;
+import kv.server.join.LearnerRestartLimit.Phase;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
@@ -99,6 +101,8 @@ final class ServerAssembler {
     private DirectoryMonitor monitor;
     private DirectoryEngines engines;
     private JoinCoordinator join;
+    private LearnerRestartLimit restarts;
+    private boolean joinsAsLearner;
     private ThreadedMember member;
     private EtcdTakeover takeover;
     private TrustMonitor trust;
@@ -203,6 +207,7 @@ final class ServerAssembler {
         final List<String> leftovers = DataDirectoryKind.leftovers(config.member().dataDirectory());
         openData(parts.engine().orElseThrow(), wal, working);
         ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));
+        limitRestarts(founding, initialized);
         if (!initialized && !founding.joins() && !leftovers.isEmpty()) {
             warnOfEmptyCluster(leftovers);
         }
@@ -217,6 +222,26 @@ final class ServerAssembler {
         return member;
     }
 
+    private void limitRestarts(ClusterBootstrap founding, boolean initialized) {
+        joinsAsLearner = founding.joins() && founding.self().learner();
+        restarts = assembly.add(Part.JOIN, new LearnerRestartLimit(
+                files, config.member().dataDirectory(), memory.plan().totalBytes(), Clock.SYSTEM));
+        if (initialized && config.cluster().state() != ClusterState.FORCED) {
+            restarts.onRestart();
+        }
+    }
+
+    private Phase learnerPhase() {
+        if (member.votes()) {
+            return Phase.VOTING;
+        }
+        if (serves) {
+            return member.hasInstalledSnapshot() ? Phase.SERVING_AFTER_SNAPSHOT : Phase.SERVING;
+        }
+        return member.learner() || joinsAsLearner || config.cluster().replica()
+                ? Phase.CATCHING_UP : Phase.UNLISTED;
+    }
+
     /// etcdutl refuses a directory that has any file, and a script may start the member anyway.
     private void warnOfEmptyCluster(List<String> leftovers) {
         LOG.warn("founding an empty cluster beside the files of an earlier member",
@@ -228,7 +253,7 @@ final class ServerAssembler {
     /// Returns the cause of a member's failure. A deleted directory makes the log or the storage
     /// engine fail, perhaps before it is noticed.
     Throwable causeOf(Throwable failure) {
-        return monitor.check().map(Throwable.class::cast).orElse(failure);
+        return restarts.onFailure(monitor.check().map(Throwable.class::cast).orElse(failure));
     }
 
     private void openData(Plugin<StorageProvider> engine, WalDirectory wal, Runnable working) {
@@ -255,8 +280,6 @@ final class ServerAssembler {
     }
 
     private void checkPeers(ClusterBootstrap founding, boolean initialized) {
-        join.checkReplica(
-                member.memberId(), founding.joins() ? founding.members() : member.members());
         member.requireCompatiblePeers(founding, converts);
         if (initialized && config.corruption().initial()) {
             member.compareWithPeers();
@@ -325,6 +348,7 @@ final class ServerAssembler {
         }
         takeover.commit();
         join.bindIntent(member);
+        restarts.watch(this::learnerPhase);
         StartDefragmentation.run(engines.current(), config.storage().startDefragBytes());
     }
 
@@ -456,6 +480,7 @@ final class ServerAssembler {
     Optional<URI> serveClients() {
         join.checkCaughtUp(member);
         serves = true; // first, so that /readyz never fails for this at the client port
+        restarts.update();
         assembly.add(Part.WATCHERS, () -> member.reportWatchProgress().join());
         boolean apart = !http.isEmpty();
         serve(clients, config.listen().client(), protocols.stream()

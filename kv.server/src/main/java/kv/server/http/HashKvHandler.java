@@ -6,6 +6,7 @@ import com.google.gson.JsonParseException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.HashKVRequest;
 import kv.api.pb.etcdserverpb.HashKVResponse;
@@ -26,15 +27,20 @@ public final class HashKvHandler implements HttpHandler {
     private static final String ERROR_PREFIX = "etcdserver: ";
     private static final int BAD_REQUEST = 400;
     private static final int WRONG_CLUSTER = 412;
+    private static final int UNAVAILABLE = 503;
 
     private final String clusterId;
     private final MaintenanceService maintenance;
+    private final BooleanSupplier withheld;
 
     /// @param clusterId the cluster's id in hexadecimal
     /// @param maintenance the service that computes the hash
-    public HashKvHandler(String clusterId, MaintenanceService maintenance) {
+    /// @param withheld see [kv.member.RunningMember#withholdsHash()]
+    public HashKvHandler(
+            String clusterId, MaintenanceService maintenance, BooleanSupplier withheld) {
         this.clusterId = clusterId;
         this.maintenance = maintenance;
+        this.withheld = withheld;
     }
 
     @Override
@@ -50,6 +56,9 @@ public final class HashKvHandler implements HttpHandler {
             PlainText.error(exchange, BAD_REQUEST, "bad path");
         } else if (!ofThisCluster(exchange)) {
             PlainText.error(exchange, WRONG_CLUSTER, "cluster ID mismatch");
+        } else if (withheld.getAsBoolean()) {
+            PlainText.error(exchange, UNAVAILABLE,
+                    "a learner of kvd takes no part in etcd's corruption checks; this is expected");
         } else {
             hash(exchange);
         }

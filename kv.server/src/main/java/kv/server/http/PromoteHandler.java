@@ -67,6 +67,11 @@ public final class PromoteHandler implements HttpHandler {
     }
 
     private void refuse(HttpExchange exchange, Throwable failure) {
+        String text = String.valueOf(failure.getMessage());
+        if (text.startsWith(ErrorCode.LEARNER_NOT_READY.text())) {
+            PlainText.error(exchange, 412, text, headers());
+            return;
+        }
         ErrorCode code = failure instanceof KvException refusal
                 ? refusal.code().orElse(null) : null;
         switch (code) {
@@ -74,8 +79,6 @@ public final class PromoteHandler implements HttpHandler {
                     PlainText.error(exchange, 404, "membership: ID not found", headers());
             case MEMBER_NOT_LEARNER -> PlainText.error(exchange, 412,
                     "membership: can only promote a learner member", headers());
-            case LEARNER_NOT_READY ->
-                    PlainText.error(exchange, 412, code.text(), headers());
             case TIMEOUT -> PlainText.error(exchange, 408, code.text(), headers());
             case null, default ->
                     PlainText.error(exchange, 500, "Internal Server Error", headers());

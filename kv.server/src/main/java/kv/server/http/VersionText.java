@@ -21,9 +21,8 @@ public final class VersionText {
     /// and needs. They let kvd members recognise each other; etcd ignores them.
     ///
     /// @param joins whether the member is a learner that is going to have itself promoted
-    /// @param limits whether the member's room is to limit the cluster
-    public static String forPeers(RunningMember member, boolean joins, boolean limits) {
-        return fields(member.reportedVersion(), member) + (limits ? room(member) : "")
+    public static String forPeers(RunningMember member, boolean joins) {
+        return fields(member.reportedVersion(), member) + room(member)
                 + ",\"" + RemoteCluster.KVD_NEEDS_HASHES + "\":" + member.needsHashes()
                 + member.leaderPreference().jsonFields()
                 + (member.writesBackup()

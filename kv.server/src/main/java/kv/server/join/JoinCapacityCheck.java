@@ -2,16 +2,18 @@ package kv.server.join;
 
 import java.util.List;
 import java.util.Optional;
+import kv.member.cluster.version.MemberRoom;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 import kv.store.memory.MemoryPlan;
 import kv.store.schema.MemberRow;
 
-/// Checks the memory and the quota of a joining member or a replica. Every member stores all data,
-/// so the smallest of each limits the writes of the whole cluster. A failed check throws a
-/// [RefusedStart] with the value that the member needs. The voters' own settings always pass, so
-/// that a full cluster can still replace a member.
+/// Checks the memory and the quota of a joining member. Every member stores all data, so the
+/// smallest of each among the voters limits the writes of the whole cluster. A replica limits
+/// nobody, and only needs memory for the present data. A failed check throws a [RefusedStart] with
+/// the value that the member needs. The voters' own settings always pass, so that a full cluster
+/// can still replace a member.
 ///
 /// @param dataBytes this member's memory for data
 /// @param quotaBytes this member's quota; negative for none
@@ -21,9 +23,6 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         int watcherPercent) {
 
     private static final Log LOG = Log.of(JoinCapacityCheck.class);
-    /// Memory limits that differ by at most 1/32 count as equal, because machines of the same
-    /// nominal size vary slightly.
-    private static final int TOLERANCE_DIVISOR = 32;
     private static final long MB = 1 << 20;
 
     /// Checks a member that has no data yet.
@@ -49,11 +48,18 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         }
     }
 
-    /// Checks a replica at each start, because its memory may have changed.
-    void checkRestart(List<MemberRow> members) {
-        if (replica) {
-            checkReplica(capacities(voterPrograms(members)));
-        }
+    /// Warns if this replica has less memory or a lower quota than all voters that run kvd.
+    void warnIfSmallReplica(List<MemberRow> members) {
+        List<ReportedProgram> voters = voterPrograms(members);
+        limitToBeLowered(capacities(voters)).ifPresent(limitBytes -> LOG.warn(
+                "this replica has less memory than the voters, and stops if the data outgrows it",
+                "next-step", "unless that is intended, " + memoryAdvice(limitBytes)));
+        voters.stream().flatMap(voter -> voter.quota().stream())
+                .map(ReportedProgram.Capacity::limitBytes).min(Long::compareUnsigned)
+                .filter(least -> quotaBytes > 0 && Long.compareUnsigned(quotaBytes, least) < 0)
+                .ifPresent(least -> LOG.warn("this replica has a lower quota than the voters; with"
+                        + " the compaction mode space, all members then keep less history",
+                        "next-step", "give it --quota-backend-bytes=" + least));
     }
 
     /// Warns if this member has less memory than all voters. A smaller voter is allowed, so that a
@@ -69,7 +75,7 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
     /// Refuses a quota below the cluster's, or too small for the data if the cluster's is unknown.
     /// Unlike memory, a quota costs nothing, so a lower one is treated as a forgotten flag.
     private void checkQuota(ClusterRoster.DiskUsage space) {
-        if (quotaBytes < 0) {
+        if (quotaBytes < 0 || replica) {
             return;
         }
         boolean known = space.quotaBytes() != 0;
@@ -85,9 +91,6 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
     }
 
     private void checkMemory(List<ReportedProgram.Capacity> voters, long ownNeededBytes) {
-        if (replica) {
-            checkReplica(voters);
-        }
         long neededBytes = voters.stream().mapToLong(ReportedProgram.Capacity::neededBytes)
                 .reduce(ownNeededBytes, Math::max);
         long wantedBytes = withHeadroom(neededBytes);
@@ -95,25 +98,17 @@ record JoinCapacityCheck(PeerPortClient peers, long dataBytes, long quotaBytes, 
         if (dataBytes < wantedBytes && (voters.isEmpty() || limitBytes.isPresent())) {
             throw JoinCoordinator.refusal("it has " + dataBytes / MB
                     + " MiB of memory for data, and the"
-                    + " stored data already needs " + Math.ceilDiv(neededBytes, MB) + " MiB; the"
-                    + " writes of all members stop when that memory is full",
+                    + " stored data already needs " + Math.ceilDiv(neededBytes, MB) + " MiB; "
+                    + (replica ? "a replica stops" : "the writes of all members stop")
+                    + " when that memory is full",
                     memoryAdvice(Math.min(wantedBytes, limitBytes.orElse(wantedBytes))));
         }
-    }
-
-    private void checkReplica(List<ReportedProgram.Capacity> voters) {
-        limitToBeLowered(voters).ifPresent(limitBytes -> {
-            throw RefusedStart.because("a replica needs as much memory as the voters",
-                    "it has " + dataBytes / MB + " MiB for data, and would lower the cluster's"
-                            + " limit of " + limitBytes / MB + " MiB")
-                    .advise(memoryAdvice(limitBytes));
-        });
     }
 
     /// The smallest data memory limit among the voters; empty unless this member has clearly less.
     private Optional<Long> limitToBeLowered(List<ReportedProgram.Capacity> voters) {
         return voters.stream().map(ReportedProgram.Capacity::limitBytes).min(Long::compare)
-                .filter(least -> dataBytes < least - least / TOLERANCE_DIVISOR);
+                .filter(least -> MemberRoom.isClearlySmaller(dataBytes, least));
     }
 
     /// Adds a third as headroom, so that `bytes` is three quarters of the result.

@@ -105,7 +105,9 @@ public final class JoinCoordinator implements AutoCloseable {
         ClusterBootstrap admitted =
                 retryLoop.runUntilResult(admission::runRound, obstacle -> working.run());
         startedWithoutData = true;
-        if (!limits.replica()) {
+        if (limits.replica()) {
+            limits.warnIfSmallReplica(admitted.others());
+        } else {
             limits.warnIfSmallest(admitted.others());
             LeaderSettings.of(config).warnIfDifferent(peers,
                     admitted.others().stream().filter(member -> !member.learner()).toList());
@@ -116,16 +118,6 @@ public final class JoinCoordinator implements AutoCloseable {
                     "next-step", "promote it with `member promote` when it has caught up");
         }
         return admitted;
-    }
-
-    /// Checks the memory of a replica at each start, before the member answers its peers.
-    ///
-    /// @param members the cluster as the member knows it
-    /// @throws RefusedStart if the replica has too little memory
-    public void checkReplica(long id, List<MemberRow> members) {
-        if (members.stream().anyMatch(member -> member.id() == id && member.learner())) {
-            limits.checkRestart(members);
-        }
     }
 
     /// Writes the member's id into the join intent. Called when the log exists, and before the
@@ -163,11 +155,6 @@ public final class JoinCoordinator implements AutoCloseable {
                 .filter(row -> !row.learner() && row.id() != member.memberId())
                 .map(row -> row.id()).toList();
         return others.isEmpty() || others.stream().anyMatch(streams::wasRequestedBy);
-    }
-
-    /// Whether [#checkCaughtUp] may refuse the member. Any thread.
-    public boolean mayRefuse() {
-        return startedWithoutData || wantsVote || limits.replica();
     }
 
     /// Whether the member is a learner that is going to have itself promoted. Any thread.
@@ -208,16 +195,13 @@ public final class JoinCoordinator implements AutoCloseable {
         lagProbe.run(() -> member.learner() && member.hasLeader(), () -> member.probe(false));
     }
 
-    /// Checks the memory of a new member or a replica after its log replay. Only then does a new
-    /// member know the size of the data, and a replica's engine may have been missing the member
-    /// list before.
+    /// Checks the memory of a future voter after its log replay. Only then does a new member know
+    /// the size of the data.
     ///
     /// @throws RefusedStart if the member has too little memory
     public void checkCaughtUp(RunningMember member) {
-        if (member.learner() && (startedWithoutData || wantsVote)) {
+        if (member.learner() && !limits.replica() && (startedWithoutData || wantsVote)) {
             limits.checkCaughtUp(member.members(), member.room().neededBytes());
-        } else {
-            checkReplica(member.memberId(), member.members());
         }
         passedCatchUpCheck = true;
     }

@@ -2,10 +2,12 @@ package kv.server.join;
 
 import java.util.List;
 import java.util.function.LongPredicate;
+import kv.member.cluster.version.MemberRoom;
 import kv.store.schema.MemberRow;
 
-/// Requests the promotion of the local learner, once it has caught up, the leader has reached it,
-/// another voter does not endanger the quorum, and no voter's peer URL leads to another cluster.
+/// Requests the promotion of the local learner, once it has caught up and has room for the data,
+/// the leader has reached it, another voter does not endanger the quorum, and no voter's peer URL
+/// leads to another cluster.
 ///
 /// @param reachedBy whether the member with an id has reached this one at its advertised URL
 record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
@@ -19,6 +21,8 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         long clusterId();
 
         long appliedIndex();
+
+        MemberRoom room();
 
         /// Whether the member serves clients, and has just applied all that the leader had
         /// committed.
@@ -52,6 +56,7 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         }
         requireReached(roster);
         requireQuorum(roster.voters());
+        requireRoom(roster.voters());
         new VoterUrlCheck(self.clusterId(), self.id(), peers.describeClusters(roster.voters()))
                 .requireSameCluster();
         cluster.promote(self.id(), roster);
@@ -84,5 +89,14 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
                     + " answer: " + ClusterRoster.names(silent),
                     "start them, or remove them if they are lost");
         }
+    }
+
+    /// A member of kvd would refuse the request, but etcd knows nothing of a learner's room.
+    private void requireRoom(List<MemberRow> voters) {
+        List<MemberRoom> rooms = peers.programs(voters).stream()
+                .flatMap(program -> program.flatMap(MemberRoom::of).stream()).toList();
+        self.room().shortageBeside(rooms).ifPresent(shortage -> {
+            throw new JoinObstacle(shortage, "raise that setting, and restart this member");
+        });
     }
 }

@@ -8,6 +8,8 @@ import kv.api.service.MaintenanceService;
 import kv.member.RunningMember;
 import kv.member.call.CallOrigin;
 import kv.member.call.InternalCall;
+import kv.member.cluster.version.MemberRoom;
+import kv.member.cluster.version.ReportedProgram;
 
 /// Adapts the local running member to the interface that its promotion needs.
 ///
@@ -28,10 +30,22 @@ record RunningLearner(RunningMember member, BooleanSupplier passedCatchUpCheck)
 
     @Override
     public long appliedIndex() {
+        return status().getRaftAppliedIndex();
+    }
+
+    /// Unlike the quota that is reported to peers, the status has the usage during a compaction.
+    @Override
+    public MemberRoom room() {
+        StatusResponse status = status();
+        return new MemberRoom(member.room(),
+                new ReportedProgram.Capacity(status.getDbSizeQuota(), status.getDbSizeInUse()));
+    }
+
+    private StatusResponse status() {
         var status = new AwaitedReply<StatusResponse>();
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow()
                 .status(new InternalCall(), StatusRequest.getDefaultInstance(), status);
-        return status.await().getRaftAppliedIndex();
+        return status.await();
     }
 
     @Override

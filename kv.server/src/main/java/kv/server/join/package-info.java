@@ -9,10 +9,10 @@
 /// [JoinReport] reports a learner's state to operators.
 ///
 /// A new member must not hurt the cluster. [JoinCapacityCheck] refuses it if its memory or its
-/// quota is too small, and [LeaderSettings] warns of other differences. The member reports its
-/// limit to the others only after the last of these checks. It requests its promotion only when
-/// [IncomingStreams] shows that the leader reaches it. For a member with data, [JoinClusterCheck]
-/// reports a `--join` that names another cluster.
+/// quota is too small, and [LeaderSettings] warns of other differences. The member requests its
+/// promotion only when [IncomingStreams] shows that the leader reaches it. For a member with data,
+/// [JoinClusterCheck] reports a `--join` that names another cluster. [LearnerRestartLimit] keeps a
+/// failing learner out of a restart loop.
 ///
 /// Before each step, the member syncs its intent, and it asks for a vote only with that record. It
 /// removes its former entry by id, and never answers as the former member.

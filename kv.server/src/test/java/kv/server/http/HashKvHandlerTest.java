@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /// Compares responses with those of etcd 3.7.1 on the same path.
 class HashKvHandlerTest {
 
-    private final HashKvHandler handler = new HashKvHandler("b1ebf03127284217", hashing());
+    private final HashKvHandler handler =
+            new HashKvHandler("b1ebf03127284217", hashing(), () -> false);
 
     /// Simulates a member at revision 218 that was compacted at revision 20.
     private static MaintenanceService hashing() {

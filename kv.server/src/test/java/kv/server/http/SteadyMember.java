@@ -78,6 +78,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public boolean withholdsHash() {
+        return false;
+    }
+
+    @Override
     public boolean needsHashes() {
         return false;
     }

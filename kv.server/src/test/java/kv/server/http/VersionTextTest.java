@@ -11,7 +11,7 @@ class VersionTextTest {
     @Test
     void onlyPeersAreToldTheLevel() {
         SteadyMember member = SteadyMember.in("normal");
-        assertTrue(VersionText.forPeers(member, false, true)
+        assertTrue(VersionText.forPeers(member, false)
                 .endsWith("\",\"kvdLevel\":" + ReportedProgram.LEVEL + "}"));
         assertFalse(VersionText.of(member).contains("kvd"));
     }
@@ -19,17 +19,15 @@ class VersionTextTest {
     @Test
     void peersAreToldOfAJoinWhileItLasts() {
         SteadyMember member = SteadyMember.in("normal");
-        assertTrue(VersionText.forPeers(member, true, true).contains(",\"kvdJoins\":true,"));
-        assertFalse(VersionText.forPeers(member, false, true).contains("kvdJoins"));
+        assertTrue(VersionText.forPeers(member, true).contains(",\"kvdJoins\":true,"));
+        assertFalse(VersionText.forPeers(member, false).contains("kvdJoins"));
     }
 
     @Test
-    void peersAreToldTheRoomIfItIsToLimitThem() {
-        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
+    void peersAreToldTheRoom() {
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
                 .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
-        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false, true)
+        assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
                 .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,\"kvdReleasedRevision\":7,"));
-        assertFalse(VersionText.forPeers(SteadyMember.in("normal"), false, false)
-                .contains("kvdData"));
     }
 }

@@ -209,16 +209,14 @@ class JoinAdmissionTest {
     }
 
     @Test
-    void aReplicaIsAddedOnlyWithTheMemoryOfTheSmallestVoter() {
-        String room = ",'kvdDataNeeded':0,'kvdDataLimit':";
-        cluster.versionFieldsByUrl.put(FakeCluster.url(1), room + (200 << 20));
-        cluster.versionFieldsByUrl.put(FakeCluster.url(2), room + (100 << 20));
-        cluster.addRunningMember(4, true, room + (10 << 20));
+    void aReplicaNeedsOnlyMemoryForThePresentData() {
+        reportCapacity(1, 60, 400);
+        cluster.space = new ClusterRoster.DiskUsage(5_000, 9_000);
         replica = true;
-        dataBytes = 90 << 20;
-        assertRefused("it has 90 MiB for data, and would lower the cluster's limit of 100 MiB");
+        dataBytes = 79 << 20;
+        assertRefused("already needs 60 MiB; a replica stops when that memory is full");
 
-        dataBytes = 99 << 20;
+        dataBytes = 80 << 20;
         assertEquals(0x10, admit().self().id());
     }
 

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.LongStream;
 import kv.member.cluster.peer.RemoteCluster.Described;
+import kv.member.cluster.version.MemberRoom;
+import kv.member.cluster.version.ReportedProgram.Capacity;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LearnerPromotionTest {
 
-    private record Self(long id, long clusterId, long appliedIndex, boolean caughtUp, boolean votes)
-            implements LearnerPromotion.Learner {
+    private record Self(long id, long clusterId, long appliedIndex, boolean caughtUp, boolean votes,
+            MemberRoom room) implements LearnerPromotion.Learner {
+
+        Self(long id, long clusterId, long appliedIndex, boolean caughtUp, boolean votes) {
+            this(id, clusterId, appliedIndex, caughtUp, votes,
+                    new MemberRoom(new Capacity(100, 90), new Capacity(-1, 500)));
+        }
     }
 
     private static final Self READY = new Self(9, FakeCluster.ID, 100, true, false);
@@ -126,6 +133,21 @@ class LearnerPromotionTest {
         answerAt(FakeCluster.url(3), FakeCluster.ID,
                 cluster.list().voters().toArray(MemberRow[]::new));
         round(READY);
+        assertEquals(List.of("promote 9"), cluster.changes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"91, 1, --memory-limit", "1, 91, --quota-backend-bytes"})
+    void aFullLearnerVotesOnlyIfAVoterHasTheSameLimit(long memory, long quota, String flag) {
+        var full = new Self(9, FakeCluster.ID, 100, true, false,
+                new MemberRoom(new Capacity(100, memory), new Capacity(100, quota)));
+        String room = ",'kvdDataNeeded':1,'kvdQuotaUsed':1,'kvdDataLimit':%d,'kvdQuota':%d";
+        assertTrue(obstacle(full).contains(flag));
+        cluster.versionFieldsByUrl.put(FakeCluster.url(1), room.formatted(200, -1));
+        assertTrue(obstacle(full).contains(flag));
+
+        cluster.versionFieldsByUrl.put(FakeCluster.url(2), room.formatted(102, 100));
+        round(full);
         assertEquals(List.of("promote 9"), cluster.changes);
     }
 }

@@ -206,6 +206,11 @@ public final class DataDirectory implements AutoCloseable {
         return directory.resolve("member").resolve("founded-alone");
     }
 
+    /// The file in which a learner counts its failed starts. A voter has none.
+    public static Path learnerStarts(Path directory) {
+        return directory.resolve("member").resolve("learner.starts");
+    }
+
     /// The file with the next step of an unfinished join.
     public static Path joinIntent(Path directory) {
         return directory.resolve("member").resolve("join.intent");

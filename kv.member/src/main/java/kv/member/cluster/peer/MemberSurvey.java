@@ -81,6 +81,18 @@ public final class MemberSurvey {
                 });
     }
 
+    /// Asks one member, and completes with whether that member has responded.
+    public CompletableFuture<Boolean> askOne(long id) {
+        return membership.get().find(id).filter(member -> id != selfId)
+                .map(member -> ask(member).thenApply(nothing -> responses.containsKey(id)))
+                .orElse(CompletableFuture.completedFuture(id == selfId));
+    }
+
+    /// Whether the member `id` has a vote now.
+    public boolean isVoter(long id) {
+        return membership.get().isVoter(id);
+    }
+
     /// Asks all members, and once more if one has not responded. On a busy machine, the first
     /// request of a process can spend all its time on loading classes.
     public CompletableFuture<ReportedPrograms> askAgainIfIncomplete() {

@@ -30,7 +30,7 @@ public final class Promotion {
     private final Supplier<Membership> membership;
     private final Reconfiguration changes;
     private final Forwarding forwarding;
-    private final Consumer<Membership> rules;
+    private final Checks checks;
     private final PromotionCounts counts;
 
     /// What a follower needs to forward a promotion.
@@ -42,15 +42,20 @@ public final class Promotion {
             Supplier<CompletableFuture<Void>> catchUp) {
     }
 
-    /// @param rules checks whether a promotion could cost the cluster its quorum; empty if these
+    /// What a promotion must pass besides the learner's progress.
+    ///
+    /// @param quorum checks whether a promotion could cost the cluster its quorum; empty if these
     ///     checks are turned off
+    public record Checks(PromotionRoomCheck room, Consumer<Membership> quorum) {
+    }
+
     public Promotion(RaftLoop raft, Supplier<Membership> membership, Reconfiguration changes,
-            Forwarding forwarding, Consumer<Membership> rules, PromotionCounts counts) {
+            Forwarding forwarding, Checks checks, PromotionCounts counts) {
         this.raft = raft;
         this.membership = membership;
         this.changes = changes;
         this.forwarding = forwarding;
-        this.rules = rules;
+        this.checks = checks;
         this.counts = counts;
     }
 
@@ -60,6 +65,19 @@ public final class Promotion {
     /// @return a future with all members after the change; fails with a [KvException] if the
     ///     promotion is refused
     public CompletableFuture<List<MemberRow>> promote(
+            CallContext call, long id, Optional<String> token) {
+        return checks.room().refusal(id).thenCompose(refusal -> {
+            if (refusal.isEmpty()) {
+                return promoteAnywhere(call, id, token);
+            }
+            if (raft.view().leads()) { // the text is a label, so it must not have the figures
+                counts.ended(new KvException(ErrorCode.LEARNER_NOT_READY));
+            }
+            return CompletableFuture.failedFuture(refusal.get());
+        });
+    }
+
+    private CompletableFuture<List<MemberRow>> promoteAnywhere(
             CallContext call, long id, Optional<String> token) {
         return promoteHere(call, id).exceptionallyCompose(failure -> {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
@@ -102,7 +120,7 @@ public final class Promotion {
         if ((double) learner.match() / leaderMatch < READY_SHARE) {
             throw new KvException(ErrorCode.LEARNER_NOT_READY);
         }
-        rules.accept(membership.get());
+        checks.quorum().accept(membership.get());
     }
 
     private static Status.Peer peer(Status status, long id) {
@@ -142,7 +160,7 @@ public final class Promotion {
     }
 
     private boolean isVoter(long id) {
-        return membership.get().find(id).filter(member -> !member.learner()).isPresent();
+        return membership.get().isVoter(id);
     }
 
     private static CompletableFuture<List<MemberRow>> result(RemoteCluster.PromotionAnswer answer) {

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
+import kv.member.config.RefusedStart;
 import kv.member.log.Log;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
@@ -15,13 +16,15 @@ import kv.store.memory.MemoryShare;
 import kv.store.memory.SharedHeap;
 import kv.store.schema.MemberRow;
 
-/// How far the stored data may grow before the heap of a member is full. Any thread; the instance's
+/// How far the stored data may grow before the heap of a voter is full. Any thread; the instance's
 /// lock protects the members' limits and the fill level.
 ///
 /// All members store the same data. So this member compares its own heap usage, which follows every
-/// write of the cluster, with the smallest limit of any member, and growth between two reports
+/// write of the cluster, with the smallest limit of any voter, and growth between two reports
 /// needs no margin. The limit of a silent member stays until it reports again or is removed,
 /// because it will have to load the data when it returns.
+///
+/// The limit of a learner refuses no write. The learner stops instead, see [#learnerStop()].
 public final class DataCapacity {
 
     private static final Log LOG = Log.of(DataCapacity.class);
@@ -39,6 +42,9 @@ public final class DataCapacity {
     private static final int MAX_DIFFERENCE_DIVISOR = 8;
     private static final long MB = 1 << 20;
 
+    /// The limit at a learner whose voters report none, as etcd does.
+    private static final Limit NO_LIMIT = new Limit("", Long.MAX_VALUE, 0);
+
     private final long selfId;
     private final long localLimitBytes;
     private final int watcherPercent;
@@ -47,6 +53,7 @@ public final class DataCapacity {
     private final SharedHeap.Tenant tenant;
     private final Map<Long, Limit> limits = new HashMap<>();
     private volatile Limit smallestLimit;
+    private volatile Map<Long, Long> learnerLimits = Map.of();
     private FillLevel fillLevel = FillLevel.ROOMY;
 
     private enum FillLevel { ROOMY, NEARLY_FULL, FULL }
@@ -74,7 +81,6 @@ public final class DataCapacity {
         watcherPercent = memory.plan().watcherPercent();
         smallestLimit = new Limit(name, localLimitBytes, 0);
         limits.put(selfId, smallestLimit);
-        logFillLevelChange();
     }
 
     /// The heap that this member's data needs now.
@@ -82,10 +88,24 @@ public final class DataCapacity {
         return neededBytesSource.getAsLong();
     }
 
-    /// The most that [#neededBytes] may be, which is set by the member with the least capacity, or
+    /// The most that [#neededBytes] may be, which is set by the voter with the least capacity, or
     /// by what the other members in this JVM leave.
     public long limitBytes() {
         return Math.min(smallestLimit.bytes(), tenant.roomBytes());
+    }
+
+    /// The limit that this member warns of: [#limitBytes], or its own limit if it is a learner.
+    public long monitoredLimitBytes() {
+        return isLearner() ? localLimitBytes : limitBytes();
+    }
+
+    /// The most that [#neededBytes] may be for each learner, by member id.
+    public Map<Long, Long> learnerLimits() {
+        return learnerLimits;
+    }
+
+    private boolean isLearner() {
+        return learnerLimits.containsKey(selfId);
     }
 
     /// This member's heap limit for data, and how much of it the data needs now.
@@ -105,11 +125,25 @@ public final class DataCapacity {
         return neededBytes() > localLimitBytes + localLimitBytes / MAX_EXCESS_DIVISOR;
     }
 
+    /// The reason with which a learner stops when it [#isOverfull()].
+    public RefusedStart learnerStop() {
+        return RefusedStart.because("this learner has too little memory; its data is intact",
+                "the stored data needs " + Math.ceilDiv(neededBytes(), MB) + " MiB of heap, and"
+                        + " this learner has " + localLimitBytes / MB + " MiB for it")
+                .advise(learnerAdvice());
+    }
+
+    private String learnerAdvice() {
+        return "raise --memory-limit or the memory of its machine, and start this learner with "
+                + advisedMemory(neededBytes());
+    }
+
     /// Updates the members' limits from a survey, and logs if the data is nearing the smallest
     /// limit.
     public synchronized void update(Iterable<MemberRow> members, ReportedPrograms responses) {
         Map<Long, Limit> before = Map.copyOf(limits);
         limits.keySet().removeIf(id -> id != selfId);
+        Map<Long, Long> learners = new HashMap<>();
         for (MemberRow member : members) {
             ReportedProgram program = responses.byMemberId().get(member.id());
             Limit last = before.get(member.id());
@@ -119,9 +153,15 @@ public final class DataCapacity {
                 program.dataMemory()
                         .ifPresent(room -> limits.put(member.id(), limit(member, room)));
             }
+            if (member.learner() && limits.containsKey(member.id())) {
+                learners.put(member.id(), limits.get(member.id()).bytes());
+            }
         }
-        smallestLimit = limits.values().stream().min(
-                Comparator.comparingLong(Limit::bytes).thenComparing(Limit::member)).orElseThrow();
+        learnerLimits = Map.copyOf(learners);
+        smallestLimit = limits.keySet().stream().filter(id -> !learners.containsKey(id))
+                .map(limits::get)
+                .min(Comparator.comparingLong(Limit::bytes).thenComparing(Limit::member))
+                .orElse(NO_LIMIT);
         logFillLevelChange();
     }
 
@@ -154,30 +194,40 @@ public final class DataCapacity {
                     + " Next: delete keys and compact, or give the JVM a larger heap";
         }
         long thereBytes = neededBytes + limit.extraBytes;
-        long heapMb = MemoryPlan.heapBytesForData(
-                thereBytes / WARNING_PERCENT * 100, watcherPercent) / MB;
         return "the stored data needs " + Math.ceilDiv(thereBytes, MB) + " MiB of heap, and member "
                 + limit.member + " has " + limit.plannedBytes / MB + " MiB for it. Next: delete"
-                + " keys and compact, or restart that member with "
-                + MemoryPlan.memoryMbForHeap(heapMb) + " MiB of memory (a heap of " + heapMb
-                + " MiB)"
+                + " keys and compact, or restart that member with " + advisedMemory(thereBytes);
+    }
+
+    private String advisedMemory(long neededBytes) {
+        long heapMb = MemoryPlan.heapBytesForData(
+                neededBytes / WARNING_PERCENT * 100, watcherPercent) / MB;
+        return MemoryPlan.memoryMbForHeap(heapMb) + " MiB of memory (a heap of " + heapMb + " MiB)"
                 + (watcherPercent > MemoryPlan.DEFAULT_WATCHER_PERCENT
                         ? " or a lower --watcher-memory-percent" : "");
     }
 
     private void logFillLevelChange() {
         long neededBytes = neededBytes();
-        long percent = 100 * (neededBytes + HeapCost.MIN_PUT_BYTES) / Math.max(1, limitBytes());
+        long percent =
+                100 * (neededBytes + HeapCost.MIN_PUT_BYTES) / Math.max(1, monitoredLimitBytes());
         if (fillLevelAt(percent).compareTo(fillLevel) > 0) {
             fillLevel = fillLevelAt(percent);
-            LOG.warn(fillLevel == FillLevel.FULL
-                    ? "the memory for data is full; reads, deletions and compactions go on"
-                    : "the memory for data is nearly full; writes will be refused when it is full",
-                    "used-percent", percent, "advice", advice(neededBytes));
+            LOG.warn(warning(), "used-percent", percent,
+                    "advice", isLearner() ? learnerAdvice() : advice(neededBytes));
         } else if (fillLevelAt(percent + HYSTERESIS_PERCENT).compareTo(fillLevel) < 0) {
             fillLevel = fillLevelAt(percent);
             LOG.info("the memory for data has room again", "used-percent", percent);
         }
+    }
+
+    private String warning() {
+        if (isLearner()) {
+            return "the memory for data is nearly full; this learner will stop when it is full";
+        }
+        return fillLevel == FillLevel.FULL
+                ? "the memory for data is full; reads, deletions and compactions go on"
+                : "the memory for data is nearly full; writes will be refused when it is full";
     }
 
     private static FillLevel fillLevelAt(long percent) {

@@ -50,8 +50,9 @@ public final class DataGrowth {
                 "The heap that the stored data needs, including the room to delete it.",
                 Map.of(), capacity::neededBytes);
         metrics.gauge("kvd_data_limit_bytes",
-                "The needed heap at which growth is refused, for the member with the least room.",
-                Map.of(), capacity::limitBytes);
+                "The needed heap at which growth is refused, for the voter with the least room."
+                        + " A learner reports its own limit.",
+                Map.of(), capacity::monitoredLimitBytes);
     }
 
     /// The limit on how far the stored data may grow in the heap.

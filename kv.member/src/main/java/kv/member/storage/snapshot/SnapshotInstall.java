@@ -3,6 +3,7 @@ package kv.member.storage.snapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class SnapshotInstall {
     private final long maxBlockBytes;
     private final long batchBytes;
     private final AtomicReference<Incoming> incoming = new AtomicReference<>();
+    private final LearnerSnapshotLimit learnerLimit = new LearnerSnapshotLimit();
     private volatile boolean applying;
     private volatile Optional<Message.InstallSnapshot> installed = Optional.empty();
 
@@ -92,6 +94,11 @@ public final class SnapshotInstall {
         return installed;
     }
 
+    /// Completes with the reason to stop if this member is a learner that cannot store snapshots.
+    public CompletableFuture<Throwable> learnerFailure() {
+        return learnerLimit.reached();
+    }
+
     /// Whether a snapshot may come as rows. An engine without files needs a database file, from
     /// which each start loads it.
     public boolean takesRows() {
@@ -114,6 +121,9 @@ public final class SnapshotInstall {
             return new UnneededSnapshot(() -> parts.raft().accept(
                     new RaftEvent.Received(one.message, () -> { })));
         }
+        if (learnerFailure().isDone()) {
+            throw new IOException("this learner is stopping");
+        }
         Optional<Membership> members =
                 SnapshotMembers.of(header, one.message.snapshot().confState());
         if (!incoming.compareAndSet(null, one)) {
@@ -127,10 +137,12 @@ public final class SnapshotInstall {
         LOG.info("receiving database snapshot", "remote-member-id",
                 Long.toHexString(header.getFrom()), "incoming-snapshot-index", one.at.index());
         try {
-            return rows ? receiveRows(one, members.orElseThrow(
+            SnapshotSink sink = rows ? receiveRows(one, members.orElseThrow(
                             () -> new IOException("the snapshot's message lists no members")))
                     : new ReceivedFile(parts.files(), parts.directory(), one.at,
                             file -> load(one, members, file), () -> discard(one));
+            return one.message.snapshot().confState().learners().contains(header.getTo())
+                    ? learnerLimit.watch(sink) : sink;
         } catch (IOException | RuntimeException failed) {
             discard(one);
             throw failed;

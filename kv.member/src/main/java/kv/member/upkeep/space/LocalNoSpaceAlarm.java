@@ -31,7 +31,7 @@ final class LocalNoSpaceAlarm {
     /// Records whether this member has raised the alarm, and disarms it if that is allowed.
     ///
     /// @param replayed whether this member has replayed its log, and so knows the alarms
-    /// @param mayClear whether the compaction mode is `space`, and every member has free space
+    /// @param mayClear whether the compaction mode is `space`, and every voter has free space
     void check(boolean replayed, boolean mayClear) {
         if (quota.takeRaised()) {
             storeRaised(true);

@@ -3,8 +3,10 @@ package kv.member.upkeep.space;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import kv.member.cluster.peer.MemberSurvey;
 import kv.member.cluster.version.ReportedProgram;
@@ -40,7 +42,17 @@ public record SpaceCompactionMode(
                 && own.fractionOf(store.committer().unsyncedBytes()) >= MAX_UNSYNCED_FRACTION) {
             engine.syncAndMeasure();
         }
-        return Stream.concat(quotaUsages(), Stream.of(memoryUsage())).toList();
+        return Stream.of(quotaUsages(id -> true), Stream.of(memoryUsage()), learnerMemoryUsages())
+                .flatMap(usages -> usages).toList();
+    }
+
+    /// Each learner counts separately, because the schedule gives up on a limit that the live data
+    /// exceeds, and must then still make room for the voters.
+    private Stream<SpaceUsage> learnerMemoryUsages() {
+        return growth.capacity().learnerLimits().entrySet().stream().map(limit -> new SpaceUsage(
+                "memory for data of learner %x".formatted(limit.getKey()),
+                new ReportedProgram.Capacity(limit.getValue(), growth.capacity().neededBytes()),
+                growth.rowsInHeap(), OptionalLong.of(store.view().compactRevision())));
     }
 
     /// Creates the loop for kvd-engine that records whether this member has raised the alarm
@@ -53,7 +65,7 @@ public record SpaceCompactionMode(
         return PeriodicLoop.every(SpaceCompactionSchedule.CHECK_INTERVAL_NS,
                 unused -> alarm.check(!growth.isReplaying(),
                         chosen && memoryUsage().fraction() < SpaceUsage.FULL_FRACTION
-                                && quotaUsages().allMatch(fill ->
+                                && quotaUsages(survey::isVoter).allMatch(fill ->
                                         fill.fraction() - fill.fractionOf(quota.exemptBytes())
                                                 < SpaceUsage.FULL_FRACTION)))
                 .atClose(() -> alarm.check(!growth.isReplaying(), false));
@@ -64,10 +76,12 @@ public record SpaceCompactionMode(
         return new SpaceUsage("quota of this member", quota.room(), true, released);
     }
 
-    private Stream<SpaceUsage> quotaUsages() {
+    private Stream<SpaceUsage> quotaUsages(LongPredicate countsMember) {
         return Stream.concat(Stream.of(localQuotaUsage()),
-                survey.programs().byMemberId().entrySet().stream().flatMap(
-                        member -> SpaceUsage.ofQuota(member.getKey(), member.getValue()).stream()));
+                survey.programs().byMemberId().entrySet().stream()
+                        .filter(member -> countsMember.test(member.getKey()))
+                        .map(member -> SpaceUsage.ofQuota(member.getKey(), member.getValue()))
+                        .flatMap(Optional::stream));
     }
 
     /// The usage of the heap for data. It reflects every finished compaction, because a compaction

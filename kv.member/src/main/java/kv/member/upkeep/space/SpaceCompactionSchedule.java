@@ -2,8 +2,10 @@ package kv.member.upkeep.space;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -48,7 +50,8 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
     private HistorySizeEstimate lastWeights;
     private long nextWalkNs;
     private long compactRevision = -1;
-    private boolean warned;
+    /// The names of the limits that the log has warned of.
+    private final Set<String> warned = new HashSet<>();
 
     /// What the schedule reads from its member.
     ///
@@ -116,9 +119,8 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
         double history = fill.fractionOf(weights.bytesUpTo(Long.MAX_VALUE, fill.countsRows()));
         double removable = history - (retention.isZero() ? KEPT_HISTORY_FRACTION : 0);
         double needed = limit.usedFraction() - Math.max(0, removable);
-        if (needed >= WARNING_FRACTION && !warned) {
-            warned = true;
-            LOG.warn("automatic compaction cannot make enough room; writes fail when it is used up",
+        if (needed >= WARNING_FRACTION && warned.add(fill.name())) {
+            LOG.warn("automatic compaction cannot make enough room; a full voter stops all writes",
                     "room", fill.name(), "used-percent", Math.round(100 * fill.fraction()),
                     "needed-percent", Math.round(100 * needed), "next-step", "delete keys, "
                             + (retention.isZero() ? "" : "shorten --auto-compaction-retention, ")
@@ -168,8 +170,8 @@ final class SpaceCompactionSchedule implements CompactionSchedule {
             limit.onMeasurement(fill, writtenBytes, nowNs);
             return limit;
         }).filter(limit -> limit.usedOrBorrowedFraction() >= BEGIN_FRACTION).toList();
-        warned &= fills.isEmpty()
-                || fills.stream().anyMatch(fill -> fill.fraction() >= BEGIN_FRACTION);
+        fills.stream().filter(fill -> fill.fraction() < BEGIN_FRACTION)
+                .forEach(fill -> warned.remove(fill.name()));
     }
 
     @Override

@@ -153,6 +153,29 @@ class DataCapacityTest {
     }
 
     @Test
+    void aLearnerLimitsWritesOnlyAfterItsPromotion() {
+        var nobody = new ReportedPrograms(Map.of(), false);
+        report(64 * MB, 0);
+        capacity.update(List.of(member(1), member(2).withLearner(true)), nobody);
+        assertEquals(OWN_LIMIT, capacity.limitBytes());
+        assertEquals(Map.of(2L, 64 * MB), capacity.learnerLimits());
+
+        capacity.update(MEMBERS, nobody);
+        assertEquals(64 * MB, capacity.limitBytes());
+    }
+
+    @Test
+    void aFullLearnerPassesWritesOnAndReportsItsOwnLimit() {
+        capacity.update(List.of(member(1).withLearner(true), member(2)),
+                new ReportedPrograms(Map.of(), false));
+        neededBytes = OWN_LIMIT;
+
+        check.admit(command().setPut(PUT));
+        check.admit(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
+        assertEquals(OWN_LIMIT, capacity.monitoredLimitBytes());
+    }
+
+    @Test
     void onlyGrowthIsRefused() {
         neededBytes = OWN_LIMIT;
         TxnRequest.Builder nested = TxnRequest.newBuilder()
