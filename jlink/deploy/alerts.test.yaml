@@ -180,7 +180,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
-              summary: Writes will be refused. Compact, or raise --quota-backend-bytes.
+              summary: A full voter stops all writes. Compact, or raise --quota-backend-bytes.
               runbook: docs/alerts.md#kvdquotanearlyfull
 
   # In the mode space, "good" is compacted at 70 %, and "full" has no history to remove.
@@ -234,7 +234,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, severity: warning}
             exp_annotations:
-              summary: Writes will be refused. Delete keys and compact, or add memory.
+              summary: A voter will refuse writes, a learner will stop. Add memory, or delete keys.
               runbook: docs/alerts.md#kvddatamemorynearlyfull
 
   - interval: 1m

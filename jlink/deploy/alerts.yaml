@@ -206,7 +206,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Writes will be refused. Compact, or raise --quota-backend-bytes.
+          summary: A full voter stops all writes. Compact, or raise --quota-backend-bytes.
           runbook: docs/alerts.md#kvdquotanearlyfull
 
       # Replaces etcdExcessiveDatabaseGrowth. The mode space lets the data grow to 70 % of the quota
@@ -228,7 +228,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Writes will be refused. Delete keys and compact, or add memory.
+          summary: A voter will refuse writes, a learner will stop. Add memory, or delete keys.
           runbook: docs/alerts.md#kvddatamemorynearlyfull
 
       - alert: KvdFewFileDescriptors
