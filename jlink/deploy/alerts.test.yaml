@@ -348,6 +348,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'kvd_backup_writing{job="kvd", zone="down", instance="a"}', values: 1x2 stale}
+      - {series: 'up{job="kvd", zone="down", instance="a"}', values: 1x2 0x60}
+      - {series: 'kvd_backup_writing{job="kvd", zone="removed", instance="b"}', values: 1x2 stale}
+    alert_rule_test:
+      - alertname: KvdNoBackupWriter
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: kvd, zone: down, severity: critical}
+            exp_annotations:
+              summary: No member writes the backup. Give all kvd members --backup-url.
+              runbook: docs/alerts.md#kvdnobackupwriter
+
+  - interval: 1m
+    input_series:
       - {series: 'kvd_backup_failures_total{job="kvd", zone="bad"}', values: 0+1x60}
       - {series: 'kvd_backup_failures_total{job="kvd", zone="good"}', values: 0 1x60}
       - {series: 'kvd_backup_gaps_total{job="kvd", instance="bad"}', values: 1x90}

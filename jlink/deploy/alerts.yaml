@@ -297,7 +297,11 @@ groups:
           runbook: docs/alerts.md#kvdbackupbehind
 
       - alert: KvdNoBackupWriter
-        expr: max without (instance, pod) (kvd_backup_writing{job=~"kvd|.*etcd.*"}) == 0
+        # The only replica of an etcd cluster leaves no series when it is down.
+        expr: >-
+          max without (instance, pod) (kvd_backup_writing{job=~"kvd|.*etcd.*"}
+          or (0 * last_over_time(kvd_backup_writing{job=~"kvd|.*etcd.*"}[1d])
+          and on (job, instance) up == 0)) == 0
         for: 5m
         labels: {severity: critical}
         annotations:

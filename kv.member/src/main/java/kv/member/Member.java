@@ -121,7 +121,8 @@ public final class Member {
         etcdComparison = config.cluster().replica() || config.storage().backup().isPresent()
                 ? Optional.of(newEtcdComparison(peers)) : Optional.empty();
         backupRole = new FollowerRole(state.id(), services.versions().survey(),
-                () -> loops.raft().view().leader(), context.reads()::catchUp);
+                () -> loops.raft().view().leader(), context.reads()::catchUp,
+                quarantine::isContradicted);
         state.store().hashCompactionsWhile(
                 () -> needsHashes() || services.versions().othersNeedHashes());
         sampler = RevisionSampler.of(context.view(), loops.raft().state().contact(),
@@ -387,7 +388,7 @@ public final class Member {
 
     /// Whether this member writes the continuous backup while etcd leads.
     public boolean writesBackup() {
-        return backupRole.isActive();
+        return backupRole.isClaimed();
     }
 
     /// The verdict on this member's data.

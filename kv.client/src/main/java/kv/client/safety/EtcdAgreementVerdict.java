@@ -21,7 +21,10 @@ final class EtcdAgreementVerdict {
                                 + ", at " + time(agreement.equalMs()) + ". ")
                 + agreement.remark();
         if (!contradicted) {
-            return new Verdict(Level.HEALTHY, evidence.strip(), "", List.of());
+            return agreement.disputed()
+                    ? new Verdict(Level.CONCERN, evidence.strip(), "Compare all members:",
+                            List.of("endpoint hashkv --cluster"))
+                    : new Verdict(Level.HEALTHY, evidence.strip(), "", List.of());
         }
         return new Verdict(Level.CONCERN, "The data of " + member + " differs from that of most"
                 + " voters. " + evidence.strip(), "Keep a copy of its data directory, and replace"

@@ -125,20 +125,21 @@ class DataSafetyTest {
                 null);
     }
 
-    private static DataSafety besideEtcd(boolean contradicted) {
+    private static DataSafety besideEtcd(boolean contradicted, boolean disputed) {
         return DataSafety.of(answers(List.of()), answers(List.of(new IntegrityReport(0, List.of(),
                 true, contradicted, false, false, 0, 0, 0, List.of(),
-                new EtcdAgreement(1000, 7, 2000, "")))));
+                new EtcdAgreement(1000, 7, 2000, disputed, "")))));
     }
 
     @Test
     void agreementWithEtcdIsNoConcernButADifferenceIs() {
-        assertEquals(List.of(), besideEtcd(false).concerns());
+        assertEquals(List.of(), besideEtcd(false, false).concerns());
         assertEquals("m1 has followed etcd since 1970-01-01T00:00:01Z. Its hash equalled etcd's up"
                 + " to revision 7, at 1970-01-01T00:00:02Z.",
-                besideEtcd(false).agreements().getFirst().sentence());
-        assertEquals(List.of(), besideEtcd(true).agreements());
-        assertEquals(1, besideEtcd(true).concerns().size());
+                besideEtcd(false, false).agreements().getFirst().sentence());
+        assertEquals(List.of(), besideEtcd(true, false).agreements());
+        assertEquals(1, besideEtcd(true, false).concerns().size());
+        assertEquals(1, besideEtcd(false, true).concerns().size());
     }
 
     private static BackupStatus followerBackup(boolean unconfirmed, long gapEndMs) {

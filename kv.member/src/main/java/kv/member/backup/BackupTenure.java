@@ -183,7 +183,7 @@ final class BackupTenure {
         }
         selectionReported = true;
         historyReported = true;
-        mayContinueHistory = true;
+        mayContinueHistory |= !chosen.provisional();
     }
 
     /// Stops writing to the current history. A piece that is being uploaded may still arrive.

@@ -172,7 +172,7 @@ final class HistorySelector {
         requireKey(candidate);
         candidates.stream().filter(later -> later.beginMs() > last.timeMs())
                 .forEach(this::requireKey);
-        if (!mayContinueHistory) {
+        if (!mayContinueHistory && !last.historyId().equals(provisionalId)) {
             return Optional.of("another copy of this cluster may write to it");
         }
         if (last.kind() == BackupPiece.Kind.SNAPSHOT) {

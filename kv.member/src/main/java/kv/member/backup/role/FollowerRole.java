@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kv.member.cluster.peer.MemberSurvey;
@@ -12,7 +13,8 @@ import kv.member.cluster.peer.MemberSurvey;
 ///
 /// A member takes the role if no reachable member claims it. Of two that claim it, the lower id
 /// keeps it. So a new member does not displace the writer, whose history its short log could not
-/// continue. Members that cannot reach each other both write, which the format allows.
+/// continue. Members that cannot reach each other both write, which the format allows. A member
+/// whose data is contradicted claims nothing, and writes only until another member takes over.
 ///
 /// Without new entries, a follower cannot tell an idle cluster from a lost connection. So it
 /// repeats a linearizable read, which proves that it has all writes from before that read began.
@@ -27,6 +29,7 @@ public final class FollowerRole implements WriterRole {
     private final MemberSurvey survey;
     private final LongSupplier leaderId;
     private final Supplier<CompletableFuture<Void>> linearizableRead;
+    private final BooleanSupplier contradicted;
     private CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
     private long readBeganMs = -CURRENT_FOR_MS;
     private long confirmedMs;
@@ -38,11 +41,12 @@ public final class FollowerRole implements WriterRole {
 
     /// @param leaderId returns the id of the leader, or 0 if none is known
     public FollowerRole(long selfId, MemberSurvey survey, LongSupplier leaderId,
-            Supplier<CompletableFuture<Void>> linearizableRead) {
+            Supplier<CompletableFuture<Void>> linearizableRead, BooleanSupplier contradicted) {
         this.selfId = selfId;
         this.survey = survey;
         this.leaderId = leaderId;
         this.linearizableRead = linearizableRead;
+        this.contradicted = contradicted;
     }
 
     /// Takes or gives up the role. Called in each turn, before the applied state is read.
@@ -78,11 +82,15 @@ public final class FollowerRole implements WriterRole {
         if (claimants.isEmpty()) {
             return writes || current;
         }
-        return writes && current
+        return writes && current && !contradicted.getAsBoolean()
                 && claimants.stream().allMatch(id -> Long.compareUnsigned(selfId, id) < 0);
     }
 
-    /// Whether this member has the role and is current, and so claims the role. Any thread.
+    /// Whether this member tells the others that it writes. Any thread.
+    public boolean isClaimed() {
+        return active && !contradicted.getAsBoolean();
+    }
+
     @Override
     public boolean isActive() {
         return active;

@@ -28,7 +28,7 @@ public record AgreementFile(FileAccess files, Path path) {
                     .filter(text -> text.matches("\\d{1,18} \\d{1,18} \\d{1,18}\n"))
                     .map(text -> text.strip().split(" "))
                     .map(words -> new EtcdAgreement(Long.parseLong(words[0]),
-                            Long.parseLong(words[1]), Long.parseLong(words[2]), ""));
+                            Long.parseLong(words[1]), Long.parseLong(words[2]), false, ""));
         } catch (BrokenStore | IOException | UncheckedIOException missing) {
             return Optional.empty();
         }

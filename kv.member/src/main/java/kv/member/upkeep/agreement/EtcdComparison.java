@@ -45,6 +45,7 @@ public final class EtcdComparison {
     private long nextComparisonNs;
     private long askedCompactRevision;
     private int inquiryCount;
+    private boolean lastHadResult = true;
     private volatile Optional<EtcdAgreement> agreement;
 
     /// What the comparison needs from its member.
@@ -97,7 +98,7 @@ public final class EtcdComparison {
         state = member.compactionHashes().get();
         ownHash = Optional.empty();
         inquiry = Optional.empty();
-        store(new EtcdAgreement(member.clock().unixMs(), 0, 0, ""));
+        store(new EtcdAgreement(member.clock().unixMs(), 0, 0, false, ""));
         compareSoon();
     }
 
@@ -110,7 +111,7 @@ public final class EtcdComparison {
     private CompletableFuture<MemberHash> chooseHash() {
         Optional<KvHash> kept = state.comparable().stream().skip(1).findFirst()
                 .filter(hash -> hash.revision() > askedCompactRevision);
-        if (kept.isEmpty()) {
+        if (kept.isEmpty() || !lastHadResult) { // a busy or old etcd keeps no hashes
             return member.currentHash().get();
         }
         askedCompactRevision = kept.get().revision();
@@ -154,6 +155,7 @@ public final class EtcdComparison {
         nextComparisonNs = member.clock().nowNs() + intervalNs;
         LOG.info("compared the hash with etcd's", "outcome", result.outcome(),
                 "revision", result.revision(), "remark", result.remark());
+        lastHadResult = result.outcome() != Outcome.NOT_COMPARED;
         boolean equal = result.outcome() == Outcome.EQUAL;
         if (result.outcome() == Outcome.DIFFERENT || equal && !member.quarantine().isClear()) {
             member.quarantine().onMajorityOfEtcd(state, result.revision(), equal);
@@ -162,7 +164,8 @@ public final class EtcdComparison {
         boolean advances = equal && result.revision() >= last.equalRevision();
         store(new EtcdAgreement(last.followsSinceMs(),
                 advances ? result.revision() : last.equalRevision(),
-                advances ? member.clock().unixMs() : last.equalMs(), result.remark()));
+                advances ? member.clock().unixMs() : last.equalMs(),
+                result.disputed(), result.remark()));
     }
 
     private void store(EtcdAgreement next) {

@@ -31,8 +31,9 @@ final class HashInquiry {
 
     /// The end of an inquiry.
     ///
+    /// @param disputed whether any voter has another hash
     /// @param remark why nothing was compared, or which voter differs; may be empty
-    record Result(Outcome outcome, long revision, String remark) {
+    record Result(Outcome outcome, long revision, boolean disputed, String remark) {
     }
 
     HashInquiry(MemberHash own, Function<MemberRow, CompletableFuture<PeerHash>> ask,
@@ -78,6 +79,8 @@ final class HashInquiry {
     }
 
     private CompletableFuture<Result> end(Outcome outcome) {
-        return completedFuture(new Result(outcome, own.hash().revision(), remark.strip()));
+        boolean disputed = votersByHash.keySet().stream().anyMatch(one -> one != own.hash().hash());
+        return completedFuture(
+                new Result(outcome, own.hash().revision(), disputed, remark.strip()));
     }
 }

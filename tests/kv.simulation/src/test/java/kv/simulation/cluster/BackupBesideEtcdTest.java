@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupHistory;
+import kv.member.backup.archive.BackupPiece;
 import kv.simulation.backup.RestoreOperator;
 import kv.simulation.backup.RestoreOperator.RestoreResult;
 import org.junit.jupiter.api.Test;
@@ -164,6 +165,23 @@ class BackupBesideEtcdTest {
         assertTrue(backupOf(replica).follower().gapEndMs() > timeMs);
         assertTrue(restoreTo(timeMs).errorOutput().contains("the backup has a gap"));
         assertRevision(cluster.revision(), restore());
+    }
+
+    @Test
+    void leavesAHistoryToWhichACopyOfTheClusterHasWritten() throws IOException {
+        Machine replica = startOneReplica();
+        cluster.putAndAwaitBackup();
+        BackupPiece own = histories().getFirst().logs().getLast();
+        cluster.putAndAwaitBackup();
+        var foreign = new BackupPiece(own.historyId(), own.kind(), own.firstIndex(),
+                own.lastIndex(), own.revision(), own.timeMs(), own.fingerprint() + 1);
+        cluster.site.stored().objects().put(foreign.name(), new byte[0]);
+
+        replica.running().backup().orElseThrow().requestSnapshot();
+        cluster.runFor(30);
+
+        assertEquals(2, histories().size());
+        assertEquals(1, histories().getLast().snapshots().size());
     }
 
     @Test

@@ -77,6 +77,37 @@ class EtcdComparisonTest {
     }
 
     @Test
+    void hashesTheNewestRevisionIfEtcdKeepsNoHashes() {
+        start("--corrupt-check-time=20s");
+        cluster.voters.forEach(voter -> voter.keepsCompactionHashes = false);
+
+        for (int comparison = 1; comparison <= 2; comparison++) {
+            cluster.compact();
+            cluster.put();
+            cluster.compact();
+            cluster.put();
+            int asked = comparison;
+            cluster.await("a request", () -> hashedRevisions().size() == asked);
+        }
+
+        assertTrue(hashedRevisions().contains(cluster.revision()));
+    }
+
+    @Test
+    void aDifferingWriterMakesWayForAnotherReplica() {
+        start();
+        cluster.voters.forEach(voter -> voter.hashOffset = 1);
+        cluster.await("a difference", () -> backupOf(replica).differs());
+        cluster.voters.forEach(voter -> voter.hashOffset = 0);
+
+        cluster.join(cluster.second);
+        cluster.putAndAwaitBackup();
+        cluster.runFor(5);
+
+        assertEquals(List.of(cluster.second), cluster.writers());
+    }
+
+    @Test
     void theEvidenceOutlastsARestartButNotASnapshot() {
         start();
         awaitAgreement();
@@ -121,7 +152,7 @@ class EtcdComparisonTest {
         start(OFTEN);
         ImitatedEtcd odd = cluster.voters.get((cluster.leader().number() + 1) % 3);
         odd.hashOffset = 1;
-        cluster.await("a remark", () -> report().etcdAgreement().remark().contains("another hash"));
+        cluster.await("a dispute", () -> report().etcdAgreement().disputed());
         assertFalse(report().contradicted());
 
         cluster.voters.forEach(voter -> voter.hashOffset = 1);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.member.Member;
 import kv.member.upkeep.ChecksumPages;
@@ -24,6 +25,7 @@ final class ImitatedEtcd implements NetworkHost {
     /// Is added to the compact revision of each hash.
     int compactionOffset;
     boolean sendsHashes = true;
+    boolean keepsCompactionHashes = true;
     private final Machine machine;
 
     ImitatedEtcd(Machine machine) {
@@ -64,6 +66,9 @@ final class ImitatedEtcd implements NetworkHost {
         Member member = machine.running().member();
         member.loops().apply().run(() -> member.state().store().orderSnapshot(snapshot -> {
             try (snapshot) {
+                if (!keepsCompactionHashes && revision < snapshot.position().compactRevision()) {
+                    throw new KvException(ErrorCode.COMPACTED);
+                }
                 KvHash hash = snapshot.hashKv(revision);
                 answer.complete(response(200, "{\"hash\":%d,\"compact_revision\":%d}".formatted(
                         hash.hash() + hashOffset, hash.compactRevision() + compactionOffset)));
