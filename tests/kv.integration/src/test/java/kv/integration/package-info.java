@@ -31,6 +31,7 @@
 ///   and encryption.
 /// - `SpaceBoundsIT`: the files stay within the manual's bounds for drawn kinds of data.
 /// - `AllLimitsIT`: a member survives its limits of data, clients and requests at once.
+/// - `TwoTenantsIT`: a tenant is served while another reaches each of its limits.
 /// - `MemoryIT`: no request and no replay ends a full member, or takes more than nine tenths of its
 ///   memory.
 /// - `PeerPortIT`: invalid requests at the peer port are refused and counted, and change no data.
