@@ -38,6 +38,7 @@ public final class VersionText {
         ReportedProgram.Capacity quota = member.quota();
         return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
+                + ",\"" + RemoteCluster.KVD_DATA_BORROWED + "\":" + room.borrowedBytes()
                 + ",\"" + RemoteCluster.KVD_QUOTA + "\":" + quota.limitBytes()
                 + ",\"" + RemoteCluster.KVD_QUOTA_USED + "\":" + quota.neededBytes()
                 + (released.isEmpty() ? "" : ",\"" + RemoteCluster.KVD_RELEASED_REVISION + "\":"

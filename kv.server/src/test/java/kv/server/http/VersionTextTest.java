@@ -26,7 +26,7 @@ class VersionTextTest {
     @Test
     void peersAreToldTheRoom() {
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
-                .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,"));
+                .contains(",\"kvdDataLimit\":2000,\"kvdDataNeeded\":1000,\"kvdDataBorrowed\":0,"));
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
                 .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,\"kvdReleasedRevision\":7,"));
     }

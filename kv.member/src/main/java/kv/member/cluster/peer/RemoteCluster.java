@@ -33,10 +33,12 @@ public final class RemoteCluster {
     public static final String KVD = "kvd";
     /// The field of that response in which they announce [ReportedProgram#LEVEL].
     public static final String KVD_LEVEL = "kvdLevel";
-    /// The fields of that response with the two numbers of [ReportedProgram.Capacity].
+    /// The fields of that response with the numbers of [ReportedProgram#dataMemory()].
     public static final String KVD_DATA_LIMIT = "kvdDataLimit";
     /// See [#KVD_DATA_LIMIT].
     public static final String KVD_DATA_NEEDED = "kvdDataNeeded";
+    /// See [#KVD_DATA_LIMIT]. Releases up to 0.8.0 lack this field.
+    public static final String KVD_DATA_BORROWED = "kvdDataBorrowed";
     /// The fields of that response with the two numbers of [ReportedProgram#quota()].
     public static final String KVD_QUOTA = "kvdQuota";
     /// See [#KVD_QUOTA].
@@ -92,9 +94,12 @@ public final class RemoteCluster {
             OptionalLong released = json.has(KVD_RELEASED_REVISION)
                     ? OptionalLong.of(json.get(KVD_RELEASED_REVISION).getAsLong())
                     : OptionalLong.empty();
+            long borrowedBytes =
+                    json.has(KVD_DATA_BORROWED) ? json.get(KVD_DATA_BORROWED).getAsLong() : 0;
             return EtcdRelease.parse(json.get("etcdserver").getAsString())
                     .map(release -> new ReportedProgram(release, level,
-                            room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED),
+                            room(json, KVD_DATA_LIMIT, KVD_DATA_NEEDED)
+                                    .map(room -> room.withBorrowedBytes(borrowedBytes)),
                             room(json, KVD_QUOTA, KVD_QUOTA_USED), released,
                             !json.has(KVD_NEEDS_HASHES)
                                     || json.get(KVD_NEEDS_HASHES).getAsBoolean(),

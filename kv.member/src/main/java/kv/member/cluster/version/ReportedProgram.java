@@ -34,7 +34,18 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
     ///
     /// @param limitBytes the size; negative for a quota without a limit
     /// @param neededBytes how much the member's data needs now
-    public record Capacity(long limitBytes, long neededBytes) {
+    /// @param borrowedBytes how much of the rest the member's connections and streams use
+    public record Capacity(long limitBytes, long neededBytes, long borrowedBytes) {
+
+        /// Creates a capacity from which clients borrow nothing.
+        public Capacity(long limitBytes, long neededBytes) {
+            this(limitBytes, neededBytes, 0);
+        }
+
+        /// Returns this capacity with another [#borrowedBytes()].
+        public Capacity withBorrowedBytes(long bytes) {
+            return new Capacity(limitBytes, neededBytes, bytes);
+        }
     }
 
     /// Creates a program that reports only its release and its level.

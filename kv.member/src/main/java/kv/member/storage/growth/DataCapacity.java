@@ -54,6 +54,8 @@ public final class DataCapacity {
     private final Map<Long, Limit> limits = new HashMap<>();
     private volatile Limit smallestLimit;
     private volatile Map<Long, Long> learnerLimits = Map.of();
+    /// The size of the data from which another voter closes connections.
+    private volatile long unborrowedBytesOfOthers = Long.MAX_VALUE;
     private FillLevel fillLevel = FillLevel.ROOMY;
 
     private enum FillLevel { ROOMY, NEARLY_FULL, FULL }
@@ -110,13 +112,16 @@ public final class DataCapacity {
 
     /// This member's heap limit for data, and how much of it the data needs now.
     public ReportedProgram.Capacity localCapacity() {
-        return new ReportedProgram.Capacity(localLimitBytes, neededBytes());
+        return new ReportedProgram.Capacity(
+                localLimitBytes, neededBytes(), memory.borrowedDataBytes());
     }
 
-    /// The part of [#limitBytes] into which the data can grow only by closing connections.
+    /// The part of [#limitBytes] into which the data can grow only if a voter closes connections.
     public long borrowedBytes() {
         long ownLimitBytes = Math.min(localLimitBytes, tenant.roomBytes());
-        return Math.max(0, limitBytes() - (ownLimitBytes - memory.borrowedDataBytes()));
+        long unborrowedBytes =
+                Math.min(ownLimitBytes - memory.borrowedDataBytes(), unborrowedBytesOfOthers);
+        return Math.max(0, limitBytes() - Math.max(0, unborrowedBytes));
     }
 
     /// Whether the data has clearly outgrown this member's limit. That can happen because etcd and
@@ -162,6 +167,11 @@ public final class DataCapacity {
                 .map(limits::get)
                 .min(Comparator.comparingLong(Limit::bytes).thenComparing(Limit::member))
                 .orElse(NO_LIMIT);
+        unborrowedBytesOfOthers = responses.byMemberId().entrySet().stream()
+                .filter(response -> !learners.containsKey(response.getKey()))
+                .flatMap(response -> response.getValue().dataMemory().stream())
+                .mapToLong(room -> room.limitBytes() - room.borrowedBytes())
+                .min().orElse(Long.MAX_VALUE);
         logFillLevelChange();
     }
 

@@ -97,7 +97,7 @@ public final class DataGrowth {
     public ReportedProgram.Capacity reportedCapacity() {
         ReportedProgram.Capacity own = capacity.localCapacity();
         return replaying || store.compactionFirst()
-                ? new ReportedProgram.Capacity(own.limitBytes(), 0) : own;
+                ? new ReportedProgram.Capacity(own.limitBytes(), 0, own.borrowedBytes()) : own;
     }
 
     /// Creates the proposal check that refuses data which does not fit, and then delegates to
@@ -108,7 +108,7 @@ public final class DataGrowth {
     public ProposalCheck newProposalCheck(
             ProposalCheck next, ProposalRegistry inFlight, BooleanSupplier alarmed) {
         return new GrowthCheck(next, capacity, new HeapCost(rowsInHeap), inFlight::size,
-                () -> memory.usedBytes(MemoryShare.PROPOSALS), store.lessor()::count, alarmed);
+                () -> memory.usedBytes(MemoryShare.PROPOSALS), alarmed);
     }
 
     /// Estimates the heap that the engine's rows take: one row for each key and for each revision

@@ -7,17 +7,15 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.command.ProposalCheck;
-import kv.store.lease.Lessor;
 
 /// Refuses proposals whose data would not fit into the heap of some member. Any thread.
 ///
 /// @param next the check that follows
 /// @param inFlightCount returns the number of this member's proposals that are not applied yet
 /// @param inFlightBytes returns the total size of these proposals
-/// @param leaseCount returns the number of leases
 /// @param noSpaceAlarmRaised whether the alarm `NOSPACE` is raised
 public record GrowthCheck(ProposalCheck next, DataCapacity capacity, HeapCost cost,
-        IntSupplier inFlightCount, LongSupplier inFlightBytes, IntSupplier leaseCount,
+        IntSupplier inFlightCount, LongSupplier inFlightBytes,
         BooleanSupplier noSpaceAlarmRaised) implements ProposalCheck {
 
     /// The growth by proposals in flight is estimated from their number alone, up to the limit
@@ -29,12 +27,6 @@ public record GrowthCheck(ProposalCheck next, DataCapacity capacity, HeapCost co
         long bytes = cost.estimateBytes(command);
         if (bytes > 0) {
             long neededBytes = capacity.neededBytes() + bytes + inFlightGrowthBytes(command, bytes);
-            if (command.hasLeaseGrant()) {
-                // The rows of leases are never freed, so leases may take only three quarters of the
-                // limit, and leave the rest for keys.
-                neededBytes = Math.max(
-                        neededBytes, (long) leaseCount.getAsInt() * Lessor.LEASE_BYTES / 3 * 4);
-            }
             if (neededBytes > capacity.limitBytes()) {
                 throw refusal(neededBytes);
             }

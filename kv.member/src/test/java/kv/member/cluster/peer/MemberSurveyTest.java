@@ -61,6 +61,9 @@ class MemberSurveyTest {
         survey.ask().join();
         assertEquals(List.of(Optional.empty(), Optional.of(new ReportedProgram.Capacity(9, 4))),
                 rooms);
+        response = response.replace("}", ",\"kvdDataBorrowed\":3}");
+        survey.ask().join();
+        assertEquals(Optional.of(new ReportedProgram.Capacity(9, 4, 3)), rooms.getLast());
     }
 
     @Test

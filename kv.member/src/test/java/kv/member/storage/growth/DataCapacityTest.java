@@ -25,7 +25,6 @@ import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
 import kv.member.consensus.command.ProposalCheck;
-import kv.store.lease.Lessor;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.memory.MemoryShare;
@@ -46,12 +45,11 @@ class DataCapacityTest {
     private long neededBytes;
     private int inFlight;
     private long inFlightBytes;
-    private int leases;
     private final SharedHeap heap = new SharedHeap(PLAN);
     private final MemberMemory memory = new MemberMemory(PLAN, heap);
     private final DataCapacity capacity = new DataCapacity(1, "m1", memory, () -> neededBytes);
     private final GrowthCheck check = new GrowthCheck(ProposalCheck.NONE, capacity,
-            new HeapCost(false), () -> inFlight, () -> inFlightBytes, () -> leases, () -> false);
+            new HeapCost(false), () -> inFlight, () -> inFlightBytes, () -> false);
 
     private static MemberRow member(long id) {
         return new MemberRow(id, List.of("http://127.0.0.1:" + id), false, "m" + id, List.of());
@@ -207,11 +205,14 @@ class DataCapacityTest {
     }
 
     @Test
-    void leasesLeaveRoomForKeys() {
-        neededBytes = OWN_LIMIT / 5 * 4;
-        leases = (int) (neededBytes / Lessor.LEASE_BYTES);
-        refusal(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
-        check.admit(command().setPut(PUT));
+    void theClientsOfAnotherVoterCountWhileItReports() {
+        memory.setBorrowedDataBytes(MB);
+        assertEquals(MB, capacity.localCapacity().borrowedBytes());
+        report(Optional.of(new ReportedProgram.Capacity(OWN_LIMIT, 0, 100 * MB)));
+        assertEquals(100 * MB, capacity.borrowedBytes());
+        assertEquals(OWN_LIMIT, capacity.limitBytes());
+        capacity.update(MEMBERS, new ReportedPrograms(Map.of(), false));
+        assertEquals(MB, capacity.borrowedBytes());
     }
 
     @Test
