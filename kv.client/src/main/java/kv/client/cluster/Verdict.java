@@ -268,8 +268,11 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         return members.stream().map(MemberView::shownName).collect(Collectors.joining(", "));
     }
 
+    /// A replica of kvd may stay beside an older etcd, which is no unfinished upgrade.
     private static void versions(ClusterView view, List<Verdict> faults) {
-        List<String> versions = view.members().stream().flatMap(member -> member.status().stream())
+        List<String> versions = view.members().stream()
+                .filter(member -> member.learning().isEmpty())
+                .flatMap(member -> member.status().stream())
                 .map(StatusResponse::getVersion).distinct().sorted().toList();
         if (versions.size() > 1) {
             faults.add(new Verdict(Level.CONCERN, "The cluster works, with members of different"

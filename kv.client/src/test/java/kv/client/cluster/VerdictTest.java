@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.Verdict.Level;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,14 @@ class VerdictTest {
         for (MemberView other : List.of(member(2, "3.7.1", 900), silent(2))) {
             assertEquals(Verdict.noSpace(), Verdict.of(view(List.of(full, other), "NOSPACE")));
         }
+    }
+
+    @Test
+    void aReplicaBesideAnOlderEtcdIsNoUnfinishedUpgrade() {
+        var state = new LearnerState("replica", "", "", OptionalLong.empty(), Optional.empty());
+        var replica = new MemberView(2, "m2", true, List.of(), member(2, "3.7.1", 1).status(),
+                Optional.empty(), Optional.of(state));
+        assertEquals(List.of(), Verdict.faults(view(List.of(member(1, "3.5.33", 1), replica))));
     }
 
     @Test
