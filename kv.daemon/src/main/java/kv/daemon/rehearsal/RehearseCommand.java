@@ -24,12 +24,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command line of `kvd rehearse`, with its errors and exit codes. Used by one thread.
-@Command(name = RehearseCommand.NAME, sortOptions = false, description = {
-    "Tries kvd offline on copies of etcd's files.",
-    "Imports a snapshot, converts it back, compares, and shows what the data needs. With --later"
-            + " and --wal-dir, also replays etcd's log, and compares with etcd's result. Uses no"
-            + " network, changes no input, and prints no key, value or user name.",
-    "The exit code is 0 if all is equal, 4 if something differs, and 1 after an error."})
+@Command(name = RehearseCommand.NAME, sortOptions = false,
+        customSynopsis = "kvd rehearse SNAPSHOT [--later FILE --wal-dir DIR] [flags]",
+        description = "Tries kvd offline on copies of etcd's files. Imports a snapshot, converts it"
+                + " back, compares, and shows what the data needs. With --later and --wal-dir, also"
+                + " replays etcd's log, and compares with etcd's result. Uses no network, changes"
+                + " no input, and prints no key, value or user name.",
+        footer = "The exit code is 0 if all is equal, 4 for a difference, and 1 after an error.")
 public final class RehearseCommand implements Callable<Integer> {
 
     /// The name of the command.

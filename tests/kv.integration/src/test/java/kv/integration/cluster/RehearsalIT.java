@@ -16,6 +16,7 @@ import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
 import kv.harness.ProcessMember;
 import kv.harness.RunningProcess;
+import kv.harness.ServerProgram;
 import kv.testing.HostFeature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -118,7 +119,7 @@ class RehearsalIT {
         }
         etcd.etcdctl().succeed("snapshot", "save", first);
 
-        try (RunningProcess rehearsal = rehearse.start()) {
+        try (RunningProcess rehearsal = rehearse.withJvmOptions("-Xmx512m").start()) {
             rehearsal.awaitLine("checked 6");
             assertEquals(PosixFilePermissions.fromString("rwx------"),
                     Files.getPosixFilePermissions(workFiles().getFirst()));
@@ -135,8 +136,9 @@ class RehearsalIT {
     /// A member that applies such an entry logs a warning with the key.
     @Test
     void aWriteToTheV2ApiIsReportedWithoutItsKey() throws IOException {
-        Assumptions.assumeTrue(etcd.program().isEtcdBefore("3.6"), "this etcd has no v2 API");
         etcd.stop();
+        etcd.deleteData();
+        etcd.switchProgram(ServerProgram.debianEtcd()); // newer versions have no v2 API
         etcd.start("--enable-v2").etcdctl().succeed("snapshot", "save", first);
         ExternalCommand.of(ExternalProgram.require("curl", "curl"))
                 .succeed("-f", "-XPUT", etcd.clientUrl() + "/v2/keys/" + SECRET, "-d", "value=1");
