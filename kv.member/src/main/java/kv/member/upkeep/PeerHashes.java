@@ -52,13 +52,14 @@ public final class PeerHashes {
         heldTimeoutMs = 1_000 + timing.electionMs();
     }
 
-    /// Requests the hashes of the other members up to a revision. The result is sorted by member
-    /// id.
+    /// Requests the hashes of the other voters up to a revision, sorted by member id. Learners are
+    /// left out, because their data must neither raise an alarm nor refuse a voter's start.
     ///
     /// @param storedBytes extends the timeout by the time for hashing that much data
     public CompletableFuture<List<PeerHash>> ask(long revision, long storedBytes) {
         List<CompletableFuture<PeerHash>> asked = membership.get().members().stream()
                 .filter(member -> member.id() != selfId && !member.peerUrls().isEmpty())
+                .filter(member -> !member.learner())
                 .map(member -> askOne(member, revision, storedBytes))
                 .toList();
         return all(asked);

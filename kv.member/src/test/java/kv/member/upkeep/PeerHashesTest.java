@@ -55,4 +55,15 @@ class PeerHashesTest implements Network {
 
         assertEquals(List.of(Duration.ofSeconds(12_807), Duration.ofSeconds(7)), timeouts);
     }
+
+    @Test
+    void theCorruptionChecksAskNoLearner() {
+        List<String> urls = List.of("http://127.0.0.1:1");
+        Membership members = Membership.EMPTY.with(new MemberRow(2, urls, false, "m2", List.of()))
+                .with(new MemberRow(3, urls, true, "m3", List.of()));
+        var hashes = new PeerHashes(this, () -> members, 1, "c",
+                new TimingConfig(100, 1_000, true, true, 0, false, OptionalLong.empty()));
+
+        assertEquals(List.of(2L), hashes.ask(5, 0).join().stream().map(PeerHash::id).toList());
+    }
 }
