@@ -45,7 +45,14 @@ class FailingReplicaIT {
         cluster = new ProcessCluster(directory);
         etcd = cluster.add(ServerProgram.etcd());
         etcd.with(etcd.program().shortLogFlags()).start();
-        replica = cluster.add(ServerProgram.KVD).with("--replica", "--join", etcd.clientUrl());
+        replica = cluster.add(ServerProgram.KVD).with("--replica");
+        if (etcd.program().isEtcdBefore("3.5.0")) { // too old for --join
+            etcd.etcdctl().succeed(
+                    "member", "add", replica.name(), "--learner", "--peer-urls", replica.peerUrl());
+            replica.with(ProcessCluster.JOINING_FLAG);
+        } else {
+            replica.with("--join", etcd.clientUrl());
+        }
     }
 
     /// Puts random keys, which take both memory and disk space.
