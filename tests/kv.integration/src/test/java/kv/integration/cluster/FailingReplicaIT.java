@@ -69,7 +69,13 @@ class FailingReplicaIT {
         for (int i = 0; i < 100; i++) {
             etcd.rpc().put("filler", "");
         }
-        etcd.stop();
+        restartEtcd();
+    }
+
+    /// Ends the connections to the replica. etcd up to 3.5 may not obey SIGTERM while a peer is
+    /// frozen.
+    private void restartEtcd() throws IOException {
+        etcd.kill();
         etcd.start().awaitLeader();
     }
 
@@ -126,8 +132,7 @@ class FailingReplicaIT {
         try (var disk = new SmallDisk(replica.directory(), "600m")) {
             replica.launchedBy(disk::enter).start();
             replica.process().signal("STOP");
-            etcd.stop();
-            etcd.start().awaitLeader();
+            restartEtcd();
             write(5);
             dropLog();
             disk.fill();
