@@ -311,8 +311,12 @@ public final class MemberServices {
                                 .storedBytes(loops.engine().releasedRevision()),
                         room()::isOverfull),
                 state.alarms(), context.proposer(), state.id(), this::votes);
+        boolean logGrantsVote = state.recoveredLog().grantsVote();
         state.alarms().onGrowth(costBytes -> {
-            stopLearnerIfOverfull();
+            // A voter looks like a learner until it has replayed its promotion.
+            if (!logGrantsVote || !growth.isReplaying()) {
+                stopLearnerIfOverfull();
+            }
             if (growth.isReplayAndCompactionDone()) {
                 made.applied(costBytes);
             }

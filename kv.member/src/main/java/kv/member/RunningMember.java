@@ -90,6 +90,9 @@ public interface RunningMember extends AutoCloseable {
     /// Whether this member is a learner, which has no vote.
     boolean learner();
 
+    /// Whether this member knows that it is a voter. A new member is at first in no member list.
+    boolean votes();
+
     /// Whether this member has no vote, and another member may run etcd. etcd compares the hashes
     /// of learners too, and a difference would raise `CORRUPT` or refuse a voter's start.
     boolean withholdsHash();

@@ -281,7 +281,7 @@ public final class ThreadedMember implements RunningMember {
         return membership().find(memberId()).map(MemberRow::learner).orElse(false);
     }
 
-    /// Whether this member knows that it is a voter.
+    @Override
     public boolean votes() {
         return membership().isVoter(memberId());
     }

@@ -1,9 +1,12 @@
 package kv.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -130,5 +133,45 @@ class SmallLearnerTest {
 
         TestServer larger = start("a", SPACE_MODE);
         Polling.await(() -> larger.ask("/v3/kv/put", "{'key':'Yg=='}").contains("200 OK"));
+    }
+
+    @Test
+    @Tag("slow")
+    void anOverfullReplicaCanBeForcedToGoOnAlone() throws IOException {
+        TestServer voter = start("a", "--memory-limit=256m");
+        TestServer replica = startReplica(SMALL_MEMORY);
+        put(voter, 56);
+        assertThrows(CompletionException.class, replica.kvd().stopped()::join);
+        voter.close();
+
+        assertContains("'count':'1'", start("b", SMALL_MEMORY, "--force-new-cluster")
+                .ask("/v3/kv/range", "{'key':'YQ==','count_only':true}"));
+    }
+
+    @Test
+    void aBusyPortLeavesTheCountOfFailedStarts() throws IOException {
+        start("a");
+        startReplica(SMALL_QUOTA).close();
+        Path starts = Files.writeString(temp.resolve("b/member/learner.starts"), "4 1 1\n");
+        try (var busy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            assertThrows(StartException.class, () ->
+                    startReplica("--listen-metrics-urls=http://127.0.0.1:" + busy.getLocalPort()));
+        }
+
+        assertEquals("4 1 1\n", Files.readString(starts));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRefusalAfterTheCatchUpIsAFailedStart() throws IOException {
+        TestServer voter = start("a", "--memory-limit=256m");
+        // The voter cannot reach this URL, so the member stays a learner that wants a vote.
+        String[] flags = {"--join=memory://a:2379", SMALL_MEMORY, "--listen-peer-urls=memory://c"};
+        start("b", flags).close();
+        put(voter, 40);
+
+        assertContains("already needs",
+                assertThrows(CompletionException.class, () -> start("b", flags)).getMessage());
+        assertTrue(Files.readString(temp.resolve("b/member/learner.starts")).startsWith("1 "));
     }
 }

@@ -139,6 +139,12 @@ public record RecoveredLog(
         return voters.equals(Set.of(memberId));
     }
 
+    /// Whether an entry that the engine has not applied gives this member a vote.
+    public boolean grantsVote() {
+        var grant = new ConfChange.Step(ConfChange.Kind.ADD_VOTER, memberId);
+        return memberChanges().anyMatch(grant::equals);
+    }
+
     /// The changes of members in the entries that the engine has not applied, in their order.
     public Stream<ConfChange.Step> memberChanges() {
         return found.entries().stream()

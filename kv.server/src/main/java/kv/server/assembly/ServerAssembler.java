@@ -250,6 +250,13 @@ final class ServerAssembler {
                         + " out of the data directory, and restore again");
     }
 
+    /// Called when a step up to [#startMember] has failed, before the parts are closed.
+    void onEarlyRefusal() {
+        if (restarts != null) {
+            restarts.onEarlyRefusal();
+        }
+    }
+
     /// Returns the cause of a member's failure. A deleted directory makes the log or the storage
     /// engine fail, perhaps before it is noticed.
     Throwable causeOf(Throwable failure) {

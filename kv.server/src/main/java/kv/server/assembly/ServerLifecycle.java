@@ -107,13 +107,18 @@ public final class ServerLifecycle implements AutoCloseable {
         }
         StartChecks.Dependencies checked = server.checkSettings();
         reportStartProgress();
-        RunningMember member = server.openMember(checked, host::onStartProgress);
-        server.claimDirectory();
-        server.servePeers();
-        server.serveMetrics();
-        server.startMember(run.source());
-        runningMember = Optional.of(member);
-        OwnThread.create("kvd-server", false, () -> supervise(server, member)).start();
+        try {
+            RunningMember member = server.openMember(checked, host::onStartProgress);
+            server.claimDirectory();
+            server.servePeers();
+            server.serveMetrics();
+            server.startMember(run.source());
+            runningMember = Optional.of(member);
+            OwnThread.create("kvd-server", false, () -> supervise(server, member)).start();
+        } catch (RuntimeException | Error e) {
+            server.onEarlyRefusal();
+            throw e;
+        }
     }
 
     /// A member that has a leader and is not ready is catching up.
@@ -211,7 +216,8 @@ public final class ServerLifecycle implements AutoCloseable {
             host.onServing(server.clientUrl(), console, member::probeLiveness);
             return true;
         } catch (Throwable e) {
-            stop(Optional.of(StartFailure.of(e instanceof CompletionException ? e.getCause() : e)));
+            Throwable failure = e instanceof CompletionException ? e.getCause() : e;
+            stop(Optional.of(StartFailure.of(server.causeOf(failure))));
             return false;
         }
     }

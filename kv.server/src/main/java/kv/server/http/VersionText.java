@@ -36,10 +36,11 @@ public final class VersionText {
         ReportedProgram.Capacity room = member.room();
         OptionalLong released = member.releasedRevision();
         ReportedProgram.Capacity quota = member.quota();
-        return ",\"" + RemoteCluster.KVD_DATA_LIMIT + "\":" + room.limitBytes()
+        String suffix = member.votes() ? "" : RemoteCluster.LEARNER_SUFFIX;
+        return ",\"" + RemoteCluster.KVD_DATA_LIMIT + suffix + "\":" + room.limitBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_NEEDED + "\":" + room.neededBytes()
                 + ",\"" + RemoteCluster.KVD_DATA_BORROWED + "\":" + room.borrowedBytes()
-                + ",\"" + RemoteCluster.KVD_QUOTA + "\":" + quota.limitBytes()
+                + ",\"" + RemoteCluster.KVD_QUOTA + suffix + "\":" + quota.limitBytes()
                 + ",\"" + RemoteCluster.KVD_QUOTA_USED + "\":" + quota.neededBytes()
                 + (released.isEmpty() ? "" : ",\"" + RemoteCluster.KVD_RELEASED_REVISION + "\":"
                         + released.getAsLong());

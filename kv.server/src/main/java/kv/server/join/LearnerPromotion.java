@@ -1,8 +1,10 @@
 package kv.server.join;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import kv.member.cluster.version.MemberRoom;
+import kv.member.cluster.version.ReportedProgram.Capacity;
 import kv.store.schema.MemberRow;
 
 /// Requests the promotion of the local learner, once it has caught up and has room for the data,
@@ -12,6 +14,8 @@ import kv.store.schema.MemberRow;
 /// @param reachedBy whether the member with an id has reached this one at its advertised URL
 record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         LongPredicate reachedBy) {
+
+    static final String ROOM_ADVICE = "raise that setting, and restart this member";
 
     /// The state of the local member on which its promotion depends.
     interface Learner {
@@ -56,7 +60,7 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         }
         requireReached(roster);
         requireQuorum(roster.voters());
-        requireRoom(roster.voters());
+        requireRoom(roster);
         new VoterUrlCheck(self.clusterId(), self.id(), peers.describeClusters(roster.voters()))
                 .requireSameCluster();
         cluster.promote(self.id(), roster);
@@ -92,11 +96,14 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
     }
 
     /// A member of kvd would refuse the request, but etcd knows nothing of a learner's room.
-    private void requireRoom(List<MemberRow> voters) {
-        List<MemberRoom> rooms = peers.programs(voters).stream()
-                .flatMap(program -> program.flatMap(MemberRoom::of).stream()).toList();
+    private void requireRoom(ClusterRoster roster) {
+        // etcd reports no memory, and its quota only in the status of the member at --join.
+        var etcdRoom = new MemberRoom(new Capacity(0, 0),
+                new Capacity(roster.diskUsage().quotaBytes(), roster.diskUsage().usedBytes()));
+        List<MemberRoom> rooms = peers.programs(roster.voters()).stream().flatMap(Optional::stream)
+                .map(program -> MemberRoom.of(program).orElse(etcdRoom)).toList();
         self.room().shortageBeside(rooms).ifPresent(shortage -> {
-            throw new JoinObstacle(shortage, "raise that setting, and restart this member");
+            throw new JoinObstacle(shortage, ROOM_ADVICE);
         });
     }
 }

@@ -31,6 +31,7 @@ public final class LearnerRestartLimit implements AutoCloseable {
     private final long memoryBytes;
     private final Clock clock;
     private Supplier<Phase> phase = () -> Phase.UNLISTED;
+    private Starts earlierStarts = Starts.NONE;
     private boolean learner;
     /// Whether the file counts this start as failed.
     private boolean counted;
@@ -63,8 +64,10 @@ public final class LearnerRestartLimit implements AutoCloseable {
                     + " leader", "its last " + failures + " starts have failed or were killed")
                     .advise("if it ran out of memory, give it more than " + (memoryBytes >> 20)
                             + " MiB (--memory-limit); after any other remedy, such as more space"
-                            + " for --data-dir, delete " + file.path() + "; then start it again");
+                            + " for --data-dir, or if it was promoted while it was down, delete "
+                            + file.path() + "; then start it again");
         }
+        earlierStarts = last;
         count(failures + 1);
     }
 
@@ -115,6 +118,15 @@ public final class LearnerRestartLimit implements AutoCloseable {
             counted = false;
             file.write(Starts.NONE);
         }
+    }
+
+    /// Called when a start is refused before it waits for the leader, as for a busy port. Such a
+    /// start costs the leader nothing, and counts as neither a failure nor a success.
+    public synchronized void onEarlyRefusal() {
+        if (counted && !closed) {
+            file.write(earlierStarts);
+        }
+        closed = true;
     }
 
     /// Called when the member has failed, before it is closed.

@@ -37,6 +37,7 @@ import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
 import kv.api.text.PasswordWhitespace;
 import kv.api.text.TextFileReader;
+import kv.member.cluster.version.MemberRoom;
 import kv.member.config.Discovery;
 import kv.member.config.RefusedStart;
 import kv.store.schema.MemberRow;
@@ -142,6 +143,11 @@ final class RemoteMemberApi implements MemberApi {
         try {
             promoteAt(endpoint(), id);
         } catch (KvException failure) {
+            // No retry at the leader, which checks no room if it runs etcd.
+            if (failure.getMessage().startsWith(MemberRoom.REFUSAL)) {
+                throw new JoinObstacle(failure.getMessage().replaceFirst("\\. Next: .*", ""),
+                        LearnerPromotion.ROOM_ADVICE);
+            }
             if (hasCode(failure, ErrorCode.LEARNER_NOT_READY) || !tryPromoteAtLeader(id, roster)) {
                 throw translateFailure("cannot promote this member", failure);
             }

@@ -78,6 +78,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public boolean votes() {
+        return !learner;
+    }
+
+    @Override
     public boolean withholdsHash() {
         return false;
     }

@@ -30,4 +30,10 @@ class VersionTextTest {
         assertTrue(VersionText.forPeers(SteadyMember.in("normal"), false)
                 .contains(",\"kvdQuota\":9000,\"kvdQuotaUsed\":3000,\"kvdReleasedRevision\":7,"));
     }
+
+    @Test
+    void theLimitsOfALearnerAreHiddenFromEarlierReleases() {
+        String text = VersionText.forPeers(SteadyMember.in("learner"), false);
+        assertFalse(text.contains("\"kvdDataLimit\"") || text.contains("\"kvdQuota\""), text);
+    }
 }

@@ -138,16 +138,25 @@ class LearnerPromotionTest {
 
     @ParameterizedTest
     @CsvSource({"91, 1, --memory-limit", "1, 91, --quota-backend-bytes"})
-    void aFullLearnerVotesOnlyIfAVoterHasTheSameLimit(long memory, long quota, String flag) {
+    void aFullLearnerVotesOnlyBesideAFullVoterOfItsSize(long memory, long quota, String flag) {
         var full = new Self(9, FakeCluster.ID, 100, true, false,
                 new MemberRoom(new Capacity(100, memory), new Capacity(100, quota)));
-        String room = ",'kvdDataNeeded':1,'kvdQuotaUsed':1,'kvdDataLimit':%d,'kvdQuota':%d";
+        String room = ",'kvdDataNeeded':%d,'kvdQuotaUsed':%<d,'kvdDataLimit':%d,'kvdQuota':%d";
         assertTrue(obstacle(full).contains(flag));
-        cluster.versionFieldsByUrl.put(FakeCluster.url(1), room.formatted(200, -1));
+        cluster.versionFieldsByUrl.put(FakeCluster.url(1), room.formatted(190, 200, -1));
+        cluster.versionFieldsByUrl.put(FakeCluster.url(2), room.formatted(50, 100, 100));
         assertTrue(obstacle(full).contains(flag));
 
-        cluster.versionFieldsByUrl.put(FakeCluster.url(2), room.formatted(102, 100));
+        cluster.versionFieldsByUrl.put(FakeCluster.url(2), room.formatted(85, 102, 100));
         round(full);
+        assertEquals(List.of("promote 9"), cluster.changes);
+    }
+
+    @Test
+    void aLearnerWithTheQuotaOfAFullEtcdIsPromoted() {
+        cluster.space = new ClusterRoster.DiskUsage(95, 100);
+        round(new Self(9, FakeCluster.ID, 100, true, false,
+                new MemberRoom(new Capacity(100, 1), new Capacity(100, 95))));
         assertEquals(List.of("promote 9"), cluster.changes);
     }
 }

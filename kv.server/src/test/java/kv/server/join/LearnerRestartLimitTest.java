@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +68,8 @@ class LearnerRestartLimitTest implements Clock {
     }
 
     private void assertRefused() {
-        assertThrows(RefusedStart.class, () -> start(Phase.UNLISTED));
+        var refusal = assertThrows(RefusedStart.class, () -> start(Phase.UNLISTED));
+        assertTrue(refusal.nextStep().orElseThrow().contains("if it was promoted"));
     }
 
     @ParameterizedTest

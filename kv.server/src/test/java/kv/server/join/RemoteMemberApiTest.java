@@ -36,6 +36,7 @@ import kv.api.service.Services;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
+import kv.member.cluster.version.MemberRoom;
 import kv.member.config.Discovery;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +48,7 @@ class RemoteMemberApiTest {
 
     private final List<String> calls = new ArrayList<>();
     private RemoteMemberApi api;
+    private KvException followerRefusal = new KvException(ErrorCode.TIMEOUT);
 
     @BeforeEach
     void skipTheOldMember(@TempDir Path temp) throws IOException {
@@ -81,7 +83,7 @@ class RemoteMemberApiTest {
                 .with(ClusterService.class, fake(ClusterService.class, handler));
     }
 
-    private static MessageLite answer(String url, Object request) {
+    private MessageLite answer(String url, Object request) {
         return switch (request) {
             case AuthenticateRequest login -> AuthenticateResponse.newBuilder()
                     .setToken("[" + login.getPassword() + "]").build();
@@ -94,7 +96,7 @@ class RemoteMemberApiTest {
             case MemberAddRequest memberAddRequest -> throw new KvException(ErrorCode.UNHEALTHY);
             default -> Optional.of(MemberPromoteResponse.getDefaultInstance())
                     .filter(response -> url.contains("leader"))
-                    .orElseThrow(() -> new KvException(ErrorCode.TIMEOUT));
+                    .orElseThrow(() -> followerRefusal);
         };
     }
 
@@ -131,5 +133,15 @@ class RemoteMemberApiTest {
         assertThrows(JoinObstacle.class, () -> promote("http://leader:1"));
 
         assertEquals(List.of("http://follower:1 memberPromote [ a]"), calls);
+    }
+
+    @Test
+    void aRefusalForLackOfRoomIsNotRetriedAtTheLeader() {
+        String reason = MemberRoom.REFUSAL + "95 %";
+        followerRefusal = new KvException(StatusCode.FAILED_PRECONDITION, reason + ". Next: raise");
+        var obstacle = assertThrows(JoinObstacle.class, () -> promote("https://leader:2"));
+
+        assertEquals(reason, obstacle.getMessage());
+        assertEquals(LearnerPromotion.ROOM_ADVICE, obstacle.nextStep());
     }
 }

@@ -43,6 +43,9 @@ public final class RemoteCluster {
     public static final String KVD_QUOTA = "kvdQuota";
     /// See [#KVD_QUOTA].
     public static final String KVD_QUOTA_USED = "kvdQuotaUsed";
+    /// Follows the names [#KVD_DATA_LIMIT] and [#KVD_QUOTA] at a member without a vote. This hides
+    /// both limits from releases up to 0.8.0, which would refuse writes because of them.
+    public static final String LEARNER_SUFFIX = "OfLearner";
     /// The field of that response with [ReportedProgram#releasedRevision()].
     public static final String KVD_RELEASED_REVISION = "kvdReleasedRevision";
 
@@ -112,8 +115,9 @@ public final class RemoteCluster {
 
     private static Optional<ReportedProgram.Capacity> room(JsonObject json, String limit,
             String needed) {
-        return json.has(limit) && json.has(needed)
-                ? Optional.of(new ReportedProgram.Capacity(json.get(limit).getAsLong(),
+        String limitField = json.has(limit) ? limit : limit + LEARNER_SUFFIX;
+        return json.has(limitField) && json.has(needed)
+                ? Optional.of(new ReportedProgram.Capacity(json.get(limitField).getAsLong(),
                         json.get(needed).getAsLong()))
                 : Optional.empty();
     }

@@ -13,6 +13,7 @@ import kv.api.service.CallContext;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.LeaderChangeWaits;
 import kv.member.cluster.peer.RemoteCluster;
+import kv.member.cluster.version.MemberRoom;
 import kv.member.consensus.RaftEvent;
 import kv.member.consensus.RaftLoop;
 import kv.member.consensus.RaftView;
@@ -172,9 +173,12 @@ public final class Promotion {
         };
     }
 
-    private static KvException refusal(RemoteCluster.Refused refused) {
+    static KvException refusal(RemoteCluster.Refused refused) {
         if (refused.status() == 404) {
             return new KvException(ErrorCode.MEMBER_NOT_FOUND);
+        }
+        if (refused.text().startsWith(MemberRoom.REFUSAL)) {
+            return new KvException(ErrorCode.LEARNER_NOT_READY.status(), refused.text().strip());
         }
         if (refused.text().contains(ErrorCode.LEARNER_NOT_READY.text())) {
             return new KvException(ErrorCode.LEARNER_NOT_READY);

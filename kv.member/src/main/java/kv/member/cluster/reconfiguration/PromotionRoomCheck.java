@@ -45,7 +45,7 @@ public record PromotionRoomCheck(long selfId, Supplier<Membership> membership,
 
     private static KvException lacksRoom(String shortage) {
         return new KvException(ErrorCode.LEARNER_NOT_READY.status(),
-                ErrorCode.LEARNER_NOT_READY.text() + " and has room: " + shortage
+                MemberRoom.REFUSAL + shortage
                         + ". Next: raise that setting, and restart the learner");
     }
 }

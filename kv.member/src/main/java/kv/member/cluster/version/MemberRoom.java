@@ -3,13 +3,19 @@ package kv.member.cluster.version;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.api.ErrorCode;
 import kv.member.cluster.version.ReportedProgram.Capacity;
 
 /// A member's memory for data and its quota. Once the member votes, both limit the writes of the
 /// whole cluster. Immutable.
 public record MemberRoom(Capacity memory, Capacity quota) {
 
+    /// The beginning of the error text for the promotion of a learner without room.
+    public static final String REFUSAL = ErrorCode.LEARNER_NOT_READY.text() + " and has room: ";
+
     private static final int MAX_USED_PERCENT = 90;
+    /// Lower than [#MAX_USED_PERCENT], because members pack the same data differently.
+    private static final int NEARLY_FULL_PERCENT = 80;
     /// Limits that differ by at most 1/32 count as equal, because machines of the same nominal size
     /// vary slightly.
     private static final int TOLERANCE_DIVISOR = 32;
@@ -34,8 +40,8 @@ public record MemberRoom(Capacity memory, Capacity quota) {
         return own.neededBytes() > 0 ? own : new Capacity(own.limitBytes(), other.neededBytes());
     }
 
-    /// Says why a learner with this room must not vote; empty if it may. A limit that some voter
-    /// has too always passes, so that a full cluster can still replace a member.
+    /// Says why a learner with this room must not vote; empty if it may. A limit passes if a nearly
+    /// full voter has no larger limit, so that a full cluster can still replace a member.
     public Optional<String> shortageBeside(List<MemberRoom> voters) {
         return shortage("memory for data (--memory-limit)", memory,
                 voters.stream().map(MemberRoom::memory))
@@ -44,11 +50,15 @@ public record MemberRoom(Capacity memory, Capacity quota) {
     }
 
     private static Optional<String> shortage(String name, Capacity own, Stream<Capacity> voters) {
-        long percent = own.limitBytes() > 0 ? 100 * own.neededBytes() / own.limitBytes() : 0;
-        boolean smallest = voters.allMatch(voter -> voter.limitBytes() < 0
-                || isClearlySmaller(own.limitBytes(), voter.limitBytes()));
-        return percent > MAX_USED_PERCENT && smallest
+        long percent = usedPercent(own);
+        boolean clusterFull = voters.anyMatch(voter -> usedPercent(voter) >= NEARLY_FULL_PERCENT
+                && !isClearlySmaller(own.limitBytes(), voter.limitBytes()));
+        return percent > MAX_USED_PERCENT && !clusterFull
                 ? Optional.of("the data takes " + percent + " % of the learner's " + name)
                 : Optional.empty();
+    }
+
+    private static long usedPercent(Capacity room) {
+        return room.limitBytes() > 0 ? 100 * room.neededBytes() / room.limitBytes() : 0;
     }
 }

@@ -17,13 +17,28 @@ final class LearnerSnapshotLimit {
     private final AtomicInteger failuresInARow = new AtomicInteger();
     private final CompletableFuture<Throwable> reached = new CompletableFuture<>();
 
+    /// Creates the files or the engine for a snapshot.
+    interface SinkOpener {
+
+        SnapshotSink open() throws IOException;
+    }
+
     /// Completes with the reason to stop.
     CompletableFuture<Throwable> reached() {
         return reached;
     }
 
-    /// Returns a sink that counts the failures of the given sink.
-    SnapshotSink watch(SnapshotSink sink) {
+    /// Opens a sink, and counts the failures of the opening and of the sink.
+    SnapshotSink open(SinkOpener opener) throws IOException {
+        try {
+            return watch(opener.open());
+        } catch (IOException | RuntimeException | Error failure) {
+            count(failure);
+            throw failure;
+        }
+    }
+
+    private SnapshotSink watch(SnapshotSink sink) {
         return new SnapshotSink() {
             @Override
             public void write(ByteBuffer bytes) throws IOException {
@@ -47,12 +62,16 @@ final class LearnerSnapshotLimit {
         try {
             step.load();
         } catch (IOException | RuntimeException | Error failure) {
-            if (failuresInARow.incrementAndGet() == MAX_FAILURES) {
-                reached.complete(RefusedStart
-                        .because("this learner cannot store the leader's snapshots", failure)
-                        .advise("remove the cause of the error, and start this learner again"));
-            }
+            count(failure);
             throw failure;
+        }
+    }
+
+    private void count(Throwable failure) {
+        if (failuresInARow.incrementAndGet() == MAX_FAILURES) {
+            reached.complete(RefusedStart
+                    .because("this learner cannot store the leader's snapshots", failure)
+                    .advise("remove the cause of the error, and start this learner again"));
         }
     }
 }

@@ -137,12 +137,13 @@ public final class SnapshotInstall {
         LOG.info("receiving database snapshot", "remote-member-id",
                 Long.toHexString(header.getFrom()), "incoming-snapshot-index", one.at.index());
         try {
-            SnapshotSink sink = rows ? receiveRows(one, members.orElseThrow(
+            LearnerSnapshotLimit.SinkOpener opener = () -> rows
+                    ? receiveRows(one, members.orElseThrow(
                             () -> new IOException("the snapshot's message lists no members")))
                     : new ReceivedFile(parts.files(), parts.directory(), one.at,
                             file -> load(one, members, file), () -> discard(one));
             return one.message.snapshot().confState().learners().contains(header.getTo())
-                    ? learnerLimit.watch(sink) : sink;
+                    ? learnerLimit.open(opener) : opener.open();
         } catch (IOException | RuntimeException failed) {
             discard(one);
             throw failed;

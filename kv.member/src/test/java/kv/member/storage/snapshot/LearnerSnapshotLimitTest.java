@@ -31,22 +31,35 @@ class LearnerSnapshotLimitTest implements SnapshotSink {
         // nothing was stored
     }
 
-    private void failTwice() {
+    private SnapshotSink open() throws IOException {
+        return limit.open(() -> this);
+    }
+
+    private void failTwice() throws IOException {
         full = true;
-        assertThrows(IOException.class, () -> limit.watch(this).write(ByteBuffer.allocate(1)));
-        assertThrows(IOException.class, limit.watch(this)::finish);
+        assertThrows(IOException.class, () -> open().write(ByteBuffer.allocate(1)));
+        assertThrows(IOException.class, open()::finish);
     }
 
     @Test
     void onlyThreeFailuresInARowStopTheLearner() throws IOException {
         failTwice();
         full = false;
-        limit.watch(this).finish();
+        open().finish();
         failTwice();
-        limit.watch(this).abandon("the connection broke");
+        open().abandon("the connection broke");
         assertFalse(limit.reached().isDone());
 
-        assertThrows(IOException.class, limit.watch(this)::finish);
+        assertThrows(IOException.class, open()::finish);
+        assertTrue(limit.reached().isDone());
+    }
+
+    @Test
+    void aSinkThatCannotBeOpenedCounts() throws IOException {
+        failTwice();
+        assertThrows(IOException.class, () -> limit.open(() -> {
+            throw new IOException("No space left on device");
+        }));
         assertTrue(limit.reached().isDone());
     }
 }
