@@ -10,6 +10,7 @@ import kv.store.index.Hit;
 /// The allowance of a prefix is less than 2 MiB. It is divided into buckets by the hash of the key,
 /// so a key that keeps growing drains only one bucket. Buckets count applied changes, so a failed
 /// comparison costs nothing, and a key that shrinks through any member gives its bytes back.
+/// What a revision frees beyond the used bytes of its bucket is spread evenly over all buckets.
 final class UpdateAllowance {
     private static final int BUCKETS = 256;
     /// Enough to renew a Lease object, or to mark a built-in object as deleted.
@@ -25,11 +26,14 @@ final class UpdateAllowance {
     private long stepBytes;
     private int stepBucket;
     private int usedBeforeStep;
+    /// What the last step gives back to each bucket. It is subtracted from the buckets when the
+    /// next step begins, because a later change of the same revision may take it again.
+    private volatile long refundBytes;
 
     boolean hasRoom(byte[] key, long addedBytes) {
         AtomicIntegerArray current = buckets;
         int usedBytes = current == null ? 0 : current.get(bucketOf(key));
-        return usedBytes + addedBytes <= bucketLimitFor(addedBytes);
+        return Math.max(0, usedBytes - refundBytes) + addedBytes <= bucketLimitFor(addedBytes);
     }
 
     /// Counts a put or a deletion.
@@ -50,12 +54,18 @@ final class UpdateAllowance {
             // room of smaller steps.
             int maxBytes = Math.max(usedBeforeStep, bucketLimitFor(stepBytes));
             buckets.set(stepBucket, Math.clamp(usedBeforeStep + stepBytes, 0, maxBytes));
+            refundBytes = Math.max(0, -(usedBeforeStep + stepBytes)) / BUCKETS;
         }
     }
 
     private void beginStep(byte[] key) {
         if (buckets == null) {
             buckets = new AtomicIntegerArray(BUCKETS);
+        }
+        if (refundBytes > 0) {
+            for (int i = 0; i < BUCKETS; i++) {
+                buckets.set(i, (int) Math.max(0, buckets.get(i) - refundBytes));
+            }
         }
         stepBytes = 0;
         stepBucket = bucketOf(key);

@@ -93,6 +93,17 @@ class UpdateAllowanceTest {
         }
     }
 
+    @Test
+    void aRevisionThatShrinksManyKeysRefillsAllBucketsOnce() {
+        fill(2_000);
+        IntStream.range(0, 2_000).forEach(key -> growUntilRefused(key, 512));
+        revision++;
+        IntStream.range(0, 400).forEach(key -> resize(key, -512));
+        assertTrue(IntStream.range(0, 2_000).allMatch(key -> quota.admitsUpdate(name(key), 512)));
+        long steps = IntStream.range(0, 2_000).filter(key -> grow(key, 512)).count();
+        assertTrue(steps > 200 && steps <= 400, steps + " steps");
+    }
+
     /// Creates keys, and then a quota of 0 bytes.
     private void fill(int keyCount) {
         var usage = new PrefixUsage("k/");
