@@ -4,8 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +58,8 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicLong checks = new AtomicLong();
     private long accepted;
-    /// After a refusal of an address, silent connections are closed up to this check.
-    private volatile long crowdedUntilCheck;
+    /// The last client that was refused because its address has many connections; null at first.
+    private volatile SocketAddress lastRefusedPeer;
 
     /// @param number a newer connection has a higher one
     /// @param checks the checks that had run before it
@@ -116,15 +116,19 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private void admitUnlessAddressHasMany(ChannelHandlerContext ctx, Channel child) {
+        if (ConnectionMemory.hasAddressOfThisMachine(child) || hasRoomFor(child.remoteAddress())) {
+            admit(ctx, child, connectionBytes);
+        } else {
+            lastRefusedPeer = child.remoteAddress();
+            refuse(ctx.channel(), child);
+        }
+    }
+
+    private boolean hasRoomFor(SocketAddress peer) {
         long freeDescriptors = Math.max(
                 budget.headroomCount(), budget.files().minConnectionsPerPort() - open.size());
         long freeCount = Math.max(0, Math.min(freeCountInMemory(), freeDescriptors));
-        if (hasAddressOfThisMachine(child) || memory.leavesRoomForOthers(child, freeCount)) {
-            admit(ctx, child, connectionBytes);
-        } else {
-            crowdedUntilCheck = checks.get() + 2 * SILENT_CHECKS;
-            refuse(ctx.channel(), child);
-        }
+        return memory.leavesRoomForOthers(peer, freeCount);
     }
 
     private void refuse(Channel server, Channel child) {
@@ -134,19 +138,8 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     }
 
     private static boolean isFromThisMachine(Channel child) {
-        return hasAddressOfThisMachine(child)
+        return ConnectionMemory.hasAddressOfThisMachine(child)
                 || ((InetSocketAddress) child.remoteAddress()).getAddress().isLoopbackAddress();
-    }
-
-    /// Whether a connection has the address that all programs on this machine get by default. To
-    /// refuse that address would also lock out kvsh, the console and probes.
-    private static boolean hasAddressOfThisMachine(Channel child) {
-        if (child.remoteAddress() instanceof InetSocketAddress remote && !remote.isUnresolved()
-                && child.localAddress() instanceof InetSocketAddress local) {
-            return remote.getAddress().equals(InetAddress.getLoopbackAddress())
-                    || remote.getAddress().equals(local.getAddress());
-        }
-        return true;
     }
 
     private void admit(ChannelHandlerContext ctx, Channel child, int countedBytes) {
@@ -183,8 +176,10 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         return freeCountInMemory() <= 0 || lacksDescriptors();
     }
 
-    private boolean isCrowded() {
-        return checks.get() < crowdedUntilCheck;
+    /// A refused address counts like a full listener, because all clients of a load balancer have
+    /// the same address.
+    private boolean refusesClients() {
+        return isFull() || lastRefusedPeer != null && !hasRoomFor(lastRefusedPeer);
     }
 
     private boolean lacksDescriptors() {
@@ -201,16 +196,15 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     /// paused listener needs to notice that memory or descriptors have become free.
     private void adjust(Channel server) {
         while (server.isOpen()) {
-            boolean full = isFull();
+            boolean full = refusesClients();
             boolean paused = mustPause();
             if (paused && server.config().isAutoRead()) {
                 report.onAcceptPaused(open.size(), freeCountInMemory() <= 0);
             }
             server.config().setAutoRead(!paused);
             report.setFull(full);
-            if (full == isFull() && paused == mustPause()) {
-                if ((full || paused || hasMany() || isCrowded())
-                        && checking.compareAndSet(false, true)) {
+            if (full == refusesClients() && paused == mustPause()) {
+                if ((full || paused || hasMany()) && checking.compareAndSet(false, true)) {
                     inASecond.execute(() -> check(server));
                 }
                 return;
@@ -221,13 +215,11 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private void check(Channel server) {
         checks.incrementAndGet();
         budget.measureOtherDescriptors();
-        if (isFull()) {
-            report.onFullForASecond();
-        }
         if (mustPause()) {
             memory.connectionRefusals().record(); // the clients that wait cannot be counted
         }
-        if (isFull() || isCrowded()) {
+        if (refusesClients()) {
+            report.onFullForASecond();
             makeRoom();
         }
         checking.set(false);

@@ -12,6 +12,7 @@ import kv.api.spi.metrics.MetricRegistry;
 public final class CountingMetrics implements MetricRegistry {
 
     private final Map<String, DoubleAdder> counts = new ConcurrentHashMap<>();
+    private final Map<String, Double> gauges = new ConcurrentHashMap<>();
 
     /// Creates a registry in which all counters are zero.
     public CountingMetrics() {
@@ -20,6 +21,10 @@ public final class CountingMetrics implements MetricRegistry {
 
     public double count(String name, Map<String, String> labels) {
         return adder(name, labels).sum();
+    }
+
+    double gaugeValue(String name, Map<String, String> labels) {
+        return gauges.get(name + new TreeMap<>(labels));
     }
 
     /// The names and labels of all series that are registered, or have been counted.
@@ -44,7 +49,7 @@ public final class CountingMetrics implements MetricRegistry {
 
     @Override
     public Gauge gauge(String name, String help, Map<String, String> labels) {
-        return value -> { };
+        return value -> gauges.put(name + new TreeMap<>(labels), value);
     }
 
     @Override

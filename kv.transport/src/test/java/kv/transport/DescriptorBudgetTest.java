@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import kv.api.process.OpenFileLimit;
@@ -262,7 +263,35 @@ class DescriptorBudgetTest {
         leak(listener, "192.0.2.2");
         assertTrue(admits(listener, "192.0.2.3"));
         leaveMemoryFor(50);
-        assertEquals(50, openConnectionCount());
+        assertEquals(45, openConnectionCount());
         assertTrue(connections.getLast().isOpen());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.2, 90, 90", "192.0.2.2, 89, 80", "192.0.2.1, 89, 90", "192.0.2.1, 50, 50",
+            "192.0.3.%d, 89, 90", "192.0.3.%d, 50, 50"})
+    void onlyALargeRemoteHolderFreesTheLastTenthAgain(String address, int room, int expected) {
+        leaveMemoryFor(100);
+        EmbeddedChannel listener = listener();
+        for (int i = 0; i < 90; i++) {
+            assertTrue(admits(listener, address.formatted(i)));
+        }
+        leaveMemoryFor(room);
+        assertEquals(expected, openConnectionCount());
+    }
+
+    @Test
+    void aPortIsReportedAsFullWhileItHasNoRoomForABalancer() {
+        leaveMemoryFor(100);
+        var metrics = new CountingMetrics();
+        leak(new EmbeddedChannel(
+                new ConnectionLimiter(config, metrics, memory, budget, checks::add)), "192.0.2.2");
+        passSeconds(60);
+        var labels = Map.of("listener", "client", "url", config.url().toString());
+        assertEquals(1, metrics.gaugeValue("kvd_network_listener_full", labels));
+        connections.getFirst().close();
+        assertEquals(0, metrics.gaugeValue("kvd_network_listener_full", labels));
+        assertEquals(60, metrics.count(
+                "kvd_network_listener_full_seconds_total", Map.of("listener", "client")));
     }
 }

@@ -7,7 +7,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import kv.api.report.ShortagesReport;
-import kv.api.spi.memory.Holdings;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.local.LocalCall;
@@ -51,8 +50,7 @@ public final class ClientCapacity {
         timer.scheduleWithFixedDelay(this::onSecond, 1, 1, TimeUnit.SECONDS);
         register(metrics, "connections", this::connectionCount, this::connectionLimit);
         register(metrics, "streams", connections::streamCount, this::streamLimit);
-        register(metrics, "watchers", memory.watcherHoldings()::total,
-                () -> Holdings.limitOfOneHolder(watchers.limitBytes() - withheldWatcherBytes));
+        register(metrics, "watchers", memory.watcherHoldings()::total, this::watcherLimitBytes);
         shortages.forEach(shortage -> shortage.registerMetrics(metrics));
     }
 
@@ -94,14 +92,18 @@ public final class ClientCapacity {
         return connections.streamPoolSize() / 2;
     }
 
+    long watcherLimitBytes() {
+        return watchers.limitBytes() - withheldWatcherBytes;
+    }
+
     private long connectionCount() {
         return listeners.stream().mapToLong(Listener::connections).sum();
     }
 
-    /// Assumes that all clients have one address, and come to the listener with the least room.
+    /// Assumes that further clients come to the listener with the least room.
     private long connectionLimit() {
-        return Holdings.limitOfOneHolder(connectionCount()
-                + listeners.stream().mapToLong(Listener::freeConnections).min().orElse(0));
+        return connectionCount()
+                + listeners.stream().mapToLong(Listener::freeConnections).min().orElse(0);
     }
 
     private static void register(
@@ -111,7 +113,7 @@ public final class ClientCapacity {
                 "The connections, the streams, or the bytes of watchers that clients have here.",
                 labels, used);
         metrics.gauge("kvd_client_capacity_limit",
-                "The connections, the streams, or the bytes of watchers that one client can have.",
+                "The connections, the streams, or the bytes of watchers that fit here now.",
                 labels, limit);
     }
 }

@@ -52,21 +52,23 @@ class ClientCapacityTest {
         assertEquals(2 * MB, freeWatcherBytes());
         store(50 * MB);
         assertEquals(7 * MB, freeWatcherBytes());
+        assertEquals(7 * MB, capacity.watcherLimitBytes());
         store(0);
         assertEquals(12 * MB, freeWatcherBytes());
     }
 
     @Test
-    void clientsBorrowWhatMustStayFreeSoThatNoneIsClosed() {
+    void clientsBorrowWhatMustStayFreeSoThatNoneIsClosedOrRefused() {
         var channel = new EmbeddedChannel();
         connections.add(channel, 25 * MB, channel::close);
         store(25 * MB);
         assertEquals(20 * MB, memory.borrowedDataBytes());
         assertEquals(0, connections.freeConnectionBytes());
 
-        ConnectionMemory.accountOf(channel).setStreamCount(6000);
+        ConnectionMemory.accountOf(channel).setStreamCount(2000);
         store(0);
-        assertEquals(6000 * 1536, memory.plan().streamBytes(memory.borrowedDataBytes()));
+        store(45 * MB - memory.borrowedDataBytes());
+        assertEquals(2000, capacity.streamLimit());
 
         ConnectionMemory.accountOf(channel).setStreamCount(0);
         channel.close();

@@ -95,10 +95,11 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
     }
 
     /// How much of the share for data must be free, so that [#connectionBytes] and [#streamBytes]
-    /// cover this usage.
+    /// cover this usage. Assumes that one connection, such as a proxy's, has all streams; a single
+    /// connection gets only a third of the memory for streams.
     public long borrowedDataBytes(long usedConnectionBytes, long usedStreamBytes) {
         long forConnections = (usedConnectionBytes - connectionBytes(0)) / 3 * 4;
-        long forStreams = (usedStreamBytes - streamBytes(0)) * 4;
+        long forStreams = (3 * usedStreamBytes - streamBytes(0)) * 4;
         return Math.max(0, Math.max(forConnections, forStreams));
     }
 

@@ -3,6 +3,7 @@ package kv.transport.netty;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class ConnectionMemory {
     ///
     /// @param evict closes the connection when its memory is needed; runs in [#resize]
     public void add(Channel channel, long bytes, Runnable evict) {
-        var account = new Account(channel.remoteAddress(), bytes, evict);
+        var account = new Account(channel, bytes, evict);
         channel.attr(ACCOUNT).set(account);
         accounts.add(account);
         holdings.add(holder(account.peer), 1);
@@ -67,10 +68,20 @@ public final class ConnectionMemory {
     /// the rule of [Holdings]. Always true without limits.
     ///
     /// @param freeCount the connections that fit into the listener, including the new connection
-    public boolean leavesRoomForOthers(Channel channel, long freeCount) {
-        long toLeave =
-                holdings.roomToLeave(holder(channel.remoteAddress()), holdings.total() + freeCount);
+    public boolean leavesRoomForOthers(SocketAddress peer, long freeCount) {
+        long toLeave = holdings.roomToLeave(holder(peer), holdings.total() + freeCount);
         return maxConnectionBytes == Long.MAX_VALUE || toLeave == 0 || freeCount > toLeave;
+    }
+
+    /// Whether a connection has the address that all programs on this machine get by default. To
+    /// refuse that address would also lock out kvsh, the console and probes.
+    public static boolean hasAddressOfThisMachine(Channel channel) {
+        if (channel.remoteAddress() instanceof InetSocketAddress remote && !remote.isUnresolved()
+                && channel.localAddress() instanceof InetSocketAddress local) {
+            return remote.getAddress().equals(InetAddress.getLoopbackAddress())
+                    || remote.getAddress().equals(local.getAddress());
+        }
+        return true;
     }
 
     private static String holder(SocketAddress peer) {
@@ -98,7 +109,7 @@ public final class ConnectionMemory {
     public static Account accountOf(Channel channel) {
         Account account = channel.attr(ACCOUNT).get();
         return account != null ? account
-                : new ConnectionMemory().new Account(channel.remoteAddress(), 0, channel::close);
+                : new ConnectionMemory().new Account(channel, 0, channel::close);
     }
 
     /// The heap that is left for further connections; negative above the limit.
@@ -128,22 +139,25 @@ public final class ConnectionMemory {
     }
 
     /// Sets the limits. If the usage is clearly above a limit, evicts connections down to that
-    /// limit.
+    /// limit. A remote address with more than a tenth of the room gets no such tolerance, and must
+    /// free the last tenth again, or no other address could connect.
     public void resize(long connectionLimitBytes, long streamLimitBytes) {
         maxConnectionBytes = connectionLimitBytes;
         maxStreamCount = streamLimitBytes / STREAM_BYTES;
         long excessBytes = -freeConnectionBytes();
         long excessStreams = streamCount() - maxStreamCount;
         // One kind at a time, because an evicted connection also frees its streams.
-        if (excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR) {
-            evictNewestOfLargestHolders(excessBytes);
-        } else if (excessStreams > maxStreamCount / TOLERANCE_DIVISOR) {
+        boolean evicted = excessBytes > 0 && evictNewestOfLargestHolders(excessBytes);
+        if (!evicted && excessStreams > maxStreamCount / TOLERANCE_DIVISOR) {
             evictThoseWithMostStreams(excessStreams);
         }
     }
 
     /// Ranks each connection by how many older connections its address has.
-    private void evictNewestOfLargestHolders(long excessBytes) {
+    private boolean evictNewestOfLargestHolders(long excessBytes) {
+        long tenthBytes = maxConnectionBytes / 10;
+        long clearExcessBytes =
+                excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR ? excessBytes : 0;
         List<Account> oldestFirst = new ArrayList<>(accounts);
         oldestFirst.sort(Comparator.comparingLong(account -> account.number));
         Map<String, Long> countsByHolder = new HashMap<>();
@@ -151,12 +165,14 @@ public final class ConnectionMemory {
         for (Account account : oldestFirst) {
             if (account.bytes > 0) {
                 long rank = countsByHolder.merge(holder(account.peer), 1L, Long::sum);
-                candidates.add(new Candidate(account, rank, account.bytes));
+                boolean holdsMany = !account.local && rank * account.bytes > tenthBytes;
+                candidates.add(new Candidate(account, rank, account.bytes,
+                        holdsMany ? excessBytes + tenthBytes : clearExcessBytes));
             }
         }
         // The sort by rank is stable, so the newest of equal ranks is evicted first.
         Collections.reverse(candidates);
-        evict(candidates, excessBytes, connectionRefusals());
+        return evict(candidates, connectionRefusals());
     }
 
     private void evictThoseWithMostStreams(long excessStreams) {
@@ -164,29 +180,32 @@ public final class ConnectionMemory {
         for (Account account : accounts) {
             int streams = account.streams;
             if (streams > 0) {
-                candidates.add(new Candidate(account, streams, streams));
+                candidates.add(new Candidate(account, streams, streams, excessStreams));
             }
         }
-        evict(candidates, excessStreams, streamRefusals);
+        evict(candidates, streamRefusals);
     }
 
-    private static void evict(List<Candidate> candidates, long excess, Refusals refusals) {
+    /// @return whether any connection was evicted
+    private static boolean evict(List<Candidate> candidates, Refusals refusals) {
         candidates.sort(Comparator.comparingLong(Candidate::rank).reversed());
         long freed = 0;
         for (Candidate candidate : candidates) {
-            if (freed >= excess) {
-                return;
+            if (freed >= candidate.goal()) {
+                break;
             }
             freed += candidate.usage();
             refusals.record();
             candidate.account().evict.run();
         }
+        return freed > 0;
     }
 
     /// A copy of an account's numbers, which must not change during the sort.
     ///
     /// @param rank the highest is evicted first
-    private record Candidate(Account account, long rank, long usage) {
+    /// @param goal the eviction ends before this candidate if it has freed this much
+    private record Candidate(Account account, long rank, long usage, long goal) {
     }
 
     /// One connection's use of the memory. Confined to the connection's event loop.
@@ -194,12 +213,14 @@ public final class ConnectionMemory {
 
         private final long number = nextAccountNumber.getAndIncrement();
         private final SocketAddress peer;
+        private final boolean local;
         private final long bytes;
         private final Runnable evict;
         private volatile int streams;
 
-        private Account(SocketAddress peer, long bytes, Runnable evict) {
-            this.peer = peer;
+        private Account(Channel channel, long bytes, Runnable evict) {
+            this.peer = channel.remoteAddress();
+            this.local = hasAddressOfThisMachine(channel);
             this.bytes = bytes;
             this.evict = evict;
         }

@@ -22,16 +22,16 @@ public final class Holdings {
     public Holdings() {
     }
 
-    /// The part of a limit that a single client can get.
-    public static long limitOfOneHolder(long limit) {
-        return limit - limit / RESERVE_DIVISOR;
+    /// What one client holds.
+    public long amountOf(String holder) {
+        return amountsByHolder.getOrDefault(holder, 0L);
     }
 
     /// The room that must still be free after this client has taken more.
     ///
     /// @param limit the used and the free room together
     public long roomToLeave(String holder, long limit) {
-        return Math.min(amountsByHolder.getOrDefault(holder, 0L), limit / RESERVE_DIVISOR);
+        return Math.min(amountOf(holder), limit / RESERVE_DIVISOR);
     }
 
     /// Counts what a client has taken.

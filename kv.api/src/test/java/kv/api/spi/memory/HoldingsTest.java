@@ -23,7 +23,6 @@ class HoldingsTest {
     @Test
     void theFirstLeakLeavesATenthAndEachFurtherLeakHalfOfTheRest() {
         assertEquals(List.of(900L, 50L, 25L), List.of(leak("a"), leak("b"), leak("c")));
-        assertEquals(900, Holdings.limitOfOneHolder(LIMIT));
     }
 
     @Test

@@ -11,7 +11,7 @@ import kv.api.spi.memory.Holdings;
 import kv.store.lease.Lessor;
 
 /// Refuses a grant before it is proposed, if its client would leave too little room for the leases
-/// of others. Any thread; the instance's lock protects the samples.
+/// of others, or for the key history. Any thread; the instance's lock protects the samples.
 ///
 /// A stored lease has no owner. So the member remembers the client for a random sample of its own
 /// grants, as long as these leases exist. Grants by other members, or before the start, count for
@@ -20,6 +20,11 @@ public final class LeaseAdmission {
 
     /// The expected number of samples if this member has granted all leases that fit.
     private static final int SAMPLE_COUNT = 512;
+    /// A client with many leases gets no more once the data needs this much of its limit. The rest
+    /// is for the history that compaction keeps; without that room, all puts would fail.
+    private static final int NEARLY_FULL_PERCENT = 80;
+    /// A client has many leases if they take this much of the limit for data.
+    private static final int MANY_LEASES_PERCENT = 2;
 
     private final Lessor lessor;
     private final Holdings holdings;
@@ -47,22 +52,24 @@ public final class LeaseAdmission {
 
     /// @throws KvException if this client gets no further lease
     void admit(String holder) {
-        long freeBytes = dataLimitBytes.getAsLong() - dataNeededBytes.getAsLong();
+        forgetRevoked();
+        long limitBytes = dataLimitBytes.getAsLong();
+        long neededBytes = dataNeededBytes.getAsLong();
+        long freeBytes = limitBytes - neededBytes;
         if (freeBytes < Lessor.LEASE_BYTES) {
             return; // the proposal is refused like a put, with the advice for a full store
         }
         long count = lessor.count();
         long limit = Math.min(maxCount(), count + freeBytes / Lessor.LEASE_BYTES);
-        if (count < Holdings.limitOfOneHolder(limit)) {
-            return;
-        }
-        forgetRevoked();
-        if (limit - count <= holdings.roomToLeave(holder, limit)) {
+        long heldBytes = holdings.amountOf(holder) * Lessor.LEASE_BYTES;
+        boolean takesRoomOfHistory = neededBytes >= limitBytes / 100 * NEARLY_FULL_PERCENT
+                && heldBytes >= limitBytes / 100 * MANY_LEASES_PERCENT;
+        if (takesRoomOfHistory || limit - count <= holdings.roomToLeave(holder, limit)) {
             holdings.refusals().record();
             throw new KvException(ErrorCode.NO_SPACE.status(), ErrorCode.NO_SPACE.text()
-                    + ": too many leases: " + count + " of " + limit + " exist, and the last tenth"
-                    + " is for clients with few leases. Next: revoke leases or let them expire, or"
-                    + " give the members more memory");
+                    + ": too many leases: " + count + " exist, and the remaining memory is for keys"
+                    + " and for clients with few leases. Next: revoke leases or let them expire,"
+                    + " delete keys and compact, or give the members more memory");
         }
     }
 
@@ -71,11 +78,14 @@ public final class LeaseAdmission {
         return Math.max(0, dataLimitBytes.getAsLong()) / 4 * 3 / Lessor.LEASE_BYTES;
     }
 
+    private long leasesPerSample() {
+        return 1 + maxCount() / SAMPLE_COUNT;
+    }
+
     /// Called when a grant of this member is applied.
     synchronized void onGrant(String holder, long leaseId) {
-        long weight = 1 + maxCount() / SAMPLE_COUNT;
+        long weight = leasesPerSample();
         if (random.nextLong(weight) == 0) {
-            forgetRevoked();
             lessor.find(leaseId).ifPresent(lease -> {
                 samples.add(new Sample(leaseId, lease.serial(), holder, weight));
                 holdings.add(holder, weight);
@@ -83,9 +93,10 @@ public final class LeaseAdmission {
         }
     }
 
+    /// Checks the samples only after so many revocations that one sample has probably ended.
     private synchronized void forgetRevoked() {
         long revokedTotal = lessor.revokedTotal();
-        if (revokedTotal == lastRevokedTotal) {
+        if (revokedTotal - lastRevokedTotal < leasesPerSample()) {
             return;
         }
         lastRevokedTotal = revokedTotal;

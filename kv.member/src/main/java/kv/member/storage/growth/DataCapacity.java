@@ -189,6 +189,10 @@ public final class DataCapacity {
         return neededBytes > limitBytes() ? Optional.of(refusal(neededBytes)) : Optional.empty();
     }
 
+    void recordRefusedLease() {
+        memory.leaseHoldings().refusals().record();
+    }
+
     /// The error text for a write that does not fit. It begins with etcd's text for a full
     /// database.
     String refusal(long neededBytes) {

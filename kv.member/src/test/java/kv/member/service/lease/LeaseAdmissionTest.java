@@ -56,9 +56,29 @@ class LeaseAdmissionTest {
     }
 
     @Test
-    void aLeakLeavesATenthOfWhatTheKeysLeave() {
+    void aLeakLeavesRoomForTheKeyHistory() {
         keyBytes = LIMIT_BYTES / 2;
-        assertEquals(18_000, leak("a"));
+        assertEquals(12_000, leak("a"));
+        grant("b", -1);
+    }
+
+    @Test
+    void aNearlyFullStoreStillGrantsAClientAFiftiethOfItsMemory() {
+        keyBytes = LIMIT_BYTES / 10 * 9;
+        assertEquals(800, leak("a"), 400);
+    }
+
+    @Test
+    void theSamplesAreNotCheckedAfterEachRevocation() {
+        leak("a");
+        int leasesPerSample = 59;
+        for (int id = 1; id <= 20 * leasesPerSample; id++) {
+            long before = holdings.total();
+            lessor.remove(lessor.find(id).orElseThrow());
+            lessor.grant(-id, 60);
+            admission.admit("b");
+            assertTrue(holdings.total() == before || id % leasesPerSample == 0, "lease " + id);
+        }
     }
 
     @Test

@@ -230,4 +230,13 @@ class DataCapacityTest {
         }
         assertEquals(aloneBytes, capacity.limitBytes());
     }
+
+    @Test
+    void aGrantThatDoesNotFitCountsAsARefusedLease() {
+        neededBytes = OWN_LIMIT;
+        refusal(command().setPut(PUT));
+        assertEquals(0, memory.leaseHoldings().refusals().drain().count());
+        refusal(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
+        assertEquals(1, memory.leaseHoldings().refusals().drain().count());
+    }
 }

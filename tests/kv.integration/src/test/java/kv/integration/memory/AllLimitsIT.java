@@ -161,7 +161,7 @@ class AllLimitsIT {
         var watchers = new WatcherFiller();
         String refusal = watchers.fillUntilRefused(member.rpc());
         assertTrue(refusal.contains("too many watchers"), refusal);
-        assertEquals(1, used("watchers") / limit("watchers"), 0.02);
+        assertEquals(0.9, used("watchers") / limit("watchers"), 0.02);
         System.out.printf("%d watchers%n", watchers.createdCount());
     }
 

@@ -70,8 +70,7 @@ class TwoTenantsIT {
                 storeTooMuch(tenantA);
                 overwrite(tenantA);
                 leakWatchers(tenantA);
-                assertRefusedAndOtherServed("too many leases",
-                        flood(1_000_000, _ -> tenantA.grantLease()));
+                leakLeases(tenantA);
                 leakStreams(streamsOfA);
                 leakConnections(tenantA);
                 readTooMuch(tenantA);
@@ -137,6 +136,19 @@ class TwoTenantsIT {
             refusal = watch.create(WATCHED_NAME);
         }
         assertRefusedAndOtherServed("too many watchers", refusal);
+    }
+
+    /// The long keys of tenant B take so much memory that the leases could take the room for the
+    /// key history. The manual promises that room beside live data of 85 %.
+    private void leakLeases(TenantClient tenantA) throws IOException, InterruptedException {
+        try (var tenantB = new TenantClient(member.clientUrl(), "tenant-b", ADDRESS_B)) {
+            assertEquals("", flood(850, i -> tenantB.put(i + WATCHED_NAME, 1)));
+            String refusal = flood(1_000_000, _ -> tenantA.grantLease());
+            double limitBytes = member.metric("kvd_data_limit_bytes");
+            assertEquals(0.8, member.metric("kvd_data_needed_bytes") / limitBytes, 0.05);
+            assertEquals("", flood(20_000, i -> tenantB.put("key" + i % 100, 1)));
+            assertRefusedAndOtherServed("too many leases", refusal);
+        }
     }
 
     /// A stream stays open although its watcher is refused.
@@ -221,8 +233,9 @@ class TwoTenantsIT {
 
     private void assertRefusalsAreVisible() throws IOException {
         member.process().awaitLine("address " + ADDRESS_A);
-        String ofRoot = kvsh("root").succeed("status");
-        String ofTenant = kvsh("tenant-b").succeed("status");
+        // The exit code depends on whether the port is still full for tenant A.
+        String ofRoot = kvsh("root").run("status").output();
+        String ofTenant = kvsh("tenant-b").run("status").output();
         String ofConsole = consoleStatus("root");
         String metrics = member.metrics();
         Map.of("watchers", "user tenant-a", "leases", "user tenant-a",

@@ -1,0 +1,24 @@
+package kv.member.service.lease.expiry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import kv.store.lease.Lease;
+import kv.store.lease.Lessor;
+import org.junit.jupiter.api.Test;
+
+/// The timers learn of grants and revocations later than the lessor.
+class LeaseTimersTest {
+
+    private final Lessor lessor = new Lessor(1);
+    private final LeaseTimers timers = new LeaseTimers(lessor, 0);
+
+    @Test
+    void aLateNoticeOfItsGrantGivesARevokedLeaseNoTimer() {
+        Lease lease = lessor.grant(1, 60);
+        timers.granted(lease, 0);
+        lessor.remove(lease);
+        timers.ended(lease);
+        timers.granted(lease, 0);
+        assertEquals(DeadlineQueue.NEVER, timers.deadlineNs(lease));
+    }
+}
