@@ -55,7 +55,7 @@ public final class LongColumn {
     }
 
     /// The number of pages that take memory.
-    long pageCount() {
+    public long pageCount() {
         return Arrays.stream(pages).filter(Objects::nonNull).count();
     }
 

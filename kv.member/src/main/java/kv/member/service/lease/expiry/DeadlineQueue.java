@@ -70,6 +70,11 @@ final class DeadlineQueue {
         return levels[ROOT].get(0);
     }
 
+    /// The number of pages that the deadlines take.
+    long pageCount() {
+        return levels[0].pageCount();
+    }
+
     /// Removes all deadlines.
     void clear() {
         Arrays.stream(levels).forEach(LongColumn::clear);

@@ -171,6 +171,12 @@ final class LeaseTimers {
         return expiries.firstNs();
     }
 
+    /// The number of pages that the timers take.
+    long pageCount() {
+        return serials.pageCount() + deadlinesNs.pageCount() + checkpointMarks.pageCount()
+                + expiries.pageCount() + checkpoints.pageCount();
+    }
+
     private boolean hasTimer(Lease lease) {
         return serials.get(lease.slot()) == lease.serial();
     }
