@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// is repeated, so a single write that etcd refuses fails the test.
 @Tag("long")
 @Tag("any-etcd")
-@Timeout(600)
+@Timeout(900)
 class FailingReplicaIT {
 
     /// The exit code after which the systemd unit stays down.
@@ -159,7 +160,9 @@ class FailingReplicaIT {
         write(150);
         dropLog();
         for (int start = 0; start < 5; start++) {
-            assertEquals(3, replica.launch(SMALL_MEMORY).process().awaitExit(), replica.log());
+            // Java collects garbage many times before it gives up.
+            assertEquals(3, replica.launch(SMALL_MEMORY).process().awaitExit(Duration.ofMinutes(4)),
+                    replica.log());
             write(1);
         }
         replica.launch(SMALL_MEMORY);
