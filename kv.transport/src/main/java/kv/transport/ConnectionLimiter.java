@@ -4,8 +4,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final AtomicLong checks = new AtomicLong();
     private long accepted;
     /// The last client that was refused because its address has many connections; null at first.
-    private volatile SocketAddress lastRefusedPeer;
+    private volatile InetSocketAddress lastRefusedPeer;
 
     /// @param number a newer connection has a higher one
     /// @param checks the checks that had run before it
@@ -119,7 +121,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         if (ConnectionMemory.hasAddressOfThisMachine(child) || hasRoomFor(child.remoteAddress())) {
             admit(ctx, child, connectionBytes);
         } else {
-            lastRefusedPeer = child.remoteAddress();
+            lastRefusedPeer = (InetSocketAddress) child.remoteAddress();
             refuse(ctx.channel(), child);
         }
     }
@@ -220,17 +222,24 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         }
         if (refusesClients()) {
             report.onFullForASecond();
-            makeRoom();
+            makeRoom(isFull() || lastRefusedPeer == null ? open.values() : ofLastRefusedAddress());
         }
         checking.set(false);
         adjust(server);
     }
 
-    private void makeRoom() {
+    /// Other addresses still have room, so their idle connections stay open.
+    private List<Accepted> ofLastRefusedAddress() {
+        InetAddress refused = lastRefusedPeer.getAddress();
+        return open.values().stream().filter(one -> one.channel().remoteAddress()
+                instanceof InetSocketAddress peer && refused.equals(peer.getAddress())).toList();
+    }
+
+    private void makeRoom(Collection<Accepted> candidates) {
         int excess = Math.min(budget.excessConnectionCount(),
                 open.size() - budget.files().minConnectionsPerPort());
         Map<Boolean, List<Accepted>> bySilence =
-                open.values().stream().collect(Collectors.partitioningBy(this::staysSilent));
+                candidates.stream().collect(Collectors.partitioningBy(this::staysSilent));
         List<Accepted> silent = bySilence.get(true);
         List<Accepted> newest = excess <= silent.size() ? List.of() : bySilence.get(false).stream()
                 .sorted(Comparator.comparingLong(Accepted::number).reversed())

@@ -250,10 +250,37 @@ class DescriptorBudgetTest {
         leaveMemoryFor(10);
         EmbeddedChannel listener = listener();
         leak(listener, "192.0.2.2");
-        connections.getFirst().pipeline()
-                .addLast(new DetectorFactory(config, MetricRegistry.none()).detector());
+        makeSilent(connections.getFirst());
         passSeconds(ConnectionLimiter.SILENT_CHECKS + 1);
         assertEquals(1, leak(listener, "192.0.2.2"));
+    }
+
+    private void makeSilent(Channel connection) {
+        connection.pipeline()
+                .addLast(new DetectorFactory(config, MetricRegistry.none()).detector());
+    }
+
+    @Test
+    void aLeakClosesNoSilentConnectionOfAnotherAddress() {
+        leaveMemoryFor(100);
+        EmbeddedChannel listener = listener();
+        assertTrue(admits(listener, "192.0.2.3"));
+        makeSilent(connections.getFirst());
+        leak(listener, "192.0.2.2");
+        passSeconds(ConnectionLimiter.SILENT_CHECKS + 1);
+        assertTrue(connections.getFirst().isOpen());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, 89", "90, 81"})
+    void aLargerLocalHolderDoesNotShieldARemoteOne(int room, int expected) {
+        leaveMemoryFor(200);
+        EmbeddedChannel listener = listener();
+        for (int i = 0; i < 100; i++) {
+            assertTrue(admits(listener, i < 70 ? "192.0.2.1" : "192.0.2.2"));
+        }
+        leaveMemoryFor(room);
+        assertEquals(expected, openConnectionCount());
     }
 
     @Test

@@ -131,8 +131,10 @@ final class ClusterRules {
         return evidence.each((member, metrics) ->
                 metrics.value("kvd_network_listener_full").orElse(0) == 0 ? Optional.empty()
                         : Optional.of(Advice.of(Level.PROBLEM, "A port of " + member.shownName()
-                                + " is full, so new connections wait.", "Stop the client that"
-                                + " holds them. The member's log names the limit.", "")));
+                                + " is full, so new connections wait or are closed.",
+                                "Stop the client that holds them. The member's log names the"
+                                        + " limit, or the address with the most connections.",
+                                "")));
     }
 
     static Stream<Advice> openFiles(Evidence evidence) {

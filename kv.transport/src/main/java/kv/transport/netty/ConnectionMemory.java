@@ -55,11 +55,11 @@ public final class ConnectionMemory {
         var account = new Account(channel, bytes, evict);
         channel.attr(ACCOUNT).set(account);
         accounts.add(account);
-        holdings.add(holder(account.peer), 1);
+        holdings.add(account.holder, 1);
         connectionBytes.addAndGet(bytes);
         channel.closeFuture().addListener(closed -> {
             accounts.remove(account);
-            holdings.remove(holder(account.peer), 1);
+            holdings.remove(account.holder, 1);
             connectionBytes.addAndGet(-bytes);
         });
     }
@@ -155,24 +155,34 @@ public final class ConnectionMemory {
 
     /// Ranks each connection by how many older connections its address has.
     private boolean evictNewestOfLargestHolders(long excessBytes) {
-        long tenthBytes = maxConnectionBytes / 10;
-        long clearExcessBytes =
-                excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR ? excessBytes : 0;
-        List<Account> oldestFirst = new ArrayList<>(accounts);
-        oldestFirst.sort(Comparator.comparingLong(account -> account.number));
+        boolean clearExcess = excessBytes > maxConnectionBytes / TOLERANCE_DIVISOR;
+        // A small excess can last, so the usual result is an empty list that needs no sorting.
+        List<Account> oldestFirst = accounts.stream().filter(account -> account.bytes > 0
+                        && (clearExcess || holdsMany(account, holdings.amountOf(account.holder))))
+                .sorted(Comparator.comparingLong(account -> account.number)).toList();
         Map<String, Long> countsByHolder = new HashMap<>();
         List<Candidate> candidates = new ArrayList<>();
         for (Account account : oldestFirst) {
-            if (account.bytes > 0) {
-                long rank = countsByHolder.merge(holder(account.peer), 1L, Long::sum);
-                boolean holdsMany = !account.local && rank * account.bytes > tenthBytes;
-                candidates.add(new Candidate(account, rank, account.bytes,
-                        holdsMany ? excessBytes + tenthBytes : clearExcessBytes));
+            long rank = countsByHolder.merge(account.holder, 1L, Long::sum);
+            if (holdsMany(account, rank)) {
+                candidates.add(
+                        new Candidate(account, rank, account.bytes, excessBytes + tenthBytes()));
+            } else if (clearExcess) {
+                candidates.add(new Candidate(account, rank, account.bytes, excessBytes));
             }
         }
         // The sort by rank is stable, so the newest of equal ranks is evicted first.
         Collections.reverse(candidates);
         return evict(candidates, connectionRefusals());
+    }
+
+    /// Whether the account has a remote address, and so many of its kind exceed a tenth.
+    private boolean holdsMany(Account account, long connectionCount) {
+        return !account.local && connectionCount * account.bytes > tenthBytes();
+    }
+
+    private long tenthBytes() {
+        return maxConnectionBytes / 10;
     }
 
     private void evictThoseWithMostStreams(long excessStreams) {
@@ -191,12 +201,11 @@ public final class ConnectionMemory {
         candidates.sort(Comparator.comparingLong(Candidate::rank).reversed());
         long freed = 0;
         for (Candidate candidate : candidates) {
-            if (freed >= candidate.goal()) {
-                break;
+            if (freed < candidate.goal()) {
+                freed += candidate.usage();
+                refusals.record();
+                candidate.account().evict.run();
             }
-            freed += candidate.usage();
-            refusals.record();
-            candidate.account().evict.run();
         }
         return freed > 0;
     }
@@ -204,7 +213,7 @@ public final class ConnectionMemory {
     /// A copy of an account's numbers, which must not change during the sort.
     ///
     /// @param rank the highest is evicted first
-    /// @param goal the eviction ends before this candidate if it has freed this much
+    /// @param goal this candidate is spared if the eviction has already freed this much
     private record Candidate(Account account, long rank, long usage, long goal) {
     }
 
@@ -213,6 +222,7 @@ public final class ConnectionMemory {
 
         private final long number = nextAccountNumber.getAndIncrement();
         private final SocketAddress peer;
+        private final String holder;
         private final boolean local;
         private final long bytes;
         private final Runnable evict;
@@ -220,6 +230,7 @@ public final class ConnectionMemory {
 
         private Account(Channel channel, long bytes, Runnable evict) {
             this.peer = channel.remoteAddress();
+            this.holder = holder(peer);
             this.local = hasAddressOfThisMachine(channel);
             this.bytes = bytes;
             this.evict = evict;
