@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.spi.memory.Holdings;
+import kv.member.cluster.version.ReportedProgram.Capacity;
 import kv.store.lease.Lessor;
 
 /// Refuses a grant before it is proposed, if its client would leave too little room for the leases
-/// of others, or for the key history. Any thread; the instance's lock protects the samples.
+/// of others, for the key history or for connections. Any thread; the instance's lock protects the
+/// samples.
 ///
 /// A stored lease has no owner. So the member remembers the client for a random sample of its own
 /// grants, as long as these leases exist. Grants by other members, or before the start, count for
@@ -20,16 +22,12 @@ public final class LeaseAdmission {
 
     /// The expected number of samples if this member has granted all leases that fit.
     private static final int SAMPLE_COUNT = 512;
-    /// A client with many leases gets no more once the data needs this much of its limit. The rest
-    /// is for the history that compaction keeps; without that room, all puts would fail.
-    private static final int NEARLY_FULL_PERCENT = 80;
     /// A client has many leases if they take this much of the limit for data.
     private static final int MANY_LEASES_PERCENT = 2;
 
     private final Lessor lessor;
     private final Holdings holdings;
-    private final LongSupplier dataLimitBytes;
-    private final LongSupplier dataNeededBytes;
+    private final Supplier<Capacity> dataMemory;
     private final List<Sample> samples = new ArrayList<>();
     /// The fixed seed keeps simulations repeatable.
     private final SplittableRandom random = new SplittableRandom(0);
@@ -40,42 +38,49 @@ public final class LeaseAdmission {
     private record Sample(long leaseId, long serial, String holder, long weight) {
     }
 
-    /// @param dataLimitBytes returns the heap that the stored data may take
-    /// @param dataNeededBytes returns the heap that the stored data takes, including the leases
-    public LeaseAdmission(Lessor lessor, Holdings holdings, LongSupplier dataLimitBytes,
-            LongSupplier dataNeededBytes) {
+    /// @param dataMemory returns the heap for the stored data, which includes the leases
+    public LeaseAdmission(Lessor lessor, Holdings holdings, Supplier<Capacity> dataMemory) {
         this.lessor = lessor;
         this.holdings = holdings;
-        this.dataLimitBytes = dataLimitBytes;
-        this.dataNeededBytes = dataNeededBytes;
+        this.dataMemory = dataMemory;
     }
 
     /// @throws KvException if this client gets no further lease
     void admit(String holder) {
         forgetRevoked();
-        long limitBytes = dataLimitBytes.getAsLong();
-        long neededBytes = dataNeededBytes.getAsLong();
-        long freeBytes = limitBytes - neededBytes;
+        Capacity memory = dataMemory.get();
+        long freeBytes = memory.limitBytes() - memory.neededBytes();
         if (freeBytes < Lessor.LEASE_BYTES) {
             return; // the proposal is refused like a put, with the advice for a full store
         }
         long count = lessor.count();
         long limit = Math.min(maxCount(), count + freeBytes / Lessor.LEASE_BYTES);
-        long heldBytes = holdings.amountOf(holder) * Lessor.LEASE_BYTES;
-        boolean takesRoomOfHistory = neededBytes >= limitBytes / 100 * NEARLY_FULL_PERCENT
-                && heldBytes >= limitBytes / 100 * MANY_LEASES_PERCENT;
-        if (takesRoomOfHistory || limit - count <= holdings.roomToLeave(holder, limit)) {
+        if (freeBytes <= bytesToLeave(holder, memory)
+                || limit - count <= holdings.roomToLeave(holder, limit)) {
             holdings.refusals().record();
             throw new KvException(ErrorCode.NO_SPACE.status(), ErrorCode.NO_SPACE.text()
-                    + ": too many leases: " + count + " exist, and the remaining memory is for keys"
-                    + " and for clients with few leases. Next: revoke leases or let them expire,"
-                    + " delete keys and compact, or give the members more memory");
+                    + ": too many leases: " + count + " exist, and the remaining memory is for"
+                    + " keys, connections and clients with few leases. Next: revoke leases or let"
+                    + " them expire, delete keys and compact, or give the members more memory");
         }
+    }
+
+    /// A client with many leases leaves a tenth of the memory for the history that compaction
+    /// keeps, without which all puts would fail. It also leaves as much as it holds, up to a tenth.
+    /// From there on, it leaves what connections have borrowed too, or they would be closed.
+    private long bytesToLeave(String holder, Capacity memory) {
+        long heldBytes = holdings.amountOf(holder) * Lessor.LEASE_BYTES;
+        long tenthBytes = memory.limitBytes() / 10;
+        if (heldBytes < memory.limitBytes() / 100 * MANY_LEASES_PERCENT) {
+            return 0;
+        }
+        return heldBytes < tenthBytes
+                ? tenthBytes + heldBytes : 2 * tenthBytes + memory.borrowedBytes();
     }
 
     /// Leases leave a quarter of the memory for data to the keys.
     private long maxCount() {
-        return Math.max(0, dataLimitBytes.getAsLong()) / 4 * 3 / Lessor.LEASE_BYTES;
+        return Math.max(0, dataMemory.get().limitBytes()) / 4 * 3 / Lessor.LEASE_BYTES;
     }
 
     private long leasesPerSample() {

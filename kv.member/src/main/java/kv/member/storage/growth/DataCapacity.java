@@ -116,6 +116,11 @@ public final class DataCapacity {
                 localLimitBytes, neededBytes(), memory.borrowedDataBytes());
     }
 
+    /// The cluster's limit for data, what the data needs, and what connections have borrowed.
+    public ReportedProgram.Capacity clusterCapacity() {
+        return new ReportedProgram.Capacity(limitBytes(), neededBytes(), borrowedBytes());
+    }
+
     /// The part of [#limitBytes] into which the data can grow only if a voter closes connections.
     public long borrowedBytes() {
         long ownLimitBytes = Math.min(localLimitBytes, tenant.roomBytes());
@@ -187,10 +192,6 @@ public final class DataCapacity {
     public Optional<String> putRefusal() {
         long neededBytes = neededBytes() + HeapCost.MIN_PUT_BYTES;
         return neededBytes > limitBytes() ? Optional.of(refusal(neededBytes)) : Optional.empty();
-    }
-
-    void recordRefusedLease() {
-        memory.leaseHoldings().refusals().record();
     }
 
     /// The error text for a write that does not fit. It begins with etcd's text for a full

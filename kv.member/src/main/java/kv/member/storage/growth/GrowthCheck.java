@@ -28,9 +28,6 @@ public record GrowthCheck(ProposalCheck next, DataCapacity capacity, HeapCost co
         if (bytes > 0) {
             long neededBytes = capacity.neededBytes() + bytes + inFlightGrowthBytes(command, bytes);
             if (neededBytes > capacity.limitBytes()) {
-                if (command.hasLeaseGrant()) {
-                    capacity.recordRefusedLease();
-                }
                 throw refusal(neededBytes);
             }
         }

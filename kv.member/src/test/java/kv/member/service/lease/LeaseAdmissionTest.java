@@ -8,6 +8,7 @@ import java.util.Optional;
 import kv.api.KvException;
 import kv.api.spi.memory.Holdings;
 import kv.api.spi.memory.Refusals;
+import kv.member.cluster.version.ReportedProgram.Capacity;
 import kv.store.lease.Lease;
 import kv.store.lease.Lessor;
 import org.junit.jupiter.api.Test;
@@ -21,10 +22,11 @@ class LeaseAdmissionTest {
     private final Holdings holdings = new Holdings();
     private LeaseAdmission admission = start(holdings);
     private long keyBytes;
+    private long borrowedBytes;
 
     private LeaseAdmission start(Holdings ofMember) {
-        return new LeaseAdmission(lessor, ofMember, () -> LIMIT_BYTES,
-                () -> keyBytes + (long) lessor.count() * Lessor.LEASE_BYTES);
+        return new LeaseAdmission(lessor, ofMember, () -> new Capacity(LIMIT_BYTES,
+                keyBytes + (long) lessor.count() * Lessor.LEASE_BYTES, borrowedBytes));
     }
 
     private Lease grant(String holder, long id) {
@@ -59,6 +61,27 @@ class LeaseAdmissionTest {
     void aLeakLeavesRoomForTheKeyHistory() {
         keyBytes = LIMIT_BYTES / 2;
         assertEquals(12_000, leak("a"));
+        grant("b", -1);
+    }
+
+    @Test
+    void aLeakLeavesWhatConnectionsHaveBorrowed() {
+        borrowedBytes = LIMIT_BYTES / 2;
+        assertEquals(12_000, leak("a"));
+    }
+
+    @Test
+    void aLeakOfConnectionsStillLeavesAClientATenthOfTheMemory() {
+        borrowedBytes = LIMIT_BYTES;
+        assertEquals(4_000, leak("a"), 800);
+    }
+
+    @Test
+    void keysAboveFourFifthsOfTheMemoryDoNotStopAModerateHolder() {
+        for (int id = 1; id <= 1_400; id++) {
+            grant("b", id);
+        }
+        keyBytes = LIMIT_BYTES / 100 * 80;
         grant("b", -1);
     }
 

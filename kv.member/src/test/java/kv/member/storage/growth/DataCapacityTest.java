@@ -232,11 +232,9 @@ class DataCapacityTest {
     }
 
     @Test
-    void aGrantThatDoesNotFitCountsAsARefusedLease() {
+    void aStoreThatIsFullOfKeysBlamesNoHolderOfLeases() {
         neededBytes = OWN_LIMIT;
-        refusal(command().setPut(PUT));
-        assertEquals(0, memory.leaseHoldings().refusals().drain().count());
         refusal(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
-        assertEquals(1, memory.leaseHoldings().refusals().drain().count());
+        assertEquals(0, memory.leaseHoldings().refusals().drain().count());
     }
 }

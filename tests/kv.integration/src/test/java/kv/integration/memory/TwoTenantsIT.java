@@ -70,6 +70,7 @@ class TwoTenantsIT {
                 storeTooMuch(tenantA);
                 overwrite(tenantA);
                 leakWatchers(tenantA);
+                leakLeasesBesideConnections(tenantA);
                 leakLeases(tenantA);
                 leakStreams(streamsOfA);
                 leakConnections(tenantA);
@@ -136,6 +137,19 @@ class TwoTenantsIT {
             refusal = watch.create(WATCHED_NAME);
         }
         assertRefusedAndOtherServed("too many watchers", refusal);
+    }
+
+    private void leakLeasesBesideConnections(TenantClient tenantA) throws IOException {
+        try (var tenantB = new TenantClient(member.clientUrl(), "tenant-b", ADDRESS_B)) {
+            for (int i = 0; i < 1_300; i++) {
+                assertTrue(tenantB.connectIdle());
+            }
+            assertContains("too many leases", flood(1_000_000, _ -> tenantA.grantLease()));
+            Await.pause(2_000); // the member adjusts its limit of connections once a second
+            assertTrue(tenantB.connectIdle());
+        }
+        Await.until("the closed connections have returned their memory",
+                () -> callWithinRate(tenantA::grantLease).isEmpty());
     }
 
     /// The long keys of tenant B take so much memory that the leases could take the room for the
