@@ -171,7 +171,7 @@ public final class RaftLoop implements Loop {
         heldProposals.retry(nowNs, node);
         work += proposals.offerAll(nowNs);
         work += reads.drain(MAX_READS, readIndex::join);
-        if (readIndex.ask(nowNs, node::readIndex)) {
+        if (readIndex.ask(nowNs, state.commitIndex(), node::readIndex)) {
             state.readAskedAgain();
         }
         work += drainReady();

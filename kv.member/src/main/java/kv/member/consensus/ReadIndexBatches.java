@@ -13,6 +13,8 @@ import kv.raft.model.ReadState;
 /// - There is one request at a time. It is repeated if the response is late.
 /// - A response to any of the repetitions is accepted. Otherwise reads would never succeed on a
 ///   member whose round trip to the leader is longer than the retry interval.
+/// - A response is ignored if its index is below what was committed before the first request. It
+///   comes from a copy of the cluster: a restored etcd has the same ids, and answers any member.
 final class ReadIndexBatches {
 
     private final long retryNs;
@@ -21,6 +23,7 @@ final class ReadIndexBatches {
     private long context;
     private long askedFrom;
     private long askedNs;
+    private long minReadIndex;
 
     /// @param retryNs time after which a request without a response is repeated
     /// @param firstContext the number before that of the first request
@@ -37,14 +40,16 @@ final class ReadIndexBatches {
     /// Sends a request if reads are waiting and no request is in progress, or repeats one whose
     /// response is late.
     ///
+    /// @param commitIndex the highest index that this member knows to be committed
     /// @param question sends a request with the given number; returns false if no leader is known
     /// @return true if a response was late
-    boolean ask(long nowNs, LongPredicate question) {
+    boolean ask(long nowNs, long commitIndex, LongPredicate question) {
         boolean overdue = !asked.isEmpty() && nowNs - askedNs >= retryNs;
         if (asked.isEmpty() && !joining.isEmpty()) {
             asked = joining;
             joining = new ArrayList<>();
             askedFrom = context + 1;
+            minReadIndex = commitIndex;
         } else if (!overdue) {
             return false;
         }
@@ -65,10 +70,13 @@ final class ReadIndexBatches {
     }
 
     /// Returns the reads that a response confirms; null if the response belongs to an earlier
-    /// request.
+    /// request, or to another cluster.
     ReadBatch answered(ReadState answer) {
         boolean older = answer.context() - askedFrom < 0;
         if (older || answer.context() - context > 0 || asked.isEmpty()) {
+            return null;
+        }
+        if (answer.index() < minReadIndex) {
             return null;
         }
         ReadBatch batch = new ReadBatch(answer.index(), asked);

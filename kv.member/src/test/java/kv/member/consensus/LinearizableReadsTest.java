@@ -66,6 +66,22 @@ class LinearizableReadsTest {
     }
 
     @Test
+    void aRestoredCopyOfTheClusterConfirmsNoRead() {
+        one.put("a");
+        List<Message.ReadIndexResponse> responses = new ArrayList<>();
+        cluster.delay(packet -> packet.content() instanceof Message.ReadIndexResponse response
+                && responses.add(response));
+        Read read = read(two);
+        Message.ReadIndexResponse real = responses.getFirst();
+
+        two.loop.tell(new RaftEvent.Received(new Message.ReadIndexResponse(
+                two.id, one.id, real.term(), real.index() - 1, real.context()), () -> { }));
+        cluster.runUntilIdle();
+
+        assertEquals(List.of(), read.results);
+    }
+
+    @Test
     void aRequestThatIsLostWithTheLeaderIsRepeatedAsSoonAsTheNextIsKnown() {
         cluster.isolate(one);
         Read read = read(two);

@@ -37,7 +37,7 @@ class ReadIndexBatchesTest {
     }
 
     private void ask(long nowNs) {
-        batches.ask(nowNs, asked::add);
+        batches.ask(nowNs, 0, asked::add);
     }
 
     @Test
@@ -66,6 +66,16 @@ class ReadIndexBatchesTest {
     }
 
     @Test
+    void aResponseCountsOnlyIfItHasAllThatWasCommittedBeforeTheFirstRequest() {
+        batches.join(new Read(1_000));
+        batches.ask(0, 7, asked::add);
+        batches.ask(RETRY_NS, 9, asked::add);
+
+        assertNull(batches.answered(new ReadState(6, 1)));
+        assertNotNull(batches.answered(new ReadState(7, 1)));
+    }
+
+    @Test
     void anEarlierResponseDoesNotConfirmLaterReads() {
         batches.join(new Read(1_000));
         ask(0);
@@ -83,7 +93,7 @@ class ReadIndexBatchesTest {
         batches.join(new Read(1_000));
         ask(0);
         batches.join(new Read(1_000));
-        batches.ask(RETRY_NS, context -> false);
+        batches.ask(RETRY_NS, 0, context -> false);
         ask(RETRY_NS + 1);
 
         assertNull(batches.answered(new ReadState(7, 1)));
@@ -93,7 +103,7 @@ class ReadIndexBatchesTest {
     @Test
     void withoutALeaderReadsWaitAndExpire() {
         batches.join(new Read(10));
-        batches.ask(0, context -> false);
+        batches.ask(0, 0, context -> false);
         List<ReadRequest> expired = new ArrayList<>();
         batches.expire(5, expired::add);
         assertEquals(0, expired.size());
@@ -105,7 +115,7 @@ class ReadIndexBatchesTest {
     void aResponseToAnotherRunOrMemberConfirmsNothing() {
         var restarted = new ReadIndexBatches(RETRY_NS, 500);
         restarted.join(new Read(1_000));
-        restarted.ask(0, asked::add);
+        restarted.ask(0, 0, asked::add);
 
         assertNull(restarted.answered(new ReadState(7, 1)));
         assertNull(restarted.answered(new ReadState(7, 900)));
