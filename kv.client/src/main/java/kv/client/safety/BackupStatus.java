@@ -24,10 +24,11 @@ import kv.client.local.MemberCalls;
 /// @param checkedTime when that snapshot and the log after it were last read back
 /// @param cleanUpError why expired pieces cannot be deleted; empty if they can
 /// @param follower present if the member writes while etcd leads
+/// @param member the name of the member that reports
 public record BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
         String error, boolean dataDiffers, Optional<Instant> snapshotTime,
         Optional<Instant> checkedTime, String cleanUpError,
-        Optional<BackupReport.Follower> follower) {
+        Optional<BackupReport.Follower> follower, String member) {
 
     /// How far the backup's age may exceed `maxLag` before it is a concern. A leader change or one
     /// slow request stays below this.
@@ -40,7 +41,7 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     public BackupStatus(boolean writing, Optional<Duration> age, Duration maxLag, long revision,
             String error, boolean dataDiffers) {
         this(writing, age, maxLag, revision, error, dataDiffers, Optional.empty(),
-                Optional.empty(), "", Optional.empty());
+                Optional.empty(), "", Optional.empty(), "");
     }
 
     /// Orders the member that writes the backup to store a snapshot now.
@@ -51,13 +52,13 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
                 (unused, report) -> report.writing()).values().contains(true);
     }
 
-    static BackupStatus of(BackupReport report) {
+    static BackupStatus of(String member, BackupReport report) {
         return new BackupStatus(report.writing(),
                 Optional.of(Duration.ofMillis(report.ageMs()))
                         .filter(duration -> !report.ageUnknown()),
                 Duration.ofMillis(report.maxLagMs()), report.revision(), report.error(),
                 report.differs(), time(report.snapshotTimeMs()), time(report.checkedTimeMs()),
-                report.cleanUpError(), Optional.ofNullable(report.follower()));
+                report.cleanUpError(), Optional.ofNullable(report.follower()), member);
     }
 
     private static Optional<Instant> time(long unixMs) {
@@ -80,18 +81,19 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
         }
         if (age.isEmpty()) {
             return concern("The age of the backup is unknown: " + (follower.isPresent()
-                    ? "the writer has not selected a history yet."
+                    ? writer() + " has not selected a history yet."
                     : "the leader has not reached the target since its election."), error.isEmpty()
                             ? "If this lasts, check the target, and " + writer() + "'s log."
-                            : "Check the target: " + error);
+                            : targetAdvice());
         }
         String state = state(age.get());
         if (isUnconfirmed()) {
-            return concern("The backup is behind: " + state + ".", "Its writer is cut off from"
-                    + " etcd's leader, or is catching up. Check that member's network and log.");
+            return concern("The backup is behind: " + state + ".", "Its writer, " + member
+                    + ", is cut off from etcd's leader, or is catching up. Check that member's"
+                    + " network and log.");
         }
         if (!error.isEmpty()) {
-            return concern("The backup fails: " + state + ".", "Check the target: " + error);
+            return concern("The backup fails: " + state + ".", targetAdvice());
         }
         if (dataDiffers) {
             return concern("The backup gets no snapshots, because " + writer() + "'s data differs: "
@@ -114,7 +116,14 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     }
 
     private String writer() {
-        return follower.isPresent() ? "the writer" : "the leader";
+        return follower.isPresent() ? member : "the leader";
+    }
+
+    /// A follower keeps its role although its target fails, and `move-leader` does not change that.
+    private String targetAdvice() {
+        return follower.isEmpty() ? "Check the target: " + error
+                : "Check the target at " + member + ", or stop " + member + " so that another"
+                        + " member with --backup-url takes over. The error: " + error;
     }
 
     private String state(Duration knownAge) {

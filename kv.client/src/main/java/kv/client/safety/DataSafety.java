@@ -39,8 +39,7 @@ public record DataSafety(
             return UNKNOWN;
         }
         try {
-            return of(calls.askSome(responding, "backup", BackupReport.class,
-                            (unused, report) -> BackupStatus.of(report)),
+            return of(calls.askSome(responding, "backup", BackupReport.class, BackupStatus::of),
                     calls.askSome(responding, "integrity", IntegrityReport.class,
                             (unused, report) -> report));
         } catch (KvException e) {

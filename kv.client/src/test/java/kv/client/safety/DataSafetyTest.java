@@ -42,7 +42,7 @@ class DataSafetyTest {
     void saysWhenTheBackupWasReadBack() {
         assertEquals("Backup: it can be restored up to revision 7, 0s ago. Its newest snapshot is"
                 + " from 1970-01-01T00:00:01Z, and was read back with the log at"
-                + " 1970-01-01T00:00:02Z.", BackupStatus.of(ReportJson.read("""
+                + " 1970-01-01T00:00:02Z.", BackupStatus.of("m1", ReportJson.read("""
                         {writing: true, ageMs: 0, maxLagMs: 5000, revision: 7, error: "",
                          snapshotTimeMs: 1500, checkedTimeMs: 2500}""", BackupReport.class))
                 .verdict().sentence());
@@ -60,7 +60,7 @@ class DataSafetyTest {
     }
 
     private static BackupStatus reported(String more) {
-        return BackupStatus.of(ReportJson.read("{writing: true, ageMs: 0, maxLagMs: 5000,"
+        return BackupStatus.of("m1", ReportJson.read("{writing: true, ageMs: 0, maxLagMs: 5000,"
                 + " revision: 7, error: ''" + more + "}", BackupReport.class));
     }
 
@@ -143,8 +143,19 @@ class DataSafetyTest {
     }
 
     private static BackupStatus followerBackup(boolean unconfirmed, long gapEndMs) {
-        return BackupStatus.of(new BackupReport(true, 6000, false, false, 5000, 7, 0, 0, "", "",
-                new BackupReport.Follower(unconfirmed, gapEndMs)));
+        return BackupStatus.of("r1", new BackupReport(true, 6000, false, false, 5000, 7, 0, 0, "",
+                "", new BackupReport.Follower(unconfirmed, gapEndMs)));
+    }
+
+    @Test
+    void theAdviceNamesTheFollowerWhoseTargetFails() {
+        for (boolean ageUnknown : List.of(true, false)) {
+            var report = new BackupReport(true, 0, ageUnknown, false, 5000, 7, 0, 0, "no key", "",
+                    new BackupReport.Follower(false, 0));
+            assertEquals("Check the target at r2, or stop r2 so that another member with"
+                    + " --backup-url takes over. The error: no key",
+                    BackupStatus.of("r2", report).verdict().advice());
+        }
     }
 
     @Test
