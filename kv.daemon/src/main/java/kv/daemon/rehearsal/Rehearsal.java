@@ -186,6 +186,11 @@ final class Rehearsal {
 
     private void reportCaveats(EtcdSnapshot snapshot) {
         Set<Feature> features = TakeoverPreview.features(snapshot.tables());
+        // No refusal, because the members of an unfinished upgrade are newer than their cluster.
+        if (etcd.release().filter(given -> !given.version().equals(snapshot.version()))
+                .isPresent()) {
+            report("note", "check --etcd-version: the cluster version is " + snapshot.version());
+        }
         if (etcd.release().isPresent()) {
             new ReportedProgram(etcd.release().get(), OptionalInt.empty()).startRefusal(features)
                     .ifPresent(reason -> report("note", reason));

@@ -186,6 +186,12 @@ class RehearseCommandTest {
     }
 
     @Test
+    void aReleaseOfAnotherVersionGetsANote() throws IOException {
+        expect(0, "check --etcd-version: the cluster version is 3.7",
+                first.write(temp.resolve("first.db")), "--etcd-version=3.5.33");
+    }
+
+    @Test
     void aWriteToTheV2ApiIsADifference() throws IOException {
         // The fields of a v2 request: id, method and path.
         replayOnly(("\010\001\022\003PUT\032\011/1/" + SECRET).getBytes(StandardCharsets.UTF_8));
