@@ -38,8 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class TwoTenantsIT {
 
-    private static final String ADDRESS_A = "127.0.0.2";
-    private static final String ADDRESS_B = "127.0.0.3";
+    /// No other test listens on these addresses, where the tenants take thousands of ports.
+    private static final String ADDRESS_A = "127.0.9.2";
+    private static final String ADDRESS_B = "127.0.9.3";
     private static final String RATE_LIMIT = "user tenant-a is limited to";
     private static final int STORE_MEGABYTES = 64;
     private static final int MAX_KEYS = 9_000;
