@@ -140,9 +140,11 @@ class TwoTenantsIT {
         assertRefusedAndOtherServed("too many watchers", refusal);
     }
 
+    /// The long keys and the connections of tenant B take most of the memory for data.
     private void leakLeasesBesideConnections(TenantClient tenantA) throws IOException {
         try (var tenantB = new TenantClient(member.clientUrl(), "tenant-b", ADDRESS_B)) {
-            for (int i = 0; i < 1_300; i++) {
+            assertEquals("", flood(850, i -> tenantB.put(i + WATCHED_NAME, 1)));
+            for (int i = 0; i < 1_100; i++) {
                 assertTrue(tenantB.connectIdle());
             }
             assertContains("too many leases", flood(1_000_000, _ -> tenantA.grantLease()));
@@ -157,7 +159,6 @@ class TwoTenantsIT {
     /// key history. The manual promises that room beside live data of 85 %.
     private void leakLeases(TenantClient tenantA) throws IOException, InterruptedException {
         try (var tenantB = new TenantClient(member.clientUrl(), "tenant-b", ADDRESS_B)) {
-            assertEquals("", flood(850, i -> tenantB.put(i + WATCHED_NAME, 1)));
             String refusal = flood(1_000_000, _ -> tenantA.grantLease());
             double limitBytes = member.metric("kvd_data_limit_bytes");
             assertEquals(0.8, member.metric("kvd_data_needed_bytes") / limitBytes, 0.05);
