@@ -103,7 +103,7 @@ final class StartFailure {
             return RefusedStart.because("cannot listen on " + url, failure)
                     .advise("set an address of this machine with --" + flag);
         }
-        String holder = PortHolder.of(port)
+        String holder = PortHolder.of(Url.of(url))
                 .map(who -> "; it is used by " + who).orElse("");
         return RefusedStart.because("cannot listen on " + url,
                 "listen tcp " + address(url) + ": bind: address already in use" + holder)

@@ -126,7 +126,7 @@ public final class TakeoverDryRun {
         }
         etcdRunning = isLogInUse();
         if (etcdRunning) {
-            PortHolder.pidOf(Url.of(config.listen().peer().getFirst()).port())
+            PortHolder.pidOf(Url.of(config.listen().peer().getFirst()))
                     .flatMap(SystemdUnit::of).ifPresent(unit -> unit.check("systemctl", findings));
         }
         Optional<TakeoverPreview> data =
