@@ -124,6 +124,19 @@ class RecoveredLogTest {
     }
 
     @Test
+    void onlyTheMembersOwnUnappliedPromotionGrantsItAVote() {
+        open(1);
+        storeInEngine(1, 1, ALONE);
+        append(1, change(2, ConfChange.Kind.ADD_LEARNER, 1),
+                change(3, ConfChange.Kind.ADD_VOTER, 2));
+        assertFalse(open(1).grantsVote());
+
+        append(1, change(4, ConfChange.Kind.ADD_VOTER, 1));
+
+        assertTrue(open(1).grantsVote());
+    }
+
+    @Test
     void aMemberEndsAloneIfItsLogRemovesAllOtherVoters() {
         open(1);
         storeInEngine(1, 1, ALONE);
