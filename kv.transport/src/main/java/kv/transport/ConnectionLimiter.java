@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Collection;
@@ -61,7 +60,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final AtomicLong checks = new AtomicLong();
     private long accepted;
     /// The last client that was refused because its address has many connections; null at first.
-    private volatile InetSocketAddress lastRefusedPeer;
+    private volatile SocketAddress lastRefusedPeer;
 
     /// @param number a newer connection has a higher one
     /// @param checks the checks that had run before it
@@ -121,7 +120,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         if (ConnectionMemory.hasAddressOfThisMachine(child) || hasRoomFor(child.remoteAddress())) {
             admit(ctx, child, connectionBytes);
         } else {
-            lastRefusedPeer = (InetSocketAddress) child.remoteAddress();
+            lastRefusedPeer = child.remoteAddress();
             refuse(ctx.channel(), child);
         }
     }
@@ -222,17 +221,16 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         }
         if (refusesClients()) {
             report.onFullForASecond();
-            makeRoom(isFull() || lastRefusedPeer == null ? open.values() : ofLastRefusedAddress());
+            makeRoom(isFull() ? open.values() : ofAddressesWithoutRoom());
         }
         checking.set(false);
         adjust(server);
     }
 
     /// Other addresses still have room, so their idle connections stay open.
-    private List<Accepted> ofLastRefusedAddress() {
-        InetAddress refused = lastRefusedPeer.getAddress();
-        return open.values().stream().filter(one -> one.channel().remoteAddress()
-                instanceof InetSocketAddress peer && refused.equals(peer.getAddress())).toList();
+    private List<Accepted> ofAddressesWithoutRoom() {
+        return open.values().stream()
+                .filter(one -> !hasRoomFor(one.channel().remoteAddress())).toList();
     }
 
     private void makeRoom(Collection<Accepted> candidates) {

@@ -271,6 +271,19 @@ class DescriptorBudgetTest {
         assertTrue(connections.getFirst().isOpen());
     }
 
+    @Test
+    void theSilentConnectionsOfALargeHolderMakeRoomForARefusedAddress() {
+        leaveMemoryFor(100);
+        EmbeddedChannel listener = listener();
+        for (int i = 0; i < 80; i++) {
+            assertTrue(admits(listener, "192.0.2.2"));
+            makeSilent(connections.getLast());
+        }
+        assertEquals(10, leak(listener, "192.0.2.3"));
+        passSeconds(ConnectionLimiter.SILENT_CHECKS + 1);
+        assertTrue(admits(listener, "192.0.2.3"));
+    }
+
     @ParameterizedTest
     @CsvSource({"99, 89", "90, 81"})
     void aLargerLocalHolderDoesNotShieldARemoteOne(int room, int expected) {
