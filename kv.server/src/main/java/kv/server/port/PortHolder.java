@@ -19,7 +19,8 @@ import kv.net.IpAddresses;
 import kv.net.Url;
 
 /// Finds the process that listens at a TCP address, from `/proc` on Linux. Processes of other users
-/// and in other network namespaces are not found. A host name stands for any address.
+/// and in other network namespaces are not found. `localhost` stands for 127.0.0.1, as it does for
+/// a listener, and any other host name for all addresses.
 public final class PortHolder {
 
     private static final String LISTENING = "0A";
@@ -55,8 +56,9 @@ public final class PortHolder {
 
     private static Set<String> sockets(Url url) throws IOException {
         String ending = String.format(Locale.ROOT, ":%04X", url.port());
+        String host = url.host().equals("localhost") ? "127.0.0.1" : url.host();
         Optional<InetAddress> wanted =
-                IpAddresses.parse(url.host()).filter(address -> !address.isAnyLocalAddress());
+                IpAddresses.parse(host).filter(address -> !address.isAnyLocalAddress());
         Set<String> sockets = new HashSet<>();
         for (String protocol : List.of("tcp", "tcp6")) {
             Path table = Path.of("/proc/self/net", protocol);

@@ -16,9 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PortHolderTest {
 
     @ParameterizedTest
-    @CsvSource({"127.0.0.1, true", "0.0.0.0, true", "localhost, true", "127.0.0.2, false"})
-    void namesOnlyAListenerThatIsInTheWay(String host, boolean named) throws IOException {
-        try (var listener = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    @CsvSource({"127.0.0.1, 127.0.0.1, true", "127.0.0.1, 0.0.0.0, true",
+        "127.0.0.1, localhost, true", "127.0.0.1, 127.0.0.2, false", "127.0.0.9, localhost, false"})
+    void namesOnlyAListenerThatIsInTheWay(String bound, String host, boolean named)
+            throws IOException {
+        try (var listener = new ServerSocket(0, 1, InetAddress.getByName(bound))) {
             assertEquals(Optional.of(ProcessHandle.current().pid()).filter(pid -> named),
                     PortHolder.pidOf(Url.parse("http://" + host + ":" + listener.getLocalPort())));
         }
