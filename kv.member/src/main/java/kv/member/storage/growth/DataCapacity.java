@@ -124,8 +124,8 @@ public final class DataCapacity {
     /// The part of [#limitBytes] into which the data can grow only if a voter closes connections.
     public long borrowedBytes() {
         long ownLimitBytes = Math.min(localLimitBytes, tenant.roomBytes());
-        long unborrowedBytes =
-                Math.min(ownLimitBytes - memory.borrowedDataBytes(), unborrowedBytesOfOthers);
+        long unborrowedBytes = isLearner() ? unborrowedBytesOfOthers
+                : Math.min(ownLimitBytes - memory.borrowedDataBytes(), unborrowedBytesOfOthers);
         return Math.max(0, limitBytes() - Math.max(0, unborrowedBytes));
     }
 

@@ -171,6 +171,7 @@ class DataCapacityTest {
         check.admit(command().setPut(PUT));
         check.admit(command().setLeaseGrant(LeaseGrantRequest.getDefaultInstance()));
         assertEquals(OWN_LIMIT, capacity.monitoredLimitBytes());
+        assertEquals(0, capacity.clusterCapacity().borrowedBytes());
     }
 
     @Test
