@@ -448,7 +448,7 @@ public final class MemberServices {
 
     private ReplicatedLease lease(LeaseTimes times) {
         var admission = new LeaseAdmission(state.store().lessor(), world.memory().leaseHoldings(),
-                room()::clusterCapacity);
+                room()::clusterCapacity, () -> state.cluster().membership().members().size());
         return new ReplicatedLease(context, quota, admission, leaseRouting, times);
     }
 

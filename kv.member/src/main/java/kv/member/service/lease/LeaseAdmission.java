@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -16,8 +17,8 @@ import kv.store.lease.Lessor;
 /// samples.
 ///
 /// A stored lease has no owner. So the member remembers the client for a random sample of its own
-/// grants, as long as these leases exist. Grants by other members, or before the start, count for
-/// nobody.
+/// grants, as long as these leases exist. It does not know the clients of grants by other members,
+/// or before the start.
 public final class LeaseAdmission {
 
     /// The expected number of samples if this member has granted all leases that fit.
@@ -28,6 +29,7 @@ public final class LeaseAdmission {
     private final Lessor lessor;
     private final Holdings holdings;
     private final Supplier<Capacity> dataMemory;
+    private final IntSupplier memberCount;
     private final List<Sample> samples = new ArrayList<>();
     /// The fixed seed keeps simulations repeatable.
     private final SplittableRandom random = new SplittableRandom(0);
@@ -39,10 +41,12 @@ public final class LeaseAdmission {
     }
 
     /// @param dataMemory returns the heap for the stored data, which includes the leases
-    public LeaseAdmission(Lessor lessor, Holdings holdings, Supplier<Capacity> dataMemory) {
+    public LeaseAdmission(Lessor lessor, Holdings holdings, Supplier<Capacity> dataMemory,
+            IntSupplier memberCount) {
         this.lessor = lessor;
         this.holdings = holdings;
         this.dataMemory = dataMemory;
+        this.memberCount = memberCount;
     }
 
     /// @throws KvException if this client gets no further lease
@@ -69,13 +73,21 @@ public final class LeaseAdmission {
     /// keeps, without which all puts would fail. It also leaves as much as it holds, up to a tenth.
     /// From there on, it leaves what connections have borrowed too, or they would be closed.
     private long bytesToLeave(String holder, Capacity memory) {
-        long heldBytes = holdings.amountOf(holder) * Lessor.LEASE_BYTES;
+        long heldBytes = countInCluster(holder) * Lessor.LEASE_BYTES;
         long tenthBytes = memory.limitBytes() / 10;
         if (heldBytes < memory.limitBytes() / 100 * MANY_LEASES_PERCENT) {
             return 0;
         }
         return heldBytes < tenthBytes
                 ? tenthBytes + heldBytes : 2 * tenthBytes + memory.borrowedBytes();
+    }
+
+    /// etcd's client spreads its grants evenly over the members. So a client is assumed to have the
+    /// same share of all leases as of this member's, but at no member more leases than here.
+    private long countInCluster(String holder) {
+        long countHere = holdings.amountOf(holder);
+        long byShare = countHere * lessor.count() / Math.max(1, holdings.total());
+        return Math.min(byShare, countHere * memberCount.getAsInt());
     }
 
     /// Leases leave a quarter of the memory for data to the keys.

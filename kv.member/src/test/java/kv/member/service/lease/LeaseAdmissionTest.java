@@ -23,10 +23,12 @@ class LeaseAdmissionTest {
     private LeaseAdmission admission = start(holdings);
     private long keyBytes;
     private long borrowedBytes;
+    private int memberCount = 1;
 
     private LeaseAdmission start(Holdings ofMember) {
         return new LeaseAdmission(lessor, ofMember, () -> new Capacity(LIMIT_BYTES,
-                keyBytes + (long) lessor.count() * Lessor.LEASE_BYTES, borrowedBytes));
+                keyBytes + (long) lessor.count() * Lessor.LEASE_BYTES, borrowedBytes),
+                () -> memberCount);
     }
 
     private Lease grant(String holder, long id) {
@@ -68,6 +70,36 @@ class LeaseAdmissionTest {
     void aLeakLeavesWhatConnectionsHaveBorrowed() {
         borrowedBytes = LIMIT_BYTES / 2;
         assertEquals(12_000, leak("a"));
+    }
+
+    @Test
+    void aLeakAtThreeMembersLeavesWhatConnectionsHaveBorrowed() {
+        memberCount = 3;
+        keyBytes = LIMIT_BYTES / 10 * 4;
+        borrowedBytes = LIMIT_BYTES / 10 * 4;
+        assertThrows(KvException.class, () -> {
+            for (long id = 1; id < 40_000; id++) {
+                if (id % memberCount == 0) {
+                    grant("a", id);
+                } else {
+                    lessor.grant(id, 60);
+                }
+            }
+        });
+        assertEquals(4_000, lessor.count(), 400);
+    }
+
+    @Test
+    void aClientIsNotBlamedForALeakAtOtherMembers() {
+        memberCount = 3;
+        borrowedBytes = LIMIT_BYTES / 5;
+        for (int id = 1; id <= 24_000; id++) {
+            lessor.grant(id, 60);
+        }
+        for (int id = 1; id <= 800; id++) {
+            grant("b", -id);
+        }
+        assertEquals(24_800, lessor.count());
     }
 
     @Test
