@@ -1,5 +1,6 @@
 package kv.net.dns;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,21 +19,25 @@ enum LookupSource {
     static final List<LookupSource> ORDER_WITHOUT_NSSWITCH = List.of(FILES, SYSTEM, DNS);
 
     /// Parses the order of lookup sources from `/etc/nsswitch.conf`. The C library comes last,
-    /// because Java caches its answers. Any source but `files` implies DNS, because sources such as
-    /// `resolve` also answer from DNS.
+    /// because Java caches its answers. As in Go, an unknown source such as `resolve` stands for
+    /// DNS only if the line lacks `dns`.
     static List<LookupSource> parseOrder(List<List<String>> lines) {
-        Set<LookupSource> sources = new LinkedHashSet<>();
-        boolean others = false;
+        List<String> names = new ArrayList<>();
         for (List<String> line : lines) {
             String[] entry = String.join(" ", line).split(" ?:", 2);
             if (entry.length == 2 && entry[0].equals("hosts")) {
-                for (String name : entry[1].replaceAll("\\[[^]]*]", " ").strip().split(" +")) {
-                    sources.add(name.equals("files") ? FILES : DNS);
-                    others |= !name.equals("files") && !name.equals("dns");
-                }
+                names.addAll(List.of(entry[1].replaceAll("\\[[^]]*]", " ").strip().split(" +")));
             }
         }
-        if (others) {
+        Set<LookupSource> sources = new LinkedHashSet<>();
+        for (String name : names) {
+            if (name.equals("files")) {
+                sources.add(FILES);
+            } else if (name.equals("dns") || !names.contains("dns")) {
+                sources.add(DNS);
+            }
+        }
+        if (!Set.of("files", "dns").containsAll(names)) {
             sources.add(SYSTEM);
         }
         return sources.isEmpty() ? List.of(FILES, DNS) : List.copyOf(sources);

@@ -166,6 +166,16 @@ class ResolverTest {
     }
 
     @Test
+    void takesAnUnknownSourceForDnsOnlyIfDnsIsNotListed() throws IOException {
+        write("hosts", "10.0.0.1 m.test");
+        server.add("m.test.", Type.A, "10.0.0.2");
+        write("nsswitch.conf", "hosts: mymachines resolve [!UNAVAIL=return] files myhostname dns");
+        assertEquals(ips("10.0.0.1"), resolver.addresses("m.test"));
+        assertEquals(List.of(LookupSource.DNS, LookupSource.FILES, LookupSource.SYSTEM),
+                LookupSource.parseOrder(ReloadedConfigFile.splitIntoWords("hosts: resolve files")));
+    }
+
+    @Test
     void asksTheSystemIfThereIsNoResolvConf() throws IOException {
         Files.delete(etc.resolve("resolv.conf"));
         assertTrue(resolver.addresses("localhost").getFirst().isLoopbackAddress());
