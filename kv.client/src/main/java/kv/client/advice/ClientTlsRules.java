@@ -86,8 +86,10 @@ final class ClientTlsRules {
         membersByClient.forEach((client, members) -> clients.add("from " + client.address()
                 + " at " + String.join(", ", members) + " (" + client.reason() + ")"));
         return warning("TLS handshakes keep failing: ", clients,
-                "If the client is yours, give it a valid certificate and the cluster's current CA."
-                        + " Otherwise block its address in the firewall.");
+                "If the address is a load balancer's, its health check may be the cause: let it"
+                        + " request /readyz at --listen-metrics-urls. Give a client of yours a"
+                        + " valid certificate and the cluster's current CA. Block only an unknown"
+                        + " address in the firewall.");
     }
 
     private static Stream<Advice> warning(String start, Collection<String> clients, String remedy) {

@@ -67,6 +67,13 @@ class ClientTlsRulesTest {
     }
 
     @Test
+    void tellsABalancerHowToCheckHealth() {
+        var failing = new ClientTlsReport(false, List.of(), List.of(new Failures("a", "why", 3)));
+        String remedy = advice(failing).getFirst().remedy();
+        assertTrue(remedy.matches(".*health check.*/readyz at --listen-metrics-urls.*"), remedy);
+    }
+
+    @Test
     void givesEachMembersOwnReason() {
         var expired = new ClientTlsReport(false, List.of(), List.of(new Failures("a", "old", 3)));
         var unknown = new ClientTlsReport(false, List.of(), List.of(new Failures("a", "CA", 3)));
@@ -86,6 +93,10 @@ class ClientTlsRulesTest {
     }
 
     private static List<String> warnings(ClientTlsReport... reports) {
+        return advice(reports).stream().map(Advice::sentence).toList();
+    }
+
+    private static List<Advice> advice(ClientTlsReport... reports) {
         List<MemberView> members = new ArrayList<>();
         Map<Long, ClientTlsReport> byId = new HashMap<>();
         for (ClientTlsReport report : reports) {
@@ -100,6 +111,6 @@ class ClientTlsRulesTest {
                 Map.of());
         var evidence = new Evidence(
                 view, Map.of(), Optional.empty(), Instant.EPOCH, findings, Optional.empty());
-        return ClusterHealth.of(evidence).warnings().stream().map(Advice::sentence).toList();
+        return ClusterHealth.of(evidence).warnings();
     }
 }
