@@ -23,6 +23,8 @@ public record Gatekeeper(boolean loopback) {
 
     private static final Set<String> NAMES = Set.of("localhost", "[::1]");
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
+    private static final String PROXY_ADVICE =
+            " For a reverse proxy, see docs/reference/proxies.md#the-console-behind-nginx.";
 
     private static final String POLICY = String.join("; ",
             "default-src 'none'", "script-src 'self'", "style-src 'self'", "connect-src 'self'",
@@ -41,9 +43,11 @@ public record Gatekeeper(boolean loopback) {
                     : "The console only accepts GET requests here.");
         } else if (loopback && !isLoopback(context.header("Host"))) {
             refuse(context, HttpStatus.MISDIRECTED_REQUEST,
-                    "The console only accepts the hosts localhost, 127.0.0.1 and [::1].");
+                    "The console only accepts the hosts localhost, 127.0.0.1 and [::1]."
+                            + PROXY_ADVICE);
         } else if (isForeign(context)) {
-            refuse(context, HttpStatus.FORBIDDEN, "The console rejects requests from other sites.");
+            refuse(context, HttpStatus.FORBIDDEN,
+                    "The console rejects requests from other sites." + PROXY_ADVICE);
         }
     }
 

@@ -34,6 +34,8 @@ final class EventStreams implements AutoCloseable {
         try {
             HttpServletResponse response = context.res();
             response.setContentType("text/event-stream; charset=utf-8");
+            // Otherwise nginx holds the events back until its buffer is full.
+            response.setHeader("X-Accel-Buffering", "no");
             send(response.getOutputStream(), live);
         } catch (IOException e) {
             // The browser has left.
