@@ -73,7 +73,7 @@ final class BackupReplay {
         Contents.check(engine);
         reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
-                : RestoredRows.bumpedTo(Math.addExact(reached.revision(), revisionBump)),
+                : RestoredRows.bumpedTo(engine, Math.addExact(reached.revision(), revisionBump)),
                 reached.index()));
     }
 

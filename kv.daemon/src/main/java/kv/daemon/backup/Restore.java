@@ -138,7 +138,7 @@ public final class Restore {
     public long copyFrom(StorageReads state, LongConsumer progress) {
         long revision = RestoredRows.revisionOf(state);
         List<EngineLoader.Row> added = new ArrayList<>(RestoredRows.fullLeases(state));
-        added.addAll(RestoredRows.bumpedTo(Math.addExact(revision, plan.revisionBump())));
+        added.addAll(RestoredRows.bumpedTo(state, Math.addExact(revision, plan.revisionBump())));
         inUnusedDirectory(() -> {
             List<String> warnings = Contents.check(state);
             stage(engine -> copyRows(state, engine, contents(added), progress));

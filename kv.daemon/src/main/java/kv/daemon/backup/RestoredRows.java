@@ -5,6 +5,7 @@ import java.util.List;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader.Row;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.LeaseRow;
@@ -59,7 +60,7 @@ final class RestoredRows {
                     newest[0] = Math.max(newest[0], RevisionKey.main(key));
                     return true;
                 }));
-        return bumpedTo(Math.addExact(newest[0], amount));
+        return bumpedTo(new BoltRows(file), Math.addExact(newest[0], amount));
     }
 
     /// The revision of a state. A compaction may have deleted the rows of the newest revision.
@@ -73,10 +74,13 @@ final class RestoredRows {
         return newest[0];
     }
 
-    /// The rows that raise the revision to this one.
-    static List<Row> bumpedTo(long bumped) {
-        return List.of(new Row(Table.KEY, RevisionKey.of(bumped, 0), new byte[0]),
-                meta(MetaRows.SCHEDULED_COMPACT_REVISION, MetaRows.revision(bumped)));
+    /// The rows that raise the revision of a state to this one.
+    static List<Row> bumpedTo(StorageReads state, long bumped) {
+        List<Row> rows = new ArrayList<>();
+        rows.add(new Row(Table.KEY, RevisionKey.of(bumped, 0), new byte[0]));
+        rows.addAll(BumpMarkers.rows(state, bumped));
+        rows.add(meta(MetaRows.SCHEDULED_COMPACT_REVISION, MetaRows.revision(bumped)));
+        return rows;
     }
 
     private static Row meta(String name, byte[] value) {

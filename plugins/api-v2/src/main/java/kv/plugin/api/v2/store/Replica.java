@@ -31,6 +31,8 @@ final class Replica {
     /// The revision up to which the copy contains all changes.
     private long revision;
     private long logRevision;
+    /// The revision to which the last restore has bumped; 0 if none has.
+    private long bumpedRevision;
     private final List<String> removed = new ArrayList<>();
 
     /// Receives notifications about the copy.
@@ -68,6 +70,7 @@ final class Replica {
     /// reads all keys first.
     void follow() {
         if (tree == null) {
+            bumpedRevision = 0;
             page(new Tree(FIRST_INDEX), StoredKeys.ALL, 0);
         } else {
             member.watch(WatchCreateRequest.newBuilder().setKey(StoredKeys.ALL)
@@ -91,10 +94,20 @@ final class Replica {
             page(loading, last.concat(ByteString.copyFrom(new byte[1])), at);
             return;
         }
+        skipLostIndexes(loading);
         revision = at;
         tree = loading;
         listener.loaded(loading);
         follow();
+    }
+
+    /// Clients may remember indexes of changes that a restore has lost. So the index rises by at
+    /// least the bump. It also reaches the new revision, so that of two restores from different
+    /// data, the one with the higher revision leads. The next change stores the index.
+    private void skipLostIndexes(Tree loaded) {
+        if (bumpedRevision > logRevision) {
+            loaded.advance(bumpedRevision + Math.max(0, loaded.index() - logRevision));
+        }
     }
 
     private void pause(KvException refusal) {
@@ -134,6 +147,9 @@ final class Replica {
             Optional<StoredValues.LogValue> log = StoredValues.log(row.getValue());
             log.ifPresent(value -> target.advance(value.index()));
             return log;
+        }
+        if (row.getKey().equals(StoredKeys.BUMPED)) {
+            bumpedRevision = row.getModRevision();
         }
         StoredKeys.path(row.getKey()).flatMap(path -> StoredValues.node(path, row.getValue()))
                 .ifPresent(target::put);

@@ -10,6 +10,7 @@ import java.util.Optional;
 /// |---|---|
 /// | `_kvd/v2/log` | the index of the last change and the events of the last transaction |
 /// | `_kvd/v2/keys/PATH` | a file or directory |
+/// | `_kvd/v2/bumped` | empty; a restore that bumps the revision writes it at the new revision |
 final class StoredKeys {
 
     private static final String ALL_TEXT = "_kvd/v2/";
@@ -23,6 +24,9 @@ final class StoredKeys {
 
     /// The log key, which every transaction changes.
     static final ByteString LOG = ByteString.copyFromUtf8(ALL_TEXT + "log");
+
+    /// The marker of the last revision bump.
+    static final ByteString BUMPED = ByteString.copyFromUtf8(ALL_TEXT + "bumped");
 
     private StoredKeys() {
     }
