@@ -19,4 +19,5 @@ module kv.plugin.backup.s3 {
     requires static software.amazon.awssdk.utils;
 
     provides kv.api.spi.backup.BackupProvider with kv.plugin.backup.s3.S3Provider;
+    provides software.amazon.awssdk.http.SdkHttpService with kv.plugin.backup.s3.StsHttpService;
 }

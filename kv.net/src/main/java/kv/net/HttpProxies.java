@@ -2,10 +2,13 @@ package kv.net;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Chooses the proxy for a connection from the variables `HTTP_PROXY`, `HTTPS_PROXY` and
@@ -52,13 +55,55 @@ public final class HttpProxies {
         return https.filter(url -> !bypassesProxy(target));
     }
 
+    /// The proxy for S3 and its credential services. A link-local address gets none, because the
+    /// proxy would reach its own machine's service there.
+    ///
+    /// Two rules of the AWS SDK apply too, because released setups rely on them: `HTTP_PROXY` can
+    /// serve `https` URLs, and an entry of `NO_PROXY` can have `*` anywhere.
+    public Optional<Url> forS3(Url target) {
+        String host = target.host().toLowerCase(Locale.ROOT);
+        if (bypassesProxy(target)
+                || IpAddresses.parse(host).filter(InetAddress::isLinkLocalAddress).isPresent()
+                || noProxyEntries.stream().anyMatch(entry -> matchesWildcards(entry, host))) {
+            return Optional.empty();
+        }
+        Optional<Url> usual = forHttp(target);
+        return usual.filter(proxy -> proxy.scheme().equals("http")).or(() -> http).or(() -> usual);
+    }
+
+    private static boolean matchesWildcards(String entry, String host) {
+        return host.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q").replace("|", "\\E|\\Q"));
+    }
+
+    /// Names the settings to check after a failure at a proxy that this object has chosen. The text
+    /// has no password.
+    public String advice(Url proxy, Url target) {
+        // Compares identities, because both variables often have the same value.
+        String variable = https.orElse(null) == proxy ? "HTTPS_PROXY" : "HTTP_PROXY";
+        return "check the proxy " + proxy.authority() + " in " + variable + ", or list "
+                + target.host() + " in NO_PROXY";
+    }
+
+    /// Whether the URL of any proxy has a user.
+    public boolean hasLogin() {
+        return http.flatMap(Url::user).isPresent() || https.flatMap(Url::user).isPresent();
+    }
+
+    /// The value of `Proxy-Authorization`, if the proxy's URL has a user.
+    public static Optional<String> authorization(Url proxy) {
+        return proxy.user().map(user -> user.contains(":") ? user : user + ":")
+                .map(login -> login.getBytes(StandardCharsets.UTF_8))
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login));
+    }
+
     /// Returns where to connect to a proxy.
     ///
     /// @throws IllegalArgumentException if it is not reached by plain HTTP
     public static HostPort address(Url proxy) {
         if (!proxy.scheme().equals("http")) {
             throw new IllegalArgumentException("cannot use a proxy with the scheme "
-                    + proxy.scheme() + "; set an http URL, or list the host in NO_PROXY");
+                    + proxy.scheme() + "; set HTTP_PROXY and HTTPS_PROXY to http URLs, or list the"
+                    + " host in NO_PROXY");
         }
         return proxy.address();
     }

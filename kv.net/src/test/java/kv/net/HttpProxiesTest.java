@@ -57,6 +57,46 @@ class HttpProxiesTest {
         assertEquals(proxies.forGrpc(plain), proxies.forHttp(Url.parse("https://a.test")));
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            plain, secure,     '',      https://a.test,      secure
+            plain, secure,     '',      http://a.test,       plain
+            plain, '',         '',      https://a.test,      plain
+            plain, socks5://s, '',      https://a.test,      plain
+            '',    socks5://s, '',      https://a.test,      s
+            '',    secure,     '',      http://a.test,       none
+            plain, secure,     test,    https://a.test,      none
+            plain, secure,     x|192.*, https://192.0.2.1,   none
+            plain, secure,     (|1.2.*, https://192.0.2.1,   secure
+            plain, secure,     '',      http://169.254.1.1,  none
+            plain, secure,     '',      https://[fe80::1]:1, none
+            """)
+    void choosesForS3(String http, String https, String exceptions, String url, String expected) {
+        var proxies = new HttpProxies(
+                Map.of("HTTP_PROXY", http, "HTTPS_PROXY", https, "NO_PROXY", exceptions));
+        assertEquals(expected, proxies.forS3(Url.parse(url)).map(Url::host).orElse("none"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://a, HTTP_PROXY", "https://a, HTTPS_PROXY"})
+    void namesTheVariableButNotThePassword(String url, String variable) {
+        var proxies = new HttpProxies(Map.of("HTTP_PROXY", "u:s@p:1", "HTTPS_PROXY", "u:s@p:1"));
+        Url target = Url.parse(url);
+        assertEquals("check the proxy p:1 in " + variable + ", or list a in NO_PROXY",
+                proxies.advice(proxies.forHttp(target).orElseThrow(), target));
+    }
+
+    @Test
+    void takesNoExceptionForARegularExpression() {
+        var random = new Random(1);
+        for (int i = 0; i < 2_000; i++) {
+            var entry = new StringBuilder("x");
+            random.ints(8, 0, 8).forEach(at -> entry.append("*\\EQ([.?".charAt(at)));
+            var proxies = new HttpProxies(Map.of("HTTP_PROXY", "p", "NO_PROXY", entry.toString()));
+            assertTrue(proxies.forS3(Url.parse("http://a.test")).isPresent(), entry::toString);
+        }
+    }
+
     @Test
     void refusesOtherKindsOfProxies() {
         assertThrows(IllegalArgumentException.class,

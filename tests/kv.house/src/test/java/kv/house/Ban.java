@@ -84,7 +84,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.net.InetSocketAddress", "<init>(Ljava/lang/String;", NAMES),
             ban("java.net.Socket", "<init>(Ljava/lang/String;", NAMES, "kv.bench.*"),
             ban("javax.naming.directory.InitialDirContext", "*", NAMES),
-            ban("java.net.URL", "openConnection", HTTP),
+            ban("java.net.URL", "openConnection", HTTP, "kv.plugin.backup.s3.S3Connections"),
             ban("java.net.http.HttpClient", "*", HTTP, "kv.bench.*"),
             ban("java.nio.file.Files", "write*", UNSYNCED, "kv.bench.*", "kv.harness.*", "kv.tck.*",
                     "kv.simulation.*", "kv.client.manual.ManualCommands$*",

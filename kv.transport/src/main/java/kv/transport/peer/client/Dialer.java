@@ -13,6 +13,7 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -181,6 +182,9 @@ public final class Dialer {
                         connected.thenAccept(Channel::close);
                         if (failure.getCause() instanceof ClientTlsHandshake.NativeFailure) {
                             attempt(uri, handlers, false, dialed);
+                        } else if (proxy.isPresent() && connected.isCompletedExceptionally()) {
+                            dialed.completeExceptionally(
+                                    withProxyAdvice(failure.getCause(), proxy.get(), url));
                         } else {
                             dialed.completeExceptionally(failure.getCause());
                         }
@@ -198,6 +202,15 @@ public final class Dialer {
                 : Optional.<SslHandler>empty()).orElseGet(() -> context.connect(host, port));
         handler.setHandshakeTimeoutMillis(Math.max(timeoutMs, HANDSHAKE_MS));
         return handler;
+    }
+
+    /// Names the variable of a proxy from the environment, of which an operator may not know.
+    private static Throwable withProxyAdvice(Throwable failure, Url proxy, Url target) {
+        String reason = Objects.toString(failure.getMessage(), failure.toString());
+        return HttpProxies.SYSTEM.forHttp(target).filter(proxy::equals)
+                .<Throwable>map(chosen -> new IOException(
+                        reason + "; " + HttpProxies.SYSTEM.advice(chosen, target), failure))
+                .orElse(failure);
     }
 
     private static Channel attach(Channel channel, List<ChannelHandler> handlers) {

@@ -9,8 +9,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import kv.net.HttpProxies;
 import kv.net.Url;
 
 /// Rewrites the requests of a connection without TLS for an HTTP proxy, which needs their absolute
@@ -28,9 +27,8 @@ final class ProxyRequestRewriter extends ChannelOutboundHandlerAdapter {
 
     /// Adds `Proxy-Authorization` if the proxy's URL has a user, with or without a password.
     static void addProxyAuthorization(Url proxy, HttpHeaders headers) {
-        proxy.user().map(user -> user.contains(":") ? user : user + ":").ifPresent(login ->
-                headers.set(HttpHeaderNames.PROXY_AUTHORIZATION, "Basic " + Base64.getEncoder()
-                        .encodeToString(login.getBytes(StandardCharsets.UTF_8))));
+        HttpProxies.authorization(proxy)
+                .ifPresent(login -> headers.set(HttpHeaderNames.PROXY_AUTHORIZATION, login));
     }
 
     @Override

@@ -2,6 +2,7 @@ package kv.plugin.backup.s3;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,14 +103,30 @@ final class S3Bucket {
 
     private static String reason(Throwable failure) {
         if (failure instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
-            return "status " + refusal.statusCode() + ", " + refusal.awsErrorDetails().errorCode()
-                    + ": " + refusal.awsErrorDetails().errorMessage();
+            return "status " + refusal.statusCode() + ", " + describe(refusal);
         }
         String text = failure instanceof Error ? failure.toString() : "" + failure.getMessage();
         // The SDK's text has a sentence for each source that it has tried.
         return text.startsWith("Unable to load credentials from any") ? "no credentials; set "
                 + "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give the process a role. The "
                 + "sources said: " + text.substring(text.indexOf(": [") + 2) : text;
+    }
+
+    private static String describe(S3Exception refusal) {
+        String code = refusal.awsErrorDetails().errorCode();
+        String message = refusal.awsErrorDetails().errorMessage();
+        if (code != null) {
+            return message == null ? code : code + ": " + message;
+        }
+        return switch (refusal.statusCode()) {
+            case HttpURLConnection.HTTP_ENTITY_TOO_LARGE -> "the request is too large; a proxy in"
+                    + " front of the bucket must allow 8 MiB, and more for snapshots above 70 GiB"
+                    + " (nginx: client_max_body_size)";
+            case HttpURLConnection.HTTP_PROXY_AUTH ->
+                    "the proxy needs a login; check USER:PASSWORD@ in HTTP_PROXY";
+            default -> "not a response of S3; check the URL's endpoint, a proxy in front of the"
+                    + " bucket, and HTTP_PROXY and NO_PROXY";
+        };
     }
 
     /// Gives running requests, such as the abort of an upload, a second to finish.

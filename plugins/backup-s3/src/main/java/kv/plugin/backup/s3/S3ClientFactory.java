@@ -1,21 +1,12 @@
 package kv.plugin.backup.s3;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -30,16 +21,12 @@ final class S3ClientFactory {
     /// Creates the client. May block, because the SDK may ask the machine for its region.
     static S3Client create(S3Url url, Duration timeout, Optional<Path> caFile,
             S3Credentials credentials) throws IOException {
+        S3Trust trust = caFile.isPresent() ? S3Trust.ofFile(caFile.get()) : S3Trust.ofSystem();
         // A connection that stays silent times out early enough for two more attempts.
-        var http = UrlConnectionHttpClient.builder().connectionTimeout(timeout.dividedBy(10))
-                .socketTimeout(timeout.dividedBy(3));
-        if (caFile.isPresent()) {
-            TrustManager[] trusted = trustManagers(caFile.get());
-            http.tlsTrustManagersProvider(() -> trusted);
-        }
+        var http = new S3HttpClient(trust, timeout.dividedBy(10), timeout.dividedBy(3));
         // Many compatible servers refuse or store the SDK's chunks and trailing checksums, so
         // requests have a plain body and Content-MD5.
-        S3ClientBuilder builder = S3Client.builder().httpClientBuilder(http).region(region(url))
+        S3ClientBuilder builder = S3Client.builder().httpClient(http).region(region(url))
                 .credentialsProvider(credentials)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -56,22 +43,6 @@ final class S3ClientFactory {
         } catch (SdkClientException e) {
             throw new IOException("the region is unknown; add ?region=NAME to the URL, or set "
                     + "AWS_REGION; most other servers than Amazon's take us-east-1", e);
-        }
-    }
-
-    private static TrustManager[] trustManagers(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate authority
-                    : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry(String.valueOf(store.size()), authority);
-            }
-            var factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IOException("cannot read the certificates of s3.ca-file: " + e, e);
         }
     }
 }

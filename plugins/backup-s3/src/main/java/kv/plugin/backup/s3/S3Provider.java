@@ -18,7 +18,7 @@ public final class S3Provider implements BackupProvider {
             Setting.duration("timeout",
                     "for one request, usually of up to 8 MiB, with its retries").orElse("1m");
     private static final Setting<Optional<Path>> CA_FILE =
-            Setting.of("ca-file", "CAs to trust in place of Java's", Path::of).optional();
+            Setting.of("ca-file", "CAs to trust in place of the system's", Path::of).optional();
 
     private Duration timeout;
     private Optional<Path> caFile;

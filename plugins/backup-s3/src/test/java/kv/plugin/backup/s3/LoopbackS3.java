@@ -36,6 +36,9 @@ final class LoopbackS3 implements AutoCloseable {
     volatile boolean omitsTokens;
     volatile boolean repeatsPages;
 
+    /// If not 0, every request gets this status and a page of HTML, as from a proxy.
+    volatile int proxyStatus;
+
     private final HttpServer server;
 
     LoopbackS3() throws IOException {
@@ -57,7 +60,9 @@ final class LoopbackS3 implements AutoCloseable {
         String key = path[2].replaceAll("/$", "");
         Map<String, String> query = query(exchange);
         String method = exchange.getRequestMethod();
-        if (!path[1].equals("b")) {
+        if (proxyStatus != 0) {
+            respond(exchange, proxyStatus, "<html><hr></html>");
+        } else if (!path[1].equals("b")) {
             refuse(exchange, 404, "NoSuchBucket");
         } else if (method.equals("PUT") && !Md5Utils.md5AsBase64(body)
                 .equals(exchange.getRequestHeaders().getFirst("Content-MD5"))) {

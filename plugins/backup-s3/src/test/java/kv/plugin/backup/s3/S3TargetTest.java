@@ -144,6 +144,17 @@ class S3TargetTest extends BackupTargetContract {
     }
 
     @Test
+    void theRefusalOfAProxyNamesTheSetting() throws IOException {
+        try (BackupTarget target = open()) {
+            Map.of(413, "must allow 8 MiB", 407, "PASSWORD@ in HTTP_PROXY", 403, "URL's endpoint")
+                    .forEach((status, advice) -> {
+                        server.proxyStatus = status;
+                        assertFails(advice, () -> target.write("a", new byte[1]));
+                    });
+        }
+    }
+
+    @Test
     void aMissingBucketIsNoMissingObject() throws IOException {
         try (BackupTarget target = open("absent", server.port(), LONG_TIMEOUT)) {
             assertFails("cannot read s3://absent/a: status 404, NoSuchBucket",

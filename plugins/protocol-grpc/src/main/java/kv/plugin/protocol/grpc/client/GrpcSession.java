@@ -172,7 +172,8 @@ public final class GrpcSession implements ClientSession {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(options.dialTimeout().toMillis()))
                 .intercept(new HandshakeDiagnosis(
-                        route.secure() ? Optional.of(certificates().files()) : Optional.empty()))
+                        route.secure() ? Optional.of(certificates().files()) : Optional.empty(),
+                        parse(route.endpoint()).url()))
                 .directExecutor()
                 .disableRetry()
                 .maxInboundMessageSize(options.maxReceiveBytes())

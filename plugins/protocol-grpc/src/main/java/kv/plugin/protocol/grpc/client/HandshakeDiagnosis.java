@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.net.HttpProxies;
+import kv.net.Url;
 import kv.transport.tls.TlsContext;
 
 /// Explains why a server that is there has not taken a connection. kvsh, the console and `--join`
@@ -23,7 +25,8 @@ import kv.transport.tls.TlsContext;
 /// connection, so this adds what the client has offered, and the next step. Thread-safe.
 ///
 /// @param tls the client's certificates; empty for a channel without TLS
-record HandshakeDiagnosis(Optional<TlsContext> tls) implements ClientInterceptor {
+/// @param url the server's URL
+record HandshakeDiagnosis(Optional<TlsContext> tls, Url url) implements ClientInterceptor {
 
     private static final Pattern CLOSED =
             Pattern.compile("(?i)(connection error: |network ).*(closed|reset|broken pipe).*");
@@ -59,8 +62,9 @@ record HandshakeDiagnosis(Optional<TlsContext> tls) implements ClientInterceptor
         if (failure.status() != StatusCode.UNAVAILABLE) {
             return status;
         }
-        return Status.UNAVAILABLE.withDescription(failure.getMessage())
-                .withCause(KvException.neverSent(failure.getMessage()));
+        String reason = failure.getMessage() + HttpProxies.SYSTEM.forGrpc(url)
+                .map(proxy -> "; " + HttpProxies.SYSTEM.advice(proxy, url)).orElse("");
+        return Status.UNAVAILABLE.withDescription(reason).withCause(KvException.neverSent(reason));
     }
 
     private Optional<String> explain(Status status) {
