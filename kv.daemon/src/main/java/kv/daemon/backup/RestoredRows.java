@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
+import kv.daemon.backup.bump.BumpMarkers;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader.Row;

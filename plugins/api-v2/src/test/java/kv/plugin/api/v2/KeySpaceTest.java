@@ -87,6 +87,24 @@ class KeySpaceTest {
     }
 
     @Test
+    void aBumpRaisesTheIndexByItsAmountAndAtLeastToTheRevision() {
+        assertEquals(4, indexOfPutAfterRestart());
+        cluster.bumpRevision(100);
+        assertEquals(105, indexOfPutAfterRestart());
+        cluster.skipRevisions(1_000);
+        assertEquals(106, indexOfPutAfterRestart());
+        cluster.bumpRevision(100);
+        assertEquals(cluster.header().getRevision() + 1, indexOfPutAfterRestart());
+    }
+
+    private long indexOfPutAfterRestart() {
+        stop();
+        Matcher index = INDEX.matcher(body(member(), put("/v2/keys/a", "1")));
+        assertTrue(index.find());
+        return Long.parseLong(index.group(1));
+    }
+
+    @Test
     void commandsOfOneClientAreInOrder() {
         V2Handler member = member();
         List<TestExchange> puts = new ArrayList<>();

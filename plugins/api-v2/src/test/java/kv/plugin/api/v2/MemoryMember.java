@@ -61,6 +61,18 @@ final class MemoryMember implements KvService, WatchService {
         return transactions;
     }
 
+    /// Raises the revision and writes the marker, as a restore does.
+    synchronized void bumpRevision(long amount) {
+        revision += amount;
+        ByteString key = ByteString.copyFromUtf8("_kvd/v2/bumped");
+        rows.put(key, KeyValue.newBuilder().setKey(key).setModRevision(revision).build());
+    }
+
+    /// Lets the revision rise as by writes of v3 clients.
+    synchronized void skipRevisions(long count) {
+        revision += count;
+    }
+
     /// Sets whether further transactions are refused.
     synchronized void refuse(boolean refused) {
         broken = refused;

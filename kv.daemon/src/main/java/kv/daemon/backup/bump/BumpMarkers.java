@@ -1,4 +1,4 @@
-package kv.daemon.backup;
+package kv.daemon.backup.bump;
 
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ import kv.store.schema.RevisionKey;
 ///
 /// The markers depend only on the data, and not on the installed plugins. So members that restore
 /// separately get the same rows, and data without such a prefix gets the same rows as from etcdutl.
-final class BumpMarkers {
+public final class BumpMarkers {
 
     private static final Pattern PLUGIN_PREFIX = Pattern.compile("_kvd/[^/]+/");
     private static final String MARKER_NAME = "bumped";
@@ -32,7 +32,7 @@ final class BumpMarkers {
 
     /// Reads all keys of a state, and returns the rows of its markers. Their sub-revisions begin at
     /// 1, after the row that raises the revision.
-    static List<Row> rows(StorageReads state, long revision) {
+    public static List<Row> rows(StorageReads state, long revision) {
         List<Row> rows = new ArrayList<>();
         previousStamps(state).forEach((marker, previous) -> {
             long created = previous.version() == 0 ? revision : previous.createRevision();
