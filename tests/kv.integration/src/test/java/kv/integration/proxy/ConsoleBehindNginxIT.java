@@ -48,7 +48,7 @@ class ConsoleBehindNginxIT {
             try (RunningProcess nginx = ExternalCommand.of(program, "-e", "stderr")
                     .start("-c", configure(port, member.consoleUrl()))) {
                 nginx.await("nginx serves the console", () -> curl.run("-f", site).exitCode() == 0);
-                checkUse(curl.with("-f", "-b", "cookies", "-H", "Origin: " + site), site);
+                checkUse(curl.with("-f", "-H", "Origin: " + site), site);
                 assertRefused(401, "", curl.succeed(site + "/api/v1/keys/value?key=a"));
                 assertRefused(403, SECTION, curl.succeed("-H", "Origin: https://other.test",
                         "--json", LOGIN, site + "/api/v1/login"));
@@ -57,9 +57,11 @@ class ConsoleBehindNginxIT {
         }
     }
 
-    private static void checkUse(ExternalCommand browser, String site) throws IOException {
+    private static void checkUse(ExternalCommand guest, String site) throws IOException {
         String api = site + "/api/v1/";
-        browser.succeed("-c", "cookies", "--json", LOGIN, api + "login");
+        String cookie = guest.succeed("--json", LOGIN, api + "login").split("Set-Cookie: ")[1];
+        // curl sends no cookies of its own with a long URL.
+        ExternalCommand browser = guest.with("-H", "Cookie: " + cookie.split(";")[0]);
         try (RunningProcess watch = browser.start("-N", api + "watch?prefix=a")) {
             watch.awaitLine(": open");
             browser.withInput(change("a", "hello")).succeed("--json", "@-", api + "keys/save");
