@@ -33,7 +33,7 @@ step() {
 # package:program; the package is installed if the program is missing
 debian_programs='maven:mvn etcd-server:etcd etcd-client:etcdctl chromium:chromium tmux:tmux curl:curl
     python3:python3 strace:strace util-linux:prlimit nodejs:node npm:npm shellcheck:shellcheck
-    iproute2:ip openssl:openssl prometheus:promtool locales:locale-gen'
+    iproute2:ip openssl:openssl prometheus:promtool locales:locale-gen nginx:nginx'
 
 install_debian_packages() {
     local missing=() pair policy=/usr/sbin/policy-rc.d made=
