@@ -23,6 +23,7 @@ kvd is built with a JDK 25, and none was found. Install one, or set JAVA_HOME to
   Alpine              apk add openjdk25
   macOS               brew install --cask temurin@25
   others              https://adoptium.net/temurin/releases/?version=25
+To run kvd on older systems than this one, take Temurin from the last address.
 END
     return 1
 }

@@ -1,11 +1,13 @@
 #!/bin/sh
 # Fails unless the image's server stores a key, and still has it after a restart. It runs in a
-# temporary directory and on free ports.
+# temporary directory and on free ports. Then it says on which other systems the image runs.
 # Argument: the image.
 set -u
 image=$1
 # shellcheck source=servers.sh
 . "$(dirname "$0")/servers.sh"
+# shellcheck source=system-libraries.sh
+. "$(dirname "$0")/system-libraries.sh"
 work=$(mktemp -d) || exit 1
 server=
 trap 'stop; rm -rf "$work"' EXIT
@@ -43,3 +45,4 @@ stop
 start
 [ "$(kvsh get greeting --print-value-only)" = hello ] || fail "the key is lost after a restart"
 echo "the server stores a key, and has it after a restart"
+describe_systems "$image"

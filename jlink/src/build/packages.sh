@@ -54,6 +54,16 @@ if [ "$platform" != "linux-$architecture" ] || ! command -v dpkg-deb >/dev/null;
     exit
 fi
 
+# shellcheck source=system-libraries.sh
+. "$base/src/build/system-libraries.sh"
+needed=$(needed_packages "$image")
+case $needed in
+    '' | *.so* | *_*)
+        echo "cannot name the Debian packages of all libraries that ldd finds: ${needed:-none};" \
+            "build with Temurin, or extend jlink/src/build/system-libraries.sh" >&2
+        exit 1 ;;
+esac
+
 # The Debian package has the image in /usr/lib/kvd, and manuals and completions where Debian has them.
 root=$work/root
 home=$root/usr/lib/kvd
@@ -86,7 +96,7 @@ size=$(find "$root" -type f -printf '%s\n' | awk '{ k += int(($1 + 1023) / 1024)
 cp "$base/src/debian/postinst" "$base/src/debian/prerm" "$base/src/debian/postrm" "$root/DEBIAN/"
 echo /etc/default/kvd >"$root/DEBIAN/conffiles"
 sed -e "s/@version@/$debian/" -e "s/@architecture@/$architecture/" \
-    -e "s/@maintainer@/$maintainer/" -e "s/@size@/$size/" \
+    -e "s/@maintainer@/$maintainer/" -e "s/@size@/$size/" -e "s/@libraries@/$needed/" \
     "$base/src/debian/control" >"$root/DEBIAN/control"
 (cd "$root" && find etc usr -type f -exec md5sum {} + | LC_ALL=C sort -k 2) >"$root/DEBIAN/md5sums"
 

@@ -28,7 +28,10 @@ public final class HostFeature {
             "the right to mount in a user namespace, with unshare",
             () -> succeeds("unshare", "-rm", "mount", "-t", "tmpfs", "probe", "/tmp"));
     public static final HostFeature STRACE = new HostFeature(
-            "strace, and the right to trace a process", () -> succeeds("strace", "-D", "true"));
+            "strace 5.3 or later, and the right to trace a process",
+            () -> succeeds("strace", "-Df", "--seccomp-bpf", "-e", "trace=fsync", "true"));
+    public static final HostFeature GLIBC = new HostFeature(
+            "glibc", () -> succeeds("getconf", "GNU_LIBC_VERSION"));
     public static final HostFeature GNU_ENV = new HostFeature(
             "GNU's env with --default-signal",
             () -> succeeds("env", "--default-signal=INT", "true"));
@@ -37,8 +40,12 @@ public final class HostFeature {
             "python3", () -> succeeds("python3", "-c", "import subprocess"));
     public static final HostFeature BASH = new HostFeature(
             "bash in /bin", () -> succeeds("/bin/bash", "-c", "true"));
+    /// macOS has bash 3.2.
+    public static final HostFeature BASH_4 = new HostFeature(
+            "bash 4 or later", () -> succeeds("bash", "-c", "mapfile </dev/null"));
     public static final HostFeature SHELLCHECK = new HostFeature(
-            "shellcheck", () -> succeeds("shellcheck", "--version"));
+            "shellcheck 0.7 or later",
+            () -> succeeds("shellcheck", "--norc", "--source-path=.", "--shell=sh", "/dev/null"));
 
     private final String description;
     private final BooleanSupplier probe;

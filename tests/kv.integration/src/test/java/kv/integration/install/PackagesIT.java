@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
+import kv.testing.HostFeature;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -35,11 +38,12 @@ class PackagesIT {
 
     @BeforeAll
     static void pack() throws Exception {
+        HostFeature.GLIBC.ifMissing(Assumptions::abort);
         ExternalProgram.require("dpkg-deb", "dpkg");
         Path image = directory.resolve("image");
         run("sh", "-c", "mkdir -p \"$2/lib\" && cd \"$1\""
                 + " && cp -R bin conf docs legal plugins share LICENSE release \"$2\""
-                + " && cp lib/*.sh \"$2/lib\"",
+                + " && cp lib/*.sh lib/libjli.so \"$2/lib\"",
                 "sh", LinkedImage.BUILT.home(), image);
         Files.writeString(directory.resolve("bom.json"), """
                 {
@@ -133,6 +137,31 @@ class PackagesIT {
         run("dpkg", "--compare-versions", version, "gt", "1.2.2");
     }
 
+    /// glibc's `getconf` stands in for a JDK that was linked against the system's glibc.
+    @Test
+    void thePackageDependsOnTheGlibcOfItsPrograms() throws Exception {
+        Path image = directory.resolve("newer");
+        run("cp", "-R", directory.resolve("image"), image);
+        Files.copy(Path.of("/usr/bin/getconf"), image.resolve("lib/jspawnhelper"));
+        String newest = ExternalCommand.script("cat bin/* lib/* | grep -ao 'GLIBC_2[.0-9]*'"
+                + " | cut -d _ -f 2 | sort -V | tail -n 1").inDirectory(image).succeed().strip();
+        pack(image, "of-newer");
+        String depends = run("dpkg-deb", "--field",
+                directory.resolve("of-newer").resolve(debian.getFileName()), "Depends");
+        run("dpkg", "--compare-versions",
+                depends.replaceFirst("(?s).*libc6 \\(>= (.*?)\\).*", "$1"), "ge", newest);
+    }
+
+    @Test
+    void aLibraryOfAnUnknownPackageFailsTheBuild() throws Exception {
+        Path image = directory.resolve("incomplete");
+        run("cp", "-R", directory.resolve("image"), image);
+        Files.delete(image.resolve("lib/libjli.so"));
+        CommandResult result = packCommand(image, "of-incomplete").run();
+        assertEquals(1, result.exitCode());
+        assertTrue(result.err().contains("libjli.so"), result.err());
+    }
+
     @Test
     void maintainerScriptsAreValid() throws Exception {
         Path control = directory.resolve("control");
@@ -158,7 +187,11 @@ class PackagesIT {
     }
 
     private static void pack(Path image, String output) throws Exception {
-        run("sh", JLINK.resolve("src/build/packages.sh"), JLINK,
+        packCommand(image, output).succeed();
+    }
+
+    private static ExternalCommand packCommand(Path image, String output) throws IOException {
+        return ExternalCommand.of("sh", JLINK.resolve("src/build/packages.sh"), JLINK,
                 image, directory.resolve(output), "1.2.3-SNAPSHOT",
                 directory.resolve("bom.json"), Files.writeString(directory.resolve("zip"), "PK"));
     }
