@@ -176,8 +176,9 @@ public abstract class StoragePowerContract extends StorageCrashContract {
 
     private static String strace() throws IOException, InterruptedException {
         String strace = program("strace");
-        require(new ProcessBuilder(strace, "-o", "/dev/null", "true").start().waitFor() == 0,
-                "tracing a process is not allowed");
+        var probe = new ProcessBuilder(strace, "-f", "--seccomp-bpf", "-o", "/dev/null", "true");
+        require(probe.start().waitFor() == 0,
+                "tracing a process is not allowed, or strace is older than 5.3");
         return strace;
     }
 

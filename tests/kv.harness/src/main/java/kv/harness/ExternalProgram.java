@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kv.testing.HostFeature;
 import org.junit.jupiter.api.Assertions;
@@ -14,13 +16,14 @@ import org.junit.jupiter.api.Assumptions;
 
 /// Finds an external program that a test needs, such as `etcdctl`.
 ///
-/// If the program is missing, the test is skipped, and the program is added to
+/// If the program is missing or fails its [ProgramProbe], the test is skipped. The reason goes to
 /// `target/missing-programs.txt` of the repository for a summary at the end of the build. With
 /// `-Dkvd.ci=true` or the environment variable `KVD_CI`, the test fails instead.
 public final class ExternalProgram {
 
     private static final Path MISSING_PROGRAMS_FILE =
             Path.of(System.getProperty("kvd.root"), "target", "missing-programs.txt");
+    private static final Map<Path, Optional<String>> UNMET_NEEDS = new ConcurrentHashMap<>();
 
     private ExternalProgram() {
     }
@@ -31,14 +34,20 @@ public final class ExternalProgram {
     public static Path require(String program, String debianPackage) {
         Optional<Path> found = find(program);
         if (found.isEmpty()) {
-            String missing = program + " is missing; Debian package " + debianPackage;
-            if (HostFeature.isCi()) {
-                Assertions.fail(missing);
-            }
-            recordMissing(missing);
-            Assumptions.abort(missing);
+            skipOrFail(program + " is missing; Debian package " + debianPackage);
         }
-        return found.orElseThrow();
+        Path path = found.orElseThrow();
+        UNMET_NEEDS.computeIfAbsent(path, ProgramProbe::unmetNeed)
+                .ifPresent(need -> skipOrFail(path + " is unsuitable; the tests need " + need));
+        return path;
+    }
+
+    private static void skipOrFail(String reason) {
+        if (HostFeature.isCi()) {
+            Assertions.fail(reason);
+        }
+        recordMissing(reason);
+        Assumptions.abort(reason);
     }
 
     private static Optional<Path> find(String program) {

@@ -17,6 +17,8 @@ import kv.harness.ProcessMember;
 import kv.harness.RunningProcess;
 import kv.harness.ServerProgram;
 import kv.integration.program.IsolatedNetwork;
+import kv.testing.HostFeature;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ class PodScriptIT {
 
     @BeforeAll
     static void requireEtcd() throws IOException {
+        HostFeature.BASH_4.ifMissing(Assumptions::abort);
         ServerProgram.etcd();
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kv.harness.ExternalCommand;
+import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
 import kv.harness.ReservedPorts;
 import kv.harness.RunningProcess;
@@ -92,7 +93,8 @@ class FirstHourPageIT {
         String export = page.take(START);
         demo.awaitLine("For kvsh: " + export);
         String console = find("Consoles: (\\S+)", demo.log());
-        demo.await("the console responds", () -> ExternalCommand.of("curl", "-sL", "--noproxy", "*")
+        Path curl = ExternalProgram.require("curl", "curl");
+        demo.await("the console responds", () -> ExternalCommand.of(curl, "-sL", "--noproxy", "*")
                 .run(console).output().contains("<html"));
         page.set("ETCDCTL_ENDPOINTS", find("=(.*)", export));
         String leader = find("(m.) leads", page.repeat(START));

@@ -15,6 +15,7 @@ import java.util.Map;
 import kv.harness.Await;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
+import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
 import kv.harness.RunningProcess;
 import kv.integration.program.IsolatedNetwork;
@@ -46,6 +47,7 @@ class SecureClusterIT {
     @Test
     @ExtendWith(IsolatedNetwork.class)
     void everyCommandDoesWhatThePageSays(@TempDir Path temp) throws IOException {
+        ExternalProgram.require("openssl", "openssl");
         folder = temp;
         // On one machine all members connect from one address, which their certificates must have.
         shell("for i in 1 2 3; do ip address add 10.0.0.$i/32 dev lo; done; ip address add"

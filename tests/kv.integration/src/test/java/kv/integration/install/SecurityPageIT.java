@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import kv.harness.ExternalCommand;
+import kv.harness.ExternalProgram;
 import kv.harness.ReservedPorts;
 import kv.integration.program.PageCommands;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,8 @@ class SecurityPageIT {
 
     @Test
     void everyCommandDoesWhatThePageSays(@TempDir Path temp) throws IOException {
+        ExternalProgram.require("openssl", "openssl");
+        ExternalProgram.require("curl", "curl");
         try (ReservedPorts ports = new ReservedPorts();
                 PageCommands page = new PageCommands("docs/security.md", temp)) {
             String client = ports.reserveUrl().getAuthority();
@@ -38,7 +41,8 @@ class SecurityPageIT {
             run(page, 7);
             page.run(SET_UP, 1);
             page.requireAllRun(SET_UP);
-            ExternalCommand.of("curl", "--fail", "--cacert", temp.resolve("ca.pem"), "--json",
+            ExternalCommand.of("curl", "--fail", "--cacert", temp.resolve("ca.pem"),
+                    "--header", "Content-Type: application/json", "--data",
                     "{\"name\":\"root\",\"password\":\"secret\"}")
                     .succeed("https://" + console.getAuthority() + "/api/v1/login");
         }

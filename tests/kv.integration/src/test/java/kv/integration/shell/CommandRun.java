@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import kv.harness.Await;
 import kv.harness.ExternalCommand;
 import kv.harness.RunningProcess;
+import kv.testing.HostFeature;
+import org.junit.jupiter.api.Assumptions;
 
 /// A command of etcdctl or kvsh that was started: as a process, or in the JVM of the test.
 sealed interface CommandRun extends AutoCloseable {
@@ -31,6 +33,7 @@ sealed interface CommandRun extends AutoCloseable {
     static Spawned spawn(CommandFixture fixture, ExternalCommand command, boolean closedOutput)
             throws IOException {
         String pipe = "mkfifo \"$0.pipe\"; exec 3<>\"$0.pipe\" >\"$0.pipe\" 3<&-; ";
+        HostFeature.GNU_ENV.ifMissing(Assumptions::abort);
         return new Spawned(fixture, command.wrappedBy("sh", "-ec", (closedOutput ? pipe : "")
                         + "exec env --default-signal \"$@\" <\"$0\"", fixture.inputFile())
                 .withoutEnv("ETCDCTL_.*|VISUAL|(?i).*_proxy").withEnv("EDITOR", "true")

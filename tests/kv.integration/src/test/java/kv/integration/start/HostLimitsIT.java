@@ -78,7 +78,7 @@ class HostLimitsIT {
             member.rpc().put("a", "b");
             String metrics = member.process().awaitUrl("serving metrics").toString();
             ThreadLimit.forbidNewThreads(member.process());
-            ExternalCommand.of("curl", "-s", "-m", "5", metrics + "/livez").run();
+            ExternalCommand.of(curl(), "-s", "-m", "5", metrics + "/livez").run();
             assertEquals(3, member.process().awaitExit());
             assertTrue(member.log().contains("stopping because a thread cannot be started"));
         }
@@ -113,7 +113,7 @@ class HostLimitsIT {
                             inMountNamespace("mount -t proc -o subset=pid proc /proc", command))
                     .start("--listen-metrics-urls=http://[::1]:2381");
             assertEquals("b", member.rpc().get("a"));
-            assertEquals("ok", ExternalCommand.of("curl", "-sf", "--noproxy", "*")
+            assertEquals("ok", ExternalCommand.of(curl(), "-sf", "--noproxy", "*")
                     .succeed("http://[::1]:2381/livez").strip());
             assertTrue(member.metric("kvd_memory_limit_bytes") > 128 * MB);
             member.kill(); // unshare does not pass SIGTERM on
@@ -147,5 +147,9 @@ class HostLimitsIT {
             first.awaitReady();
             assertEquals(1, waiting.start("--data-dir=second").awaitExit());
         }
+    }
+
+    private static Path curl() {
+        return ExternalProgram.require("curl", "curl");
     }
 }
