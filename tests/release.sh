@@ -157,6 +157,9 @@ diff <(cut -d ' ' -f 3 page/SHA256SUMS | sort) <(printf '%s\n' IMAGE-DIGESTS \
     "kvd_$version"_{amd64,arm64}.deb "kvd-chart-$(sed -n 's/^version: //p' $chart_file).tgz" | sort)
 grep -F "Owner/Fork/blob/v$version/docs/a.md#b), [site](https://example.org)" page/notes.md
 [[ $(<page/notes.md) != *'earlier change'* ]]
+# The store has no authentication, so the page has the guide's command, which binds to loopback.
+guide=$(grep -o 'docker run .* --publish 127.0.0.1:.* ' "$root/docs/kubernetes.md")
+[ "$(grep 'docker run' page/notes.md)" = "$guide$image:$version" ]
 
 say "the chart, by the command on the release page"
 read -ra chart < <(sed -n 's/^helm install kvd //p' page/notes.md)
