@@ -32,7 +32,7 @@ step() {
 
 # package:program; the package is installed if the program is missing
 debian_programs='maven:mvn etcd-server:etcd etcd-client:etcdctl chromium:chromium tmux:tmux curl:curl
-    python3:python3 strace:strace util-linux:prlimit nodejs:node npm:npm shellcheck:shellcheck
+    python3:python3 strace:strace util-linux:prlimit shellcheck:shellcheck
     iproute2:ip openssl:openssl prometheus:promtool locales:locale-gen nginx:nginx'
 
 install_debian_packages() {
@@ -69,6 +69,25 @@ provide() {
     [ -x "$path" ] || problem "$program is missing: set $variable to its path, or install" \
         "micromamba, which takes it from conda-forge's $package" || return
     [ "$path" = "$work/bin/$program" ] || ln -sf "$(realpath -s "$path")" "$work/bin/$program"
+}
+
+# ESLint needs Node.js 20.19, 22.13 or 24, and Playwright needs 20. Debian 12 has 18.
+has_suitable_node() {
+    command -v npm >/dev/null && node -e '
+        const [major, minor] = process.versions.node.split(".").map(Number);
+        process.exit(major >= 24 || minor >= { 20: 19, 22: 13 }[major] ? 0 : 1)'
+}
+
+# Puts the node and npm of conda-forge on the PATH, unless the installed ones will do.
+provide_node() {
+    has_suitable_node && return
+    if micromamba create -q -y -p "$work/nodejs" -c conda-forge nodejs=24 >"$work/conda.log" 2>&1; then
+        ln -s "$work"/nodejs/bin/{node,npm} "$work/bin" && hash -r
+    else
+        tail -n 20 "$work/conda.log" >&2
+    fi
+    has_suitable_node || problem "Node.js is missing or too old: install Node.js 24 with npm, or" \
+        "micromamba, which takes it from conda-forge's nodejs"
 }
 
 # Sets $jdk21 to the home of a JDK 21: the one in KVD_JDK_21, or else that of conda-forge.

@@ -33,7 +33,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+          cache: maven
+      # The cache is in $HOME, but Java takes its home directory from /etc/passwd.
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD"
@@ -49,6 +52,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          cache: maven
       - run: MAVEN_ARGS='-B -ntp' ./mvnw
       - run: ./mvnw -B -ntp -fae verify
 
@@ -95,7 +99,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+          cache: maven
+      # The cache is in $HOME, but Java takes its home directory from /etc/passwd.
+      - run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
       - env:
@@ -113,6 +120,7 @@ jobs:
           .ci/long "$PART"
 
   # The build runs the server to train it, so each processor needs a machine of its own.
+  # What is published takes nothing from a cache that other jobs have written.
   packages:
     needs: plan
     strategy:
