@@ -11,11 +11,11 @@
 #
 # Docker's legacy builder and Buildah read this file too, so it uses no extension of BuildKit.
 
-# With either context, this stage ends with target/kvd and src/container in /context.
-FROM docker.io/library/debian:stable-slim AS build
+# Picks the few files that the downloads depend on, so that other changes leave them in the cache.
+# Those include any file that Maven's options name. With the context jlink, it picks nothing.
+FROM docker.io/library/debian:trixie-slim AS inputs
 ARG MAVEN_ARGS
 ARG MAVEN_OPTS
-ARG MVNW_REPOURL
 WORKDIR /context
 COPY . .
 RUN set -e; \
@@ -23,20 +23,59 @@ RUN set -e; \
         echo "The scripts have Windows line endings (CRLF). Build from a new git clone." >&2; \
         exit 1; \
     fi; \
+    mkdir /for-jdk /for-maven; \
+    touch /for-jdk/.keep /for-maven/.keep; \
+    if [ -f mvnw ]; then \
+        cp mvnw /for-jdk; \
+        cp -R .mvn /for-maven; \
+        find . -name src -prune -o -name '*.xml' -exec cp --parents -t /for-maven {} +; \
+        for word in $(echo " $MAVEN_ARGS $MAVEN_OPTS" | sed 's,=, ,g; s,/context/,,g'); do \
+            [ ! -f "./$word" ] || cp --parents "./$word" /for-maven; \
+        done; \
+    fi
+
+FROM docker.io/library/debian:trixie-slim AS downloads
+WORKDIR /context
+COPY --from=inputs /for-jdk .
+RUN set -e; \
     if [ -f mvnw ]; then \
         apt-get update; \
         mkdir -p /usr/share/man/man1; \
         apt-get install --yes --no-install-recommends curl openjdk-25-jdk-headless; \
+    fi
+ARG MAVEN_ARGS
+ARG MAVEN_OPTS
+ARG MVNW_REPOURL
+COPY --from=inputs /for-maven .
+# A build without sources also fetches what only a plugin's settings name, unlike go-offline.
+# Maven fetches protoc only if there is a file to compile.
+RUN set -e; \
+    if [ -f mvnw ]; then \
+        mkdir -p kv.api/src/main/protobuf; \
+        echo 'syntax = "proto3";' >kv.api/src/main/protobuf/empty.proto; \
+        MAVEN_ARGS="-B -q -Dmaven.main.skip -Dexec.skip -Dmoditect.skip $MAVEN_ARGS" sh ./mvnw; \
+        rm -r kv.api/src; \
+        find . -name target -prune -exec rm -r {} +; \
+    fi
+
+# With either context, this stage ends with target/kvd and src/container in /context.
+FROM downloads AS build
+ARG MAVEN_ARGS
+ARG MAVEN_OPTS
+ARG MVNW_REPOURL
+COPY . .
+RUN set -e; \
+    if [ -f mvnw ]; then \
         LC_ALL=C.UTF-8 MAVEN_ARGS="-B -ntp $MAVEN_ARGS" sh ./mvnw; \
         mkdir -p src target; \
         cp -R jlink/src/container src; \
         mv jlink/target/kvd target; \
-        rm -rf jlink/target /root/.m2; \
+        rm -rf jlink/target; \
     fi; \
     mkdir -p target/kvd; \
     find target/kvd ! -type l ! -perm 644 ! -perm 755 -exec chmod u=rwX,go=rX {} +
 
-FROM docker.io/library/debian:stable-slim AS files
+FROM docker.io/library/debian:trixie-slim AS files
 
 # The system's authorities are trusted where no flag names others.
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates \

@@ -33,14 +33,14 @@ fails_with() {
 create_base_image() {
     local base authorities=/usr/local/share/ca-certificates
     say "a fresh Debian"
-    debootstrap --variant=minbase stable "$work/debian" >"$work/debootstrap.log" \
+    debootstrap --variant=minbase trixie "$work/debian" >"$work/debootstrap.log" \
         || { tail "$work/debootstrap.log"; exit 1; }
     rm -f "$work"/debian/var/cache/apt/archives/*.deb
     # A mirror of Maven Central may need the host's own CAs.
     [ ! -d $authorities ] || cp -RL $authorities "$work/debian/usr/local/share"
     base=$(buildah from scratch)
     buildah add --quiet "$base" "$work/debian" /
-    buildah commit --quiet --rm "$base" docker.io/library/debian:stable-slim
+    buildah commit --quiet --rm "$base" docker.io/library/debian:trixie-slim
 }
 
 # check_image IMAGE USER CLIENT: starts the image's own command in a network of its own, and stores

@@ -22,7 +22,8 @@ until git ls-remote "$url" 2>/dev/null; do
     kill -0 $!
     sleep 0.2
 done
-buildah build --pull-never --file jlink/Dockerfile --tag kvd:source "$url#main"
+build() { buildah build --pull-never --layers --file jlink/Dockerfile "$@"; }
+build --tag kvd:source "$url#main"
 
 # The image is trained, and has neither the tools of the build nor the JDK's debug symbols.
 # shellcheck disable=SC2016 # the container's shell runs the command
@@ -30,3 +31,21 @@ buildah run "$(buildah from --pull-never kvd:source)" -- sh -exc '
     [ -s /usr/lib/kvd/lib/kvd.aot ]
     [ ! -e /usr/lib/jvm ]
     [ -z "$(find /usr/lib/kvd -name "*.debuginfo")" ]' </dev/null
+
+# A changed source file leaves the JDK and Maven's downloads in the cache.
+git clone --quiet "$url" changed
+cd changed
+build --target downloads --iidfile ../before .
+echo >>kv.api/src/main/java/module-info.java
+build --target downloads --iidfile ../after .
+cmp ../before ../after
+
+# The build itself has downloaded nothing more.
+downloads_of() {
+    buildah run "$(buildah from --pull-never "$1")" -- \
+        find /root/.m2 -name '*.jar' -o -name '*.exe' </dev/null | sort
+}
+build --target build --tag kvd:build "$url#main"
+downloads_of "$(<../after)" >../downloads
+[ -s ../downloads ]
+downloads_of kvd:build | diff ../downloads -

@@ -4,7 +4,7 @@
 #
 #   disk.raw, key      the disk, and root's key for SSH
 #   root               the files on that disk
-#   root/root/base.tar stands in for the image debian:stable-slim
+#   root/root/base.tar stands in for the image debian:trixie-slim
 #   root/root/clone    a part of the sources, with the image in jlink/target/kvd
 scripts=$(dirname "$0")
 # shellcheck source=checks.sh

@@ -10,7 +10,7 @@ start_docker() {
     [ ! -e logs/docker.log ] || return 0
     say "starting Docker"
     logged docker guest systemctl start docker
-    logged docker docker import ../base.tar debian:stable-slim
+    logged docker docker import ../base.tar debian:trixie-slim
     docker --version
     docker compose version
 }

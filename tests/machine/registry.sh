@@ -26,7 +26,7 @@ publish_pause_image() {
 publish_kvd_images() {
     builder from --name base scratch
     builder add base root/root/base.tar /
-    builder commit --rm base docker.io/library/debian:stable-slim
+    builder commit --rm base docker.io/library/debian:trixie-slim
     builder build --pull-never --tag kvd root/root/clone/jlink
     push_image kvd 1
     push_image kvd 2
