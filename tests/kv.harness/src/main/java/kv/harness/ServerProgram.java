@@ -47,7 +47,7 @@ public record ServerProgram(Path path, String version) {
     public static ExternalCommand etcdctl(Object endpoint) {
         return ExternalCommand.of(ExternalProgram.require("etcdctl", "etcd-client"),
                 "--endpoints", endpoint, "--dial-timeout", "10s", "--command-timeout", "20s")
-                .withEnv("ETCDCTL_API", 3);
+                .withoutEnv("ETCDCTL_API");
     }
 
     public boolean isKvd() {
