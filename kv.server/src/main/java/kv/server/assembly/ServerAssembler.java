@@ -40,6 +40,7 @@ import kv.member.storage.UnsyncedFiles;
 import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
 import kv.server.flags.ConfigSource;
+import kv.server.flags.EffectiveConfig;
 import kv.server.join.JoinCoordinator;
 import kv.server.join.LearnerRestartLimit;
 import kv.server.join.LearnerRestartLimit.Phase;

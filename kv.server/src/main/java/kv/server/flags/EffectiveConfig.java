@@ -1,4 +1,4 @@
-package kv.server.assembly;
+package kv.server.flags;
 
 import java.time.Duration;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package kv.daemon.backup;
+package kv.daemon.backup.table;
 
 import java.util.List;
 
