@@ -21,6 +21,11 @@ final class CheckCommand {
             Run it as the user of that etcd, with its flags, ETCD_* variables or --config-file.
             The exit code is 0 if it can, and 1 if a start would be refused.""";
 
+    /// Checks that change nothing.
+    interface DryRun {
+        void run(CheckResults findings) throws IOException;
+    }
+
     private CheckCommand() {
     }
 
@@ -40,9 +45,15 @@ final class CheckCommand {
             out.println("Usage: kvd check [flags]\n\n" + DESCRIPTION);
             return ExitCode.STOPPED;
         }
+        return report("take this member over",
+                findings -> TakeoverDryRun.run(arguments, environment, findings), out, err);
+    }
+
+    /// Prints the result of each check, and whether kvd can carry out the action.
+    static ExitCode report(String action, DryRun checks, PrintStream out, PrintStream err) {
         var findings = new CheckResults(out::println);
         try {
-            TakeoverDryRun.run(arguments, environment, findings);
+            checks.run(findings);
         } catch (NothingToRun e) {
             out.print(e.text().out());
             err.print(e.text().err());
@@ -52,7 +63,7 @@ final class CheckCommand {
                     + " KVD_JVM_OPTS=-Djava.io.tmpdir=DIR");
             return ExitCode.REFUSED;
         }
-        out.println(findings.summary());
+        out.println(findings.summary(action));
         return findings.hasRefusal() ? ExitCode.REFUSED : ExitCode.STOPPED;
     }
 }

@@ -72,6 +72,9 @@ final class ToolCommands {
         if (name.equals(CheckCommand.NAME)) {
             return OptionalInt.of(runCheck(arguments.subList(1, arguments.size())));
         }
+        if (name.equals(CheckConfigCommand.NAME)) {
+            return OptionalInt.of(runCheckConfig(arguments.subList(1, arguments.size())));
+        }
         if (name.equals(RehearseCommand.NAME)) {
             return OptionalInt.of(runRehearsal(arguments.subList(1, arguments.size())));
         }
@@ -116,6 +119,11 @@ final class ToolCommands {
         return CheckCommand.run(arguments, System.getenv(), OUT, ERR).number();
     }
 
+    private static int runCheckConfig(List<String> arguments) {
+        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
+        return CheckConfigCommand.run(arguments, System.getenv(), System.in, OUT, ERR).number();
+    }
+
     /// Runs `kvd rehearse`. It logs nothing, because log records may name keys and users.
     private static int runRehearsal(List<String> arguments) {
         Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
@@ -145,6 +153,7 @@ final class ToolCommands {
                 new SnapshotProgram(plugins, OUT, ERR).commands());
         commands.put("backup", new BackupProgram(plugins, OUT, ERR).commands());
         commands.put(CheckCommand.NAME, CheckCommand.model());
+        commands.put(CheckConfigCommand.NAME, CheckConfigCommand.model());
         commands.put(RehearseCommand.NAME, RehearseCommand.create(plugins, OUT, ERR));
         commands.put(PluginsCommand.NAME, PluginsCommand.model());
         commands.putAll(new OfflineProgram(plugins, OUT, ERR).commands());

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import kv.member.config.RefusedStart;
 import kv.server.flags.NothingToRun;
 
-/// Collects the results of the startup checks. A [TakeoverDryRun] prints each result as a line at
+/// Collects the results of the startup checks. A [SettingsDryRun] prints each result as a line at
 /// once; a real start ends at the first refusal. Confined to one thread.
 public final class CheckResults {
 
@@ -50,7 +50,8 @@ public final class CheckResults {
         print("warning", topic, text);
     }
 
-    void refuse(String topic, String text) {
+    /// Reports why a start would be refused.
+    public void refuse(String topic, String text) {
         refused = true;
         print("refused", topic, text);
     }
@@ -97,8 +98,10 @@ public final class CheckResults {
     }
 
     /// The result of all checks, as a sentence.
-    public String summary() {
-        return refused ? "kvd cannot take this member over. Nothing was changed."
-                : "kvd can take this member over" + (warned ? "; read the warnings first." : ".");
+    ///
+    /// @param action what kvd can or cannot do
+    public String summary(String action) {
+        return refused ? "kvd cannot " + action + ". Nothing was changed."
+                : "kvd can " + action + (warned ? "; read the warnings first." : ".");
     }
 }

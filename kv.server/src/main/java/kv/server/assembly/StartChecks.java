@@ -14,7 +14,7 @@ import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 
 /// The startup checks that need neither a port nor the data directory. A start runs them before it
-/// changes its disk or its cluster, and [TakeoverDryRun] runs them too. No check may change
+/// changes its disk or its cluster, and [SettingsDryRun] runs them too. No check may change
 /// anything.
 ///
 /// @param assembly closes the parts that a check has to create

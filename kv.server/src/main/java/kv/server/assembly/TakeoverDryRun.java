@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,16 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kv.api.process.ProcessUser;
 import kv.api.spi.metrics.MetricRegistry;
-import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.version.ReportedProgram;
-import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
 import kv.member.offline.takeover.MixedDirectoryCheck;
 import kv.member.offline.takeover.TakeoverPreview;
 import kv.net.Url;
-import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
 import kv.server.port.NettyNetwork;
@@ -40,7 +36,7 @@ import kv.store.wal.WalDirectory;
 import kv.transport.netty.EventLoops;
 
 /// Runs the checks of a first start on a data directory of etcd, and changes nothing. It runs
-/// [StartChecks] as a real start does, but only reads the data and tries the ports, because etcd
+/// the [SettingsDryRun], but only reads the data and tries the ports, because etcd
 /// may be running. A refusal skips only the checks that depend on the refused one. Confined to one
 /// thread.
 public final class TakeoverDryRun {
@@ -51,16 +47,15 @@ public final class TakeoverDryRun {
     private final CheckResults findings;
     private final Path root;
     private final WalDirectory log;
-    private final Path scratch;
+    private final SettingsDryRun settings;
     private final EventLoops loops;
     private boolean etcdRunning;
 
-    private TakeoverDryRun(ServerConfig config, CheckResults findings, Path scratch,
-            EventLoops loops) {
-        this.config = config;
-        this.findings = findings;
-        this.scratch = scratch;
+    private TakeoverDryRun(SettingsDryRun settings, EventLoops loops) {
+        this.settings = settings;
         this.loops = loops;
+        config = settings.config();
+        findings = settings.findings();
         root = config.member().dataDirectory().toAbsolutePath().normalize();
         log = WalDirectory.of(FILES, config.member().walDirectory());
     }
@@ -71,59 +66,16 @@ public final class TakeoverDryRun {
     /// @throws IOException if neither the temporary directory nor the data directory is writable
     public static void run(List<String> arguments, Map<String, String> environment,
             CheckResults findings) throws IOException {
-        Optional<ServerConfig> config =
-                findings.attempt("flags", () -> read(arguments, environment, findings));
-        if (config.isPresent()) {
-            Path scratch = createScratch(config.get().member().dataDirectory());
+        SettingsDryRun.withSettings(arguments, environment, findings, settings -> {
             try (EventLoops loops = EventLoops.open(1)) {
-                new TakeoverDryRun(config.get(), findings, scratch, loops).run();
-            } finally {
-                FILES.deleteTree(scratch);
+                new TakeoverDryRun(settings, loops).run();
             }
-        }
-    }
-
-    /// Creates a scratch folder in the temporary directory, or else in the data directory, which is
-    /// often the only writable place in a container. etcd ignores an extra folder there.
-    private static Path createScratch(Path data) throws IOException {
-        try {
-            return Files.createTempDirectory("kvd-check-");
-        } catch (IOException unusable) {
-            if (!Files.isWritable(data)) {
-                throw unusable;
-            }
-            return Files.createTempDirectory(data, DataDirectoryKind.TEMPORARY);
-        }
-    }
-
-    private static ServerConfig read(
-            List<String> arguments, Map<String, String> environment, CheckResults findings) {
-        Platform.check(System.getProperty("os.arch"), environment);
-        Flags.Request.Run run = switch (Flags.read(arguments, environment,
-                (config, scheme) -> PluginCatalog.open(config.storage().plugins())
-                        .hasScheme(scheme))) {
-            case Flags.Request.Print text -> throw new NothingToRun(text);
-            case Flags.Request.Run given -> given;
-        };
-        findings.reportOk("flags", "member " + run.config().member().name() + " in "
-                + run.config().member().dataDirectory());
-        run.notices().stream().filter(notice -> notice.level() != System.Logger.Level.INFO)
-                .forEach(notice ->
-                        findings.warn("flags", notice.message() + " " + notice.fields()));
-        findings.check("data", () ->
-                new DirectoryChoiceCheck(run.config().member()).run(run.ignoredDirectories()));
-        return run.config();
+        });
     }
 
     private void run() {
-        Optional<PluginCatalog> plugins =
-                findings.attempt("plugins", () -> PluginCatalog.open(config.storage().plugins()));
-        Optional<StorageProvider> engine;
-        try (var created = new Assembly()) {
-            engine = new StartChecks(config, created, findings).run(plugins).engine()
-                    .flatMap(found ->
-                            findings.attempt("plugins", () -> checkEngine(found.provider())));
-        }
+        Optional<PluginCatalog> plugins = settings.openPlugins();
+        Optional<StorageProvider> engine = settings.checkPlugins(plugins);
         etcdRunning = isLogInUse();
         if (etcdRunning) {
             PortHolder.pidOf(Url.of(config.listen().peer().getFirst()))
@@ -137,20 +89,10 @@ public final class TakeoverDryRun {
             findings.check("peers", () -> new PeerUrlCheck(config.cluster(), preview.memberId())
                     .check(preview.members().members(), findings));
         });
-        findings.attempt("certificates", this::checkCertificates).ifPresent(tls -> {
+        findings.attempt("certificates", settings::checkCertificates).ifPresent(tls -> {
             plugins.ifPresent(found -> findings.check("ports", () -> checkPorts(found, tls)));
             data.ifPresent(preview -> findings.check("peers", () -> checkPeers(preview, tls)));
         });
-    }
-
-    private StorageProvider checkEngine(StorageProvider provider) throws IOException {
-        provider.open(Files.createDirectory(scratch.resolve("engine")), engineOptions()).close();
-        findings.reportOk("plugins", "storage engine " + provider.name());
-        return provider;
-    }
-
-    private StorageOptions engineOptions() {
-        return ServerAssembler.memoryPlan(config).engineOptions(config.storage().options());
     }
 
     private boolean isLogInUse() {
@@ -189,7 +131,7 @@ public final class TakeoverDryRun {
     private void refuseMixed(StorageProvider provider) throws IOException {
         try (DataDirectory directory = DataDirectory.openReadOnly(FILES, root)) {
             directory.claimEngine(provider.name()); // only compares, since an engine is recorded
-            new MixedDirectoryCheck(FILES, directory, log, provider, engineOptions())
+            new MixedDirectoryCheck(FILES, directory, log, provider, settings.engineOptions())
                     .requireUnmixed();
         }
     }
@@ -207,7 +149,7 @@ public final class TakeoverDryRun {
         findings.reportOk("disk", megabytes(preview.requireSpace(FILES, root)) + " needed, "
                 + megabytes(FILES.freeBytes(root)) + " free");
         String owner = Files.getOwner(snap).getName();
-        if (!owner.equals(Files.getOwner(scratch).getName())) {
+        if (!owner.equals(Files.getOwner(settings.scratch()).getName())) {
             findings.warn("disk", "the data belongs to user " + owner
                     + ", who may have fewer permissions than this one; check as that user");
         }
@@ -229,30 +171,8 @@ public final class TakeoverDryRun {
         return String.format(Locale.ROOT, "%d MB", Math.ceilDiv(bytes, 1_000_000));
     }
 
-    private TlsPorts checkCertificates() {
-        var tls = new TlsPorts(withoutNewFiles());
-        Instant now = Instant.now();
-        tls.expiries().forEach((port, expiry) -> {
-            String certificate = "that of the " + port + " port";
-            if (expiry.isAfter(now)) {
-                findings.reportOk("certificates", certificate + " is valid until " + expiry);
-            } else {
-                findings.warn("certificates", certificate + " expired at " + expiry);
-            }
-        });
-        return tls;
-    }
-
-    /// Returns a configuration that creates any missing self-signed certificates in the scratch
-    /// folder, and not in the data directory.
-    private ServerConfig withoutNewFiles() {
-        MemberConfig member = config.member();
-        return !TlsPorts.createsFiles(config) ? config : config.with(new MemberConfig(member.name(),
-                scratch, member.dedicatedWal(), member.snapshotCount(), member.catchUpEntries()));
-    }
-
     private void checkPorts(PluginCatalog plugins, TlsPorts tls) {
-        try (var trial = new PortTrial(withoutNewFiles(), plugins, loops, tls)) {
+        try (var trial = new PortTrial(settings.withoutNewFiles(), plugins, loops, tls)) {
             if (etcdRunning) {
                 Stream.of(config.listen().peer(), config.listen().client())
                         .flatMap(List::stream).forEach(plugins::transport);

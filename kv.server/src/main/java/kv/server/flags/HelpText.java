@@ -32,6 +32,9 @@ final class HelpText {
                 Tell whether kvd can take over the member of etcd that has these flags. Changes
                 nothing, and works while etcd runs.
 
+              kvd check-config [flags]
+                Tell whether a server accepts these flags, before you restart a member with them.
+
               kvd plugins [flags]
                 List the plugins, their settings, and what a server with these flags does with
                 each of them and with each file of the plugin directory.
