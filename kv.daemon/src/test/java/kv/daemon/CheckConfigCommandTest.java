@@ -40,7 +40,7 @@ class CheckConfigCommandTest {
         {backup-url: "file:///a", backup-key-file: absent} | absent
         storage-engine: misspelt                           | misspelt
         storage-option: misspelt=1                         | misspelt
-        auth-token: jwt,sign-method=RS256,priv-key=absent  | absent
+        auth-token: jwt,sign-method=RS256,priv-key=absent  | --auth-token
         election-timeout: 1                                | election-timeout
         ''                                                 | standard input is empty
         """)

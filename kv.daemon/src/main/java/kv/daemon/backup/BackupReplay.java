@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.backup.archive.ApplySettings;
@@ -53,6 +54,9 @@ final class BackupReplay {
     record Reached(long index, long revision) {
     }
 
+    private record IntactSnapshot(BackupPiece piece, BoltStreamReader rows) {
+    }
+
     /// @param err receives progress and warnings
     BackupReplay(BackupArchive archive, RestorePoint point, PrintStream err) {
         this.archive = archive;
@@ -69,12 +73,25 @@ final class BackupReplay {
     ///
     /// @param revisionBump as in [Restore.Plan]
     void restoreInto(StorageEngine engine, long revisionBump) throws IOException {
-        BackupPiece snapshot = loadNewestSnapshot(engine);
+        IntactSnapshot intact = findNewestSnapshot();
+        BackupPiece snapshot = intact.piece();
+        load(intact.rows(), snapshot, engine);
         Contents.check(engine);
         reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
                 : RestoredRows.bumpedTo(engine, Math.addExact(reached.revision(), revisionBump)),
                 reached.index()));
+    }
+
+    /// Reads every piece that [#restoreInto] needs, and fails in the same way if a piece is missing
+    /// or damaged. Applies no entry.
+    void checkPieces() throws IOException {
+        EntryChainReader chain = entriesAfter(findNewestSnapshot().piece());
+        var progress = new ProgressLines(err, "checked");
+        while (chain.reachedMoment().index() < point.index()
+                && chain.reachedMoment().revision() < point.revision()) {
+            nextPiece(chain).entries().forEach(entry -> progress.add(entry.sizeBytes()));
+        }
     }
 
     /// The state that [#restoreInto] has reached.
@@ -87,16 +104,14 @@ final class BackupReplay {
         return new RestoreMark(point.history().id(), reached.index());
     }
 
-    /// Loads the newest intact snapshot into the engine, and returns it. If a snapshot is damaged,
-    /// an older one is used, and more entries are replayed.
-    private BackupPiece loadNewestSnapshot(StorageEngine engine) throws IOException {
+    /// If a snapshot is damaged, an older one is used, and more entries are replayed.
+    private IntactSnapshot findNewestSnapshot() throws IOException {
         for (BackupPiece snapshot : point.snapshots()) {
             err.println("starting from the "
                     + BackupList.describe(archive, point.history(), snapshot));
             Optional<BoltStreamReader> intact = open(snapshot);
             if (intact.isPresent()) {
-                load(intact.get(), snapshot, engine);
-                return snapshot;
+                return new IntactSnapshot(snapshot, intact.get());
             }
         }
         requireNotExpired(point.snapshots().getFirst().lastIndex());
@@ -132,26 +147,36 @@ final class BackupReplay {
     private Reached applyEntries(BackupPiece snapshot, StorageEngine engine) {
         EngineReplay replay =
                 new EngineReplay(engine, MvccOptions.defaults().withValueCacheBytes(0));
-        EntryChainReader chain = archive.entriesAfter(
-                point.history(), snapshot, Optional.of(FileThreads.parallel("kvd-read")));
+        EntryChainReader chain = entriesAfter(snapshot);
         requireRecordedRevision(List.of(snapshot.endMoment()), replay);
         try {
             for (BackupPiece withdrawn : point.excludedSnapshots()) {
                 archive.writerId(withdrawn).ifPresent(contradictedMemberIds::add);
             }
             while (replay.appliedIndex() < point.index() && replay.revision() < point.revision()) {
-                apply(chain.next().orElseThrow(() -> RestorePoint.unreachableFailure(
-                        "the log ends early", point.history(), chain.reachedMoment())), replay);
+                apply(nextPiece(chain), replay);
             }
-        } catch (DamagedPiece damaged) {
-            requireNotExpired(chain.reachedMoment().index() + 1);
-            throw RestorePoint.unreachableFailure(damaged.getMessage(), point.history(),
-                    chain.reachedMoment());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         replay.runPendingCompactions();
         return new Reached(replay.appliedIndex(), replay.revision());
+    }
+
+    private EntryChainReader entriesAfter(BackupPiece snapshot) {
+        return archive.entriesAfter(
+                point.history(), snapshot, Optional.of(FileThreads.parallel("kvd-read")));
+    }
+
+    private LogPiece nextPiece(EntryChainReader chain) throws IOException {
+        try {
+            return chain.next().orElseThrow(() -> RestorePoint.unreachableFailure(
+                    "the log ends early", point.history(), chain.reachedMoment()));
+        } catch (DamagedPiece damaged) {
+            requireNotExpired(chain.reachedMoment().index() + 1);
+            throw RestorePoint.unreachableFailure(damaged.getMessage(), point.history(),
+                    chain.reachedMoment());
+        }
     }
 
     private void requireNotExpired(long index) {

@@ -79,6 +79,7 @@ final class BackupRestore implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkFlags();
+        boolean dryRun = member.isDryRun(once);
         member.configFile().apply(file.isEmpty()).ifPresent(source::fillFrom);
         RestoreGoal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
@@ -107,9 +108,12 @@ final class BackupRestore implements Callable<Integer> {
             if (skipRevisionCheck) {
                 replay.skipRevisionCheck();
             }
-            String next = restore(replay, provider, RestoreSpace.of(archive, new RestoreSpace.Plan(
-                    point.snapshots().getFirst(), point.lastPiece(), provider.name(),
-                    file.isPresent()), file.orElseGet(member::directory)));
+            RestoreSpace space = requireSpace(archive, point, provider);
+            if (dryRun) {
+                checkWithoutWriting(replay, point);
+                return 0;
+            }
+            String next = restore(replay, provider, space);
             report(point.history(), replay.reached(), used);
             out.println(next);
         } catch (BrokenStore broken) {
@@ -180,12 +184,29 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    /// @return the next step for the operator
-    private String restore(BackupReplay replay, StorageProvider provider, RestoreSpace space)
-            throws IOException {
+    private RestoreSpace requireSpace(BackupArchive archive, RestorePoint point,
+            StorageProvider provider) throws IOException {
+        var space = RestoreSpace.of(archive, new RestoreSpace.Plan(point.snapshots().getFirst(),
+                point.lastPiece(), provider.name(), file.isPresent()),
+                file.orElseGet(member::directory));
         space.refusal().ifPresent(reason -> {
             throw SnapshotFailure.because(reason);
         });
+        return space;
+    }
+
+    private void checkWithoutWriting(BackupReplay replay, RestorePoint point) throws IOException {
+        if (file.isEmpty()) {
+            newCluster(); // refuses invalid members
+        }
+        replay.checkPieces();
+        out.println("dry run: this moment of history " + point.history().id()
+                + " can be restored; nothing was written");
+    }
+
+    /// @return the next step for the operator
+    private String restore(BackupReplay replay, StorageProvider provider, RestoreSpace space)
+            throws IOException {
         try {
             return file.isPresent()
                     ? restoreToFile(replay, provider) : restoreToDirectory(replay, provider);

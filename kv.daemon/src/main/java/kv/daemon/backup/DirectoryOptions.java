@@ -38,6 +38,18 @@ final class DirectoryOptions {
             + " (default: in the data directory)")
     private Optional<Path> walDirectory = Optional.empty();
 
+    @Option(names = "--dry-run", description = "check the flags and read the source, but write"
+            + " nothing; the member may still be running")
+    private boolean dryRun;
+
+    /// @param once whether the command has `--once`, which deletes leftovers
+    boolean isDryRun(boolean once) {
+        if (dryRun && once) {
+            throw SnapshotFailure.arguments("give either --dry-run or --once");
+        }
+        return dryRun;
+    }
+
     ConfigFileOption configFile() {
         return configFile;
     }

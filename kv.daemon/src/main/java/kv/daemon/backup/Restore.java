@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.pb.raftpb.ConfState;
+import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.Capability;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -115,15 +117,16 @@ public final class Restore {
     /// Creates the data directory from a backup. The replay runs in the engine of the new member,
     /// so the disk needs no room for a copy of the data.
     ///
+    /// @param emptied the tables whose rows are left out
     /// @return warnings for the operator
-    List<String> run(BackupReplay replay) {
+    List<String> run(BackupReplay replay, Table... emptied) {
         return inUnusedDirectory(() -> {
             List<String> warnings = new ArrayList<>();
             stage(engine -> {
                 replay.restoreInto(engine, plan.revisionBump());
                 warnings.addAll(Contents.check(engine));
                 replay.mark().write(files, staging);
-                EngineLoader.amend(engine, contents(RestoredRows.fullLeases(engine)));
+                EngineLoader.amend(engine, contents(RestoredRows.fullLeases(engine), emptied));
             });
             finish();
             return warnings;
@@ -164,6 +167,11 @@ public final class Restore {
         EngineLoader.amend(engine, contents);
     }
 
+    /// The revision of a state, to which a bump is added.
+    public static long revisionOf(StorageReads state) {
+        return RestoredRows.revisionOf(state);
+    }
+
     /// @throws SnapshotFailure if the engine keeps its data in memory
     static void requireDurable(StorageProvider provider) {
         if (!provider.capabilities().contains(Capability.DURABLE)) {
@@ -185,12 +193,22 @@ public final class Restore {
         }
     }
 
-    private List<String> load(LongConsumer progress) throws IOException {
+    /// Reads the whole database file, and fails if the file cannot be restored. Writes nothing.
+    ///
+    /// @return warnings for the operator
+    List<String> checkFile() throws IOException {
+        requireDurable(provider);
         EtcdGuard.refuseAsDatabase(files, plan.snapshot());
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             file.check();
-            List<String> warnings = Contents.check(new BoltRows(file));
+            return Contents.check(new BoltRows(file));
+        }
+    }
+
+    private List<String> load(LongConsumer progress) throws IOException {
+        List<String> warnings = checkFile();
+        try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             stage(engine -> EngineLoader.load(file, engine, contents(plan.revisionBump() > 0
                     ? RestoredRows.bumped(file, plan.revisionBump()) : List.of()), progress));
             finish();
@@ -244,13 +262,14 @@ public final class Restore {
     }
 
     /// Replaces the members, the Raft metadata and the cluster version by those of the new cluster.
-    /// Keeps keys, leases, users, roles and alarms.
-    private EngineLoader.Contents contents(List<EngineLoader.Row> added) {
+    /// Keeps keys, leases, users, roles and alarms, unless their table is emptied.
+    private EngineLoader.Contents contents(List<EngineLoader.Row> added, Table... emptied) {
         List<EngineLoader.Row> rows = new ArrayList<>(added);
         List<MemberRow> members = plan.founding().members();
         rows.addAll(RestoredRows.of(members, TERM));
-        return new EngineLoader.Contents(
-                Set.of(Table.MEMBERS, Table.MEMBERS_REMOVED, Table.CLUSTER), rows, members.size());
+        Set<Table> replaced = EnumSet.of(Table.MEMBERS, Table.MEMBERS_REMOVED, Table.CLUSTER);
+        replaced.addAll(List.of(emptied));
+        return new EngineLoader.Contents(replaced, rows, members.size());
     }
 
     private void makeLog(Path path) {

@@ -60,17 +60,23 @@ final class RestoreCommand implements Callable<Integer> {
         if (bumpRevision < 0 || bumpRevision > 0 != markCompacted) {
             throw SnapshotFailure.arguments("--mark-compacted required if --revision-bump > 0");
         }
+        boolean dryRun = member.isDryRun(once);
         member.configFile().apply(true);
         StorageProvider provider = member.provider(settings, providers);
         if (once && member.isRestored(member.newCluster(settings, providers), err)) {
             return 0;
         }
         Restore.Plan plan = member.plan(file, skipHashCheck, bumpRevision, settings, providers);
+        var restore = new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan);
+        if (dryRun) {
+            restore.checkFile().forEach(warning -> err.println("warning: " + warning));
+            err.println("dry run: " + file + " can be restored; nothing was written");
+            return 0;
+        }
         err.println("restoring snapshot " + file + " into " + member.directory()
                 + ", storage engine " + provider.name());
         try {
-            new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan)
-                    .run(new ProgressLines(err, "loaded")::onProgress)
+            restore.run(new ProgressLines(err, "loaded")::onProgress)
                     .forEach(warning -> err.println("warning: " + warning));
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import kv.daemon.backup.config.ConfigFileOption;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.config.BackupConfig;
 import kv.server.flags.Flags;
 import kv.store.file.FileAccess;
 import picocli.CommandLine.Model.CommandSpec;
@@ -62,6 +63,10 @@ final class NewMemberOptions {
     RecoveryTarget target(FileAccess files) {
         return new RecoveryTarget(
                 files, dataDirectory.orElseThrow().toAbsolutePath(), walDirectory);
+    }
+
+    Optional<BackupConfig> configuredBackup() {
+        return configFile.flatMap(ConfigFileOption::backupIn);
     }
 
     String engineOr(String survivorEngine) {

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.ToLongFunction;
 import kv.api.process.ResourceShortage;
+import kv.api.text.SizeText;
+import kv.daemon.backup.BackupEnd;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.Restore;
@@ -23,6 +27,9 @@ import kv.store.file.DataDirectory;
 import kv.store.file.DirectoryLock;
 import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
+import kv.store.file.StoreRefusal;
+import kv.store.wal.SalvagedLog;
+import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +45,6 @@ import picocli.CommandLine.Spec;
         + " again.")
 public final class RecoverCommand implements Callable<Integer> {
 
-    private static final long MIN_DEFAULT_BUMP = 1_000_000_000;
     private static final long MAX_BUMP = Long.MAX_VALUE / 2;
 
     private final FileAccess files;
@@ -49,29 +55,29 @@ public final class RecoverCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--from", required = true, paramLabel = "DIR",
-            description = "the survivor's data directory, which stays unchanged")
-    private Path from;
-
-    @Option(names = "--from-wal-dir", paramLabel = "DIR",
-            description = "the survivor's log, if the survivor had a --wal-dir")
-    private Optional<Path> fromWal = Optional.empty();
+    @Mixin
+    private final SourceOptions source = new SourceOptions();
 
     @Mixin
     private final NewMemberOptions member = new NewMemberOptions();
 
-    /// The default grows with time. With a constant, a second recovery from the same data would
-    /// issue the revisions of the first recovery again.
     @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
-            + " revision (default: the Unix time in milliseconds)")
-    private long revisionBump = Math.max(MIN_DEFAULT_BUMP, Clock.SYSTEM.unixMs());
+            + " revision (default: raise the revision to 100000 for each second since 2020)")
+    private Optional<Long> givenBump = Optional.empty();
 
-    @Option(names = "--allow-damage",
-            description = "accept a survivor whose log is incomplete, or whose data may be wrong")
-    private boolean allowDamage;
+    @Option(names = "--dry-run", description = "check the flags and the data, but write nothing;"
+            + " the survivor may still be running, and --from may be its present directory")
+    private boolean dryRun;
 
     @Mixin
     private final EngineOptions settings = new EngineOptions();
+
+    /// The data for the new member.
+    ///
+    /// @param writer writes the data, and returns its exact revision before the bump
+    private record Data(
+            long index, long revision, long neededBytes, ToLongFunction<Restore> writer) {
+    }
 
     /// @param out receives the result and the next steps
     /// @param err receives progress and warnings
@@ -93,52 +99,115 @@ public final class RecoverCommand implements Callable<Integer> {
         ClusterBootstrap cluster =
                 member.newCluster(scheme -> providers.hasScheme(scheme, settings.plugins()));
         RecoveryTarget target = member.target(files);
-        target.requireApartFrom(from);
-        target.requireNotMovedInto(from);
-        fromWal.ifPresent(target::requireApartFrom);
-        try (StoppedDirectory survivor = StoppedDirectory.open(from, fromWal);
-                ReadOnlyEngine stored = survivor.engine(settings, providers)) {
-            String engine = member.engineOr(survivor.directory().engine().orElseThrow());
-            err.println("reading " + from + ", and applying its log");
-            var state = StoppedMemberState.read(stored.engine(), survivor.log(), true);
-            new SurvivorCheck(from, allowDamage, err).check(state);
-            long revision = createMember(state, cluster, target, engine);
-            out.println("recovered index " + state.appliedPosition().index() + ", revision "
-                    + revision + ", bumped to " + (revision + revisionBump));
+        if (!dryRun) {
+            target.requireApartFrom(source.directory());
+            target.requireNotMovedInto(source.directory());
+            source.walDirectory().ifPresent(target::requireApartFrom);
+        }
+        try (var backup = new BackupComparison(source.openBackup(
+                member.configuredBackup(), providers, settings.plugins()), out, err)) {
+            if (dryRun && isSurvivorRunning()) {
+                checkRunningSurvivor(backup);
+            } else {
+                recover(backup, cluster, target);
+            }
         } catch (IOException | RuntimeException | BrokenStore failure) {
             refuseIfDiskFull(failure, target);
             throw failure;
         }
-        warnOfOtherOwner(target);
-        printSteps(cluster, howToStart);
+        if (dryRun) {
+            out.println("dry run: no obstacle was found; nothing was written");
+        } else {
+            warnOfOtherOwner(target);
+            printSteps(cluster, howToStart);
+        }
         return 0;
     }
 
     private void checkBump() {
-        if (revisionBump < 1 || revisionBump > MAX_BUMP) {
+        if (givenBump.filter(bump -> bump < 1 || bump > MAX_BUMP).isPresent()) {
             throw new ParameterException(
                     spec.commandLine(), "--bump-revision must be from 1 to " + MAX_BUMP);
         }
     }
 
-    /// @return the survivor's revision
-    private long createMember(StoppedMemberState state, ClusterBootstrap cluster,
-            RecoveryTarget target, String engine) throws IOException {
+    private boolean isSurvivorRunning() {
+        try {
+            SalvagedLog.requireUnused(source.log());
+            return false;
+        } catch (StoreRefusal usedOrUnreadable) {
+            return Files.isReadable(source.log().path());
+        }
+    }
+
+    private void checkRunningSurvivor(BackupComparison backup) throws IOException {
+        Optional<BackupEnd> newer = backup.newerThan(source.log());
+        if (newer.isPresent()) {
+            newer.get().checkPieces();
+        } else {
+            source.survivorCheck(err).checkVerdict();
+        }
+        out.println("the survivor is running, so its alarms and the size of its data are not"
+                + " checked; its disk has " + SizeText.of(files.freeBytes(source.directory()))
+                + " free for a second copy");
+    }
+
+    private void recover(BackupComparison backup, ClusterBootstrap cluster, RecoveryTarget target)
+            throws IOException {
+        try (var survivor = StoppedDirectory.open(source.directory(), source.walDirectory())) {
+            String engine = member.engineOr(survivor.provider(settings, providers).name());
+            Optional<BackupEnd> newer = backup.newerThan(survivor.log());
+            if (newer.isPresent()) {
+                createMember(dataOf(newer.get(), engine, target), cluster, target, engine);
+                return;
+            }
+            try (ReadOnlyEngine stored = survivor.engine(settings, providers)) {
+                createMember(dataOf(stored, survivor.log()), cluster, target, engine);
+            }
+        }
+    }
+
+    private Data dataOf(BackupEnd end, String engine, RecoveryTarget target) throws IOException {
+        if (dryRun) {
+            end.checkPieces();
+        }
+        return new Data(end.moment().index(), end.moment().revision(),
+                end.neededBytes(engine, target.dataDirectory()), end::restore);
+    }
+
+    private Data dataOf(ReadOnlyEngine stored, WalDirectory log) throws IOException {
+        err.println("reading " + source.directory() + ", and applying its log");
+        var state = StoppedMemberState.read(stored.engine(), log, true);
+        source.survivorCheck(err).check(state);
+        return new Data(state.appliedPosition().index(), Restore.revisionOf(state.rows()),
+                estimateBytes(state),
+                restore -> restore.copyFrom(state.rows(), new ProgressLines(err, "copied")::add));
+    }
+
+    private void createMember(Data data, ClusterBootstrap cluster, RecoveryTarget target,
+            String engine) throws IOException {
+        long bump = givenBump.orElse(RevisionBump.byDefault(
+                data.revision(), Instant.ofEpochMilli(Clock.SYSTEM.unixMs())));
         var restore = new Restore(files, settings.provider(engine, providers), settings.options(),
-                new Restore.Plan(from, target.workDirectory(), target.outsideLog(), cluster, true,
-                        revisionBump));
+                new Restore.Plan(source.directory(), target.workDirectory(), target.outsideLog(),
+                        cluster, true, bump));
+        if (dryRun) {
+            requireSpace(data.neededBytes(), RestoreSpace.nearestDirectory(target.dataDirectory()));
+            return;
+        }
         files.createDurably(target.dataDirectory());
         try (DirectoryLock _ = files.lock(target.dataDirectory())) {
             target.begin(cluster.clusterId()); // frees the space of an interrupted recovery
-            requireSpace(estimateBytes(state), target.dataDirectory());
-            long revision = restore.copyFrom(state.rows(), new ProgressLines(err, "copied")::add);
-            Path limits = DataDirectory.clientLimits(from);
+            requireSpace(data.neededBytes(), target.dataDirectory());
+            long revision = data.writer().applyAsLong(restore);
+            Path limits = DataDirectory.clientLimits(source.directory());
             if (files.exists(limits)) {
                 files.replaceText(DataDirectory.clientLimits(target.workDirectory()),
                         Files.readString(limits));
             }
             target.publish();
-            return revision;
+            out.println("recovered index " + data.index() + ", revision " + revision
+                    + ", bumped to " + (revision + bump));
         }
     }
 
@@ -168,7 +237,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Not a refusal, because any user may recover a copy for a rehearsal.
     private void warnOfOtherOwner(RecoveryTarget target) throws IOException {
-        String oldOwner = Files.getOwner(from.resolve("member")).getName();
+        String oldOwner = Files.getOwner(source.directory().resolve("member")).getName();
         String newOwner = Files.getOwner(target.dataDirectory().resolve("member")).getName();
         if (!newOwner.equals(oldOwner)) {
             err.println("warning: the new files belong to user " + newOwner + ". If the member runs"
@@ -180,10 +249,10 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void printSteps(ClusterBootstrap cluster, String howToStart) {
         out.print("""
-                %s is the only member of the new cluster %x. Next:
+                %s is the only member of the new cluster %x.
+                If you follow the steps of kvd init recover, continue there. Otherwise:
                 1. Keep all members of the old cluster shut off, also after a reboot.
-                2. Remove replica, join and force-new-cluster from this member's settings, unless
-                   kvd init recover has written them.
+                2. Remove replica, join and force-new-cluster from this member's settings.
                    Then %s
                 3. Check the result with kvsh status. Repeat recent changes of users and rights.
                 4. Add the other members with --join and empty data directories. Move their old
@@ -191,6 +260,6 @@ public final class RecoverCommand implements Callable<Integer> {
                 5. Retire the unchanged original, %s: start no member on it again.
                    Delete it once you have checked the data and the new cluster has a backup.
                 """.formatted(cluster.self().name(), cluster.clusterId(), howToStart,
-                from + fromWal.map(log -> " with " + log).orElse("")));
+                source.directory() + source.walDirectory().map(log -> " with " + log).orElse("")));
     }
 }

@@ -30,16 +30,21 @@ record SurvivorCheck(Path directory, boolean allowDamage, PrintStream err) {
             throw new StoreRefusal(directory, "has never received the cluster's data",
                     "use another member, or restore a backup.");
         }
-        Path verdict = DataDirectory.verdict(directory);
-        if (Files.exists(verdict)
-                && !Files.readString(verdict, StandardCharsets.ISO_8859_1).startsWith("trusted")) {
-            onDamage("may have wrong data: a majority has contradicted this member", "");
-        }
+        checkVerdict();
         long memberId = StoppedMemberState.ids(state.log()).map(Metadata::getNodeID).orElse(0L);
         state.rows().scan(Table.ALARM, new byte[0], null, (key, value) -> {
             onAlarm(AlarmRow.decode(key), memberId);
             return true;
         });
+    }
+
+    /// The only check that is possible while the survivor runs.
+    void checkVerdict() throws IOException {
+        Path verdict = DataDirectory.verdict(directory);
+        if (Files.exists(verdict)
+                && !Files.readString(verdict, StandardCharsets.ISO_8859_1).startsWith("trusted")) {
+            onDamage("may have wrong data: a majority has contradicted this member", "");
+        }
     }
 
     private void onAlarm(AlarmMember alarm, long memberId) {

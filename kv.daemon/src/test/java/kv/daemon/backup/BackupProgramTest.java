@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.pb.snappb.snapshot;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.Capability;
@@ -148,6 +149,20 @@ class BackupProgramTest {
         }
         assertHas(run(1, "restore", "--data-dir", data.toString()), "not empty");
         assertEquals(List.of("member"), names(data));
+    }
+
+    @Test
+    void aDryRunReadsWhatTheRestoreNeedsAndWritesNothing() throws IOException {
+        String data = "--data-dir=" + temp.resolve("data");
+        damage(laterLog);
+        assertHas(run(0, "restore", "--dry-run", data, "--to-revision=31"), "can be restored");
+        assertHas(run(1, "restore", "--dry-run", data, "--to-revision=32"), "--to-index 30");
+        assertHas(run(1, "restore", "--dry-run", data, "--to-index=4"), "does not have");
+        assertHas(run(1, "restore", "--dry-run", data, "--to-index=9", "--name=other"), "other");
+        assertHas(run(128, "restore", "--dry-run", data, "--once"), "give either");
+        damage(oldSnapshot);
+        assertHas(run(1, "restore", "--dry-run", data, "--to-index=9"), "no readable snapshot");
+        assertEquals(List.of("backup"), names(temp));
     }
 
     @Test

@@ -115,7 +115,8 @@ class RestoreFromConfigTest implements Providers {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         String folder = "--dir=" + temp.resolve("cluster");
-        assertEquals(0, InitCommand.create(out, out).execute("m1=127.0.0.1", folder));
+        assertEquals(0, InitCommand.create(out, out).execute(
+                "m1=127.0.0.1", "--backup-url=file:///backup", folder));
         assertEquals(0, InitCommand.create(out, out).execute("restore", folder));
         String moment = bytes.toString(StandardCharsets.UTF_8)
                 .replaceFirst("(?s).*kvd backup restore (.*)--config-file.*", "$1");
@@ -142,6 +143,22 @@ class RestoreFromConfigTest implements Providers {
         assertTrue(Files.exists(temp.resolve("other/member/mapdb")));
         assertEquals(Optional.of(Path.of("other")), askedKeyFile);
         assertEquals(Map.of("p", Map.of("a", "file", "b", "flag")), askedPlugins.options());
+    }
+
+    @Test
+    void aDryRunChecksTheFileAndLeavesTheMembersDataAlone() throws IOException {
+        Path file = temp.resolve("saved.db");
+        restore(0, "backup", "--snapshot-file=" + file);
+        restore(0, "snapshot", file.toString(), MEMBERS, TOKEN);
+        Map<String, Integer> before = ToolFixtures.fileHashes(temp);
+        restore(0, "snapshot", file.toString(), "--dry-run", MEMBERS, TOKEN);
+        assertEquals(before, ToolFixtures.fileHashes(temp));
+
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(file, bytes);
+        String error = restore(1, "snapshot", file.toString(), "--dry-run", MEMBERS, TOKEN);
+        assertTrue(error.contains("sha256"), error);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ import kv.store.wal.EncodedEntry;
 import kv.store.wal.Wal;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
+import kv.testing.Polling;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,7 +134,80 @@ class RecoverCommandTest {
         ResponseHeader second = recoverAndWrite(first);
         survivor = target;
         target = temp.resolve("from-the-recovered-data");
-        recoverAndWrite(second);
+        ResponseHeader third = recoverAndWrite(second);
+        survivor = temp.resolve("old");
+        target = temp.resolve("from-the-oldest-data");
+        recoverAndWrite(third);
+    }
+
+    @Test
+    void aRevisionAheadOfTheClockIsStillRaised() {
+        assertRecovers("bumped to", "--bump-revision", 1_000_000_000_000_000L);
+        assertRecovers("bumped to 1000001000000003",
+                "--from", target, "--data-dir", temp.resolve("later"));
+    }
+
+    @Test
+    void aDryRunChecksTheDataInItsPlaceAndWritesNothing() throws IOException {
+        Map<String, Integer> before = ToolFixtures.fileHashes(temp);
+        assertRecovers("nothing was written", "--dry-run", "--data-dir", survivor);
+        assertRecovers("nothing was written", "--dry-run");
+        assertEquals(before, ToolFixtures.fileHashes(temp));
+        assertFalse(Files.exists(target));
+        assertRefuses("no such file", "--dry-run", "--from", target);
+        files = intercept((disk, method, arguments) -> method.getName().equals("freeBytes")
+                ? 1L : method.invoke(disk, arguments));
+        assertRefuses("needs at least", "--dry-run");
+    }
+
+    @Test
+    void aDryRunAcceptsARunningSurvivorUnlessItIsContradicted() throws IOException {
+        try (LocalServer _ = new LocalServer(target, ENGINE)) {
+            assertRecovers("the survivor is running", "--dry-run", "--from", target);
+            Files.writeString(DataDirectory.verdict(target), "contradicted 2\n");
+            assertRefuses("has contradicted", "--dry-run", "--from", target);
+        }
+    }
+
+    @Test
+    void takesTheNewerOfTheSurvivorAndTheBackup() throws IOException {
+        URI backup = Files.createDirectory(temp.resolve("backup")).toUri();
+        assertRefuses("leave out --with-backup", "--with-backup", backup);
+        assertRefuses("needs a URL", "--with-backup");
+        Path leader = temp.resolve("leader");
+        List<String> keys = continueWithBackup(leader, backup);
+        // The survivor's log becomes the longer one, with entries of a deposed leader.
+        for (int i = 0; i < 20; i++) {
+            appendUncommitted(InternalRaftRequest.newBuilder()
+                    .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("never"))));
+        }
+
+        assertRecovers("using the backup", "--with-backup", backup);
+        try (LocalServer server = new LocalServer(target, ENGINE)) {
+            assertEquals(keys, server.keys());
+            assertCompacted(server, 1_000_000_000_000L);
+        }
+        assertRecovers("using the survivor", "--with-backup", backup, "--dry-run",
+                "--from", leader);
+        assertRefuses("no readable history is from cluster", "--with-backup", backup, "--dry-run",
+                "--from", target);
+    }
+
+    /// Lets a copy of the survivor lead in a later term, and back up a further write.
+    private List<String> continueWithBackup(Path leader, URI backup) throws IOException {
+        try (Stream<Path> tree = Files.walk(survivor)) {
+            for (Path file : tree.toList()) {
+                Files.copy(file, leader.resolve(survivor.relativize(file)));
+            }
+        }
+        try (LocalServer server = new LocalServer(LocalServer.flags(leader, ENGINE)
+                .flag("force-new-cluster", true).flag("backup-url", backup))) {
+            Polling.eventually(() -> assertRecovers("using", "--with-backup", backup, "--dry-run"));
+            server.put("late", new byte[1]);
+            Polling.eventually(() ->
+                    assertRecovers("(revision 4,", "--with-backup", backup, "--dry-run"));
+            return server.keys();
+        }
     }
 
     private ResponseHeader recoverAndWrite(ResponseHeader earlier) {

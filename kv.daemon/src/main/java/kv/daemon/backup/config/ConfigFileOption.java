@@ -68,6 +68,11 @@ public final class ConfigFileOption {
         return option.howToStart().orElseThrow();
     }
 
+    /// @throws RefusedStart if the file is invalid
+    public static Optional<BackupConfig> backupIn(Path file) {
+        return read(file).storage().backup();
+    }
+
     private static ServerConfig read(Path file) {
         // The restore itself checks the schemes of the URLs that it uses.
         return ((Flags.Request.Run) Flags.read(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import kv.api.pb.snappb.snapshot;
 import kv.api.process.ResourceShortage;
 import kv.api.text.SizeText;
 import kv.member.backup.archive.BackupArchive;
@@ -39,15 +40,21 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     /// @param destination the directory or the file that the restore creates
     public static RestoreSpace of(BackupArchive archive, Plan plan, Path destination)
             throws IOException {
-        Path existing = destination.toAbsolutePath();
-        while (!Files.isDirectory(existing)) {
-            existing = existing.getParent();
-        }
+        Path existing = nearestDirectory(destination);
         // Unlike a FileStore, a File needs no /proc/mounts, which a hardened service may lack.
         File disk = existing.toFile();
         boolean measured = disk.getTotalSpace() > 0; // some network file systems report no sizes
         return new RestoreSpace(
                 existing, measured ? neededBytes(archive, plan) : 0, disk.getUsableSpace());
+    }
+
+    /// The path itself, or its nearest parent that exists.
+    public static Path nearestDirectory(Path destination) {
+        Path existing = destination.toAbsolutePath();
+        while (!Files.isDirectory(existing)) {
+            existing = existing.getParent();
+        }
+        return existing;
     }
 
     private static long neededBytes(BackupArchive archive, Plan plan) throws IOException {
