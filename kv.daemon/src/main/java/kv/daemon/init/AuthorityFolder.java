@@ -26,8 +26,10 @@ final class AuthorityFolder {
     private static final Duration VALIDITY = Duration.ofDays(3_650);
 
     private final Path folder;
-    /// New keys wait here, so that a refused command leaves none behind.
+    /// New keys wait here, so that a refused command or a dry run leaves none behind.
     private final Map<Path, String> unsavedKeys = new HashMap<>();
+    /// Likewise for new authorities, by the path of the certificate.
+    private final Map<Path, CertificateAuthority> unsavedAuthorities = new HashMap<>();
 
     AuthorityFolder(Path root) {
         folder = root.resolve("authorities");
@@ -35,16 +37,24 @@ final class AuthorityFolder {
 
     /// Creates both authorities of a generation, unless their keys exist already.
     void create(int generation, Instant now) throws IOException, GeneralSecurityException {
-        DurableFile.createFolder(folder);
         for (String name : CertificateRole.AUTHORITIES) {
             if (!Files.exists(file(name, generation, ".key"))) {
                 var authority = CertificateAuthority.create(new X500Principal(
                         "CN=" + name + " " + ClusterDescription.newToken() + ",O=kvd"),
                         now.plus(VALIDITY));
-                DurableFile.write(file(name, generation, ".pem"), DurableFile.PUBLIC,
-                        CertificateAuthority.pem(authority.certificate()));
-                DurableFile.write(file(name, generation, ".key"), DurableFile.PRIVATE,
-                        CertificateAuthority.pem(authority.key()));
+                unsavedAuthorities.put(file(name, generation, ".pem"), authority);
+            }
+        }
+    }
+
+    /// Renames the keys of a generation whose creation is undone. A later rotation must not use
+    /// them, because the folder may have leaked by then. The operator's own authorities stay.
+    void retire(int generation) throws IOException {
+        String mark = ".undone-" + ClusterDescription.newToken();
+        for (String name : CertificateRole.AUTHORITIES) {
+            if (Files.exists(file(name, generation, ".key")) && isMadeByInit(name, generation)) {
+                Files.copy(file(name, generation, ".pem"), file(name, generation, mark + ".pem"));
+                Files.move(file(name, generation, ".key"), file(name, generation, mark + ".key"));
             }
         }
     }
@@ -53,20 +63,33 @@ final class AuthorityFolder {
     /// names tell, also after an interrupted command.
     boolean areMadeByInit(int generation) throws IOException {
         for (String name : CertificateRole.AUTHORITIES) {
-            X500Principal subject = read(file(name, generation, ".pem")).getSubjectX500Principal();
-            if (!subject.getName().matches("CN=" + name + " \\p{XDigit}{16},O=kvd")) {
+            if (!isMadeByInit(name, generation)) {
                 return false;
             }
         }
         return true;
     }
 
-    Path file(String name, int generation, String suffix) {
+    private boolean isMadeByInit(String name, int generation) throws IOException {
+        return certificate(name, generation).getSubjectX500Principal().getName()
+                .matches("CN=" + name + " \\p{XDigit}{16},O=kvd");
+    }
+
+    X509Certificate certificate(String name, int generation) throws IOException {
+        Path file = file(name, generation, ".pem");
+        return unsavedAuthorities.containsKey(file)
+                ? unsavedAuthorities.get(file).certificate() : read(file);
+    }
+
+    private Path file(String name, int generation, String suffix) {
         return folder.resolve(name + (generation == 1 ? "" : "-" + generation) + suffix);
     }
 
     CertificateAuthority signer(String name, int generation) throws IOException {
         Path file = file(name, generation, ".pem");
+        if (unsavedAuthorities.containsKey(file)) {
+            return unsavedAuthorities.get(file);
+        }
         TlsIdentity own = TlsIdentity.read(new TlsFile("the authority", file),
                 new TlsFile("its key", file(name, generation, ".key")));
         if (!own.key().getAlgorithm().equals("EC")) {
@@ -76,10 +99,15 @@ final class AuthorityFolder {
     }
 
     /// The certificates of an authority's trusted generations, in PEM format.
-    String bundle(String name, IssuedCertificates issued) throws IOException {
+    String bundle(String name, IssuedCertificates issued)
+            throws IOException, GeneralSecurityException {
         var text = new StringBuilder();
         for (int generation : issued.trustedGenerations()) {
-            text.append(Files.readString(file(name, generation, ".pem")).strip()).append('\n');
+            Path file = file(name, generation, ".pem");
+            String pem = unsavedAuthorities.containsKey(file)
+                    ? CertificateAuthority.pem(certificate(name, generation))
+                    : Files.readString(file);
+            text.append(pem.strip()).append('\n');
         }
         return text.toString();
     }
@@ -123,7 +151,16 @@ final class AuthorityFolder {
                 : Optional.ofNullable(unsavedKeys.get(keyFile(key)));
     }
 
-    void saveKeys() throws IOException {
+    void saveKeys() throws IOException, GeneralSecurityException {
+        DurableFile.createFolder(folder);
+        for (var authority : unsavedAuthorities.entrySet()) {
+            Path file = authority.getKey();
+            DurableFile.write(file, DurableFile.PUBLIC,
+                    CertificateAuthority.pem(authority.getValue().certificate()));
+            DurableFile.write(folder.resolve(file.getFileName().toString().replace(".pem", ".key")),
+                    DurableFile.PRIVATE, CertificateAuthority.pem(authority.getValue().key()));
+        }
+        unsavedAuthorities.clear();
         for (var key : unsavedKeys.entrySet()) {
             DurableFile.createFolder(key.getKey().getParent());
             DurableFile.write(key.getKey(), DurableFile.PRIVATE, key.getValue());

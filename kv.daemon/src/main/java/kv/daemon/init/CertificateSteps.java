@@ -12,15 +12,17 @@ import kv.daemon.init.IssuedCertificates.Step;
 record CertificateSteps(ShellCommands shell, Procedure procedure) {
 
     String newUser(String name) {
-        procedure.afterCopying(Instruction.of("""
+        procedure.afterCopying(procedure.irreversible(Instruction.of("""
                 Add the user if the user does not exist yet, and then grant roles. The command asks
                 for a password, which the console and the JSON gateway need. For an application that
                 uses only the certificate, add --no-password. You cannot add a password later.""",
-                shell.kvsh("user add " + name)));
+                shell.kvsh("user add " + name)),
+                "Afterwards, use: " + shell.init("revoke " + name)));
         return "Wrote " + shell.path(ClusterDescription.userFolder(name)) + ".\n";
     }
 
     String revoking(String name) {
+        procedure.copyingIsIrreversible("Afterwards, only a new key gives access again.");
         shell.cluster().member(name).ifPresent(procedure::copyKeysFirst);
         if (name.equals(ClusterDescription.ROOT)) {
             addNewPassword("root has a new key.");
@@ -49,6 +51,7 @@ record CertificateSteps(ShellCommands shell, Procedure procedure) {
 
     String after(Step step) {
         if (step == Step.DROP) {
+            procedure.copyingIsIrreversible("Afterwards, every client needs its new certificate.");
             shell.cluster().members().forEach(procedure::restart);
             addNewPassword("Anyone with a leaked CA key could have acted as root.");
         } else {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +17,10 @@ import kv.server.flags.FileLines;
 
 /// What each command changes in the description. Each method adds the operator's steps to the
 /// procedure, and returns the text that precedes the steps.
+///
+/// @param sameLastChange the folder's last change, if the same command has made it
 record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, ShellCommands shell,
-        Procedure procedure) {
+        Procedure procedure, Optional<LastChange> sameLastChange) {
 
     private MemberSteps memberSteps() {
         return new MemberSteps(shell, procedure);
@@ -77,14 +78,16 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
         MemberEntry survivor = cluster.member(name).orElseThrow(() -> new InitRefusal(name
                 + " is no member. If kvd init has removed it, first run: "
                 + shell.init("member " + name + "=HOST")));
-        List<MemberEntry> others = new ArrayList<>(cluster.members());
-        others.remove(survivor);
+        // A repeated command must name the same members, and the same directory for the old data.
+        Optional<LastChange> begun =
+                sameLastChange.filter(one -> one.before().members().size() > 1);
+        List<MemberEntry> others = begun.map(LastChange::before).orElse(cluster).members().stream()
+                .filter(member -> !member.name().equals(name)).toList();
         cluster.members().clear();
         cluster.add(survivor.asReplica(false)
                 .with(new FirstStart("", survivor.url(cluster.clientPort()), false)));
         issuer.revoke(entry -> !entry.owner().equals(name) && entry.role() != CertificateRole.USER);
-        // A repeated command must name the directory that its first steps may have set aside.
-        Instant begin = cluster.issued().lastPeerRevocation().orElse(shell.now());
+        Instant begin = begun.map(LastChange::time).orElse(shell.now());
         return new RecoverySteps(new ShellCommands(shell.root(), cluster, begin), procedure)
                 .recovering(survivor, others);
     }
@@ -192,11 +195,20 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
 
     /// @param settings an empty value removes a setting
     String set(Map<String, String> settings) {
+        requireUrl(settings.getOrDefault("backup-url", ""));
         // After a rollback, kvd 0.7.0 must still be able to renew and revoke certificates.
         settings.forEach((name, text) ->
                 cluster.settings().put(name, FileLines.withoutUnits(name, text)));
         cluster.settings().values().removeIf(String::isEmpty);
         return "The members share these settings: " + cluster.settings().keySet() + "\n";
+    }
+
+    /// Only a member's machine knows its plugins, but no plugin takes a URL without a scheme.
+    static void requireUrl(String backup) {
+        if (!backup.isEmpty() && !backup.matches("(?s)[A-Za-z][A-Za-z0-9+.-]*:.*")) {
+            throw new InitRefusal("backup-url must be a URL, such as file:///mnt/backup or"
+                    + " s3://BUCKET/PATH");
+        }
     }
 
     /// The step that was taken last can be repeated, and changes nothing then.
@@ -234,8 +246,8 @@ record ClusterChanges(ClusterDescription cluster, CertificateIssuer issuer, Shel
     }
 
     private String warnOfExpiringAuthority() throws IOException {
-        Instant end = AuthorityFolder.read(issuer.authorities().file("ca",
-                cluster.issued().trustedGenerations().getLast(), ".pem")).getNotAfter().toInstant();
+        Instant end = issuer.authorities().certificate("ca",
+                cluster.issued().trustedGenerations().getLast()).getNotAfter().toInstant();
         return Duration.between(issuer.now(), end).toDays() > ClusterDescription.DEFAULT_DAYS ? ""
                 : "All certificates stop working when the CA expires at " + end
                         + ". Rotate the CA with: kvd init authority\n";

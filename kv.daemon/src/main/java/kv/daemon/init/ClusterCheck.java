@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.spi.client.ClientProvider;
+import kv.daemon.init.ClusterProbe.Answer;
 import kv.daemon.init.IssuedCertificates.Step;
 import kv.member.loop.Clock;
 
@@ -36,13 +38,15 @@ record ClusterCheck(ShellCommands shell, ClientProvider clients, PrintStream out
         asked.addAll(formerMembers());
         var probe = new ClusterProbe(clients, shell.root(), cluster.clientPort());
         long deadlineNs = Clock.SYSTEM.nowNs() + wait.toNanos();
-        List<Instruction> problems = ClusterComparison.problems(shell, probe.askAll(asked));
+        List<Answer> answers = probe.askAll(asked);
+        List<Instruction> problems = ClusterComparison.problems(shell, answers);
         if (!problems.isEmpty() && deadlineNs - Clock.SYSTEM.nowNs() > 0) {
             out.println("Waiting up to " + wait.toSeconds() + " s for the members...");
         }
         while (!problems.isEmpty() && deadlineNs - Clock.SYSTEM.nowNs() > 0) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            problems = ClusterComparison.problems(shell, probe.askAll(asked));
+            answers = probe.askAll(asked);
+            problems = ClusterComparison.problems(shell, answers);
         }
         if (problems.isEmpty()) {
             out.println("The cluster matches the folder: members, certificates, revocations,"
@@ -54,9 +58,19 @@ record ClusterCheck(ShellCommands shell, ClientProvider clients, PrintStream out
         } else {
             out.println("The cluster differs from the folder.\n" + Instruction.numbered(problems)
                     + "Then repeat: " + shell.init("check"));
+            offerUndo(answers);
         }
         out.print(NOT_CHECKED);
         return problems.isEmpty();
+    }
+
+    private void offerUndo(List<Answer> answers) throws IOException {
+        Optional<LastChange> change = LastChange.read(shell.root(), shell.cluster());
+        if (change.isPresent() && new UndoCheck(change.get().before(), shell.cluster(),
+                new AuthorityFolder(shell.root())).findUse(answers).isEmpty()) {
+            out.println("The last change was " + change.get().describe() + ". To call it off"
+                    + " instead, run: " + shell.init("undo " + change.get().name()));
+        }
     }
 
     /// The members are compared with the folder's files, so these must follow the description.

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.report.LimitsReport;
 import kv.client.limit.ClusterLimits;
 import kv.client.limit.MissingLimit;
@@ -26,7 +27,7 @@ final class ClusterComparison {
         cluster = shell.cluster();
     }
 
-    /// @param answers of the folder's members, and of its former members
+    /// @param answers of the folder's members, and then of its former members
     static List<Instruction> problems(ShellCommands shell, List<Answer> answers)
             throws IOException {
         var comparison = new ClusterComparison(shell);
@@ -40,8 +41,18 @@ final class ClusterComparison {
                         + "Copy nothing. See \"Keep one working copy\" in docs/security.md."));
             }
         }
+        List<Member> serving = answers.stream().filter(answer -> answer.access().isPresent())
+                .findFirst().flatMap(Answer::list).map(MemberListResponse::getMembersList)
+                .orElse(List.of());
+        if (comparison.lacksMajorityOf(serving)) {
+            return List.of(Instruction.of("""
+                    The cluster has a quorum, but the folder lacks most of its voters, as after
+                    kvd init recover. A cluster with a quorum needs no recovery: take the way back
+                    ("Go back" in docs/reference/init.md). After kvd init remove or --replaces,
+                    finish the printed steps of each command."""));
+        }
         if (mayBeShutOut(present)) {
-            present.forEach(answer -> comparison.add(noAnswer(answer)));
+            present.forEach(answer -> comparison.add(answer.describeSilence()));
             comparison.add("""
                     No member confirms that this folder is the newest copy, and an older copy would
                     undo revocations: see "Keep one working copy" in docs/security.md. If this copy
@@ -49,12 +60,12 @@ final class ClusterComparison {
             return comparison.problems;
         }
         comparison.compareCluster(present);
-        for (Answer answer : answers) {
+        comparison.startSilentMembers(present); // before any restart, which needs a spare voter
+        for (Answer answer : answers.stream().filter(Answer::hasAnswered).toList()) {
             if (present.contains(answer)) {
                 comparison.compareMember(answer);
-            } else if (answer.hasAnswered()) {
-                comparison.add("The former member " + answer.member().name() + " still runs. Stop"
-                        + " that member, and keep its data:", shell.shutOff(answer.member()));
+            } else {
+                comparison.compareFormerMember(answer, serving);
             }
         }
         comparison.compareLimits(present);
@@ -69,8 +80,38 @@ final class ClusterComparison {
                         one.failure().toLowerCase(Locale.ROOT).contains("connection refused"));
     }
 
-    private static String noAnswer(Answer answer) {
-        return answer.member().name() + " does not answer: " + answer.failure();
+    private boolean lacksMajorityOf(List<Member> listed) {
+        List<Member> voters = listed.stream().filter(entry -> !entry.getIsLearner()).toList();
+        long unknown = voters.stream().filter(entry -> cluster.members().stream()
+                .noneMatch(member -> describes(entry, member, listed))).count();
+        return unknown > voters.size() / 2;
+    }
+
+    /// A member that is part of a quorum gets no command that could be pasted without a thought.
+    private void compareFormerMember(Answer answer, List<Member> serving) {
+        String problem = "The former member " + answer.member().name() + " still runs";
+        String url = answer.member().url(cluster.peerPort());
+        if (serving.stream().anyMatch(entry -> entry.getPeerURLsList().contains(url))) {
+            add(problem + ". Stop that member only after its removal.");
+        } else if (answer.access().isPresent()) {
+            add(problem + ", in a second cluster that takes writes.\nIf the folder's cluster is the"
+                    + " right one, stop that member at once, and keep its data:\n"
+                    + shell.shutOff(answer.member()));
+        } else {
+            add(problem + ". Stop that member, and keep its data:", shell.shutOff(answer.member()));
+        }
+    }
+
+    private void startSilentMembers(List<Answer> answers) {
+        var advice = new StartAdvice(shell);
+        List<Answer> silent = answers.stream().filter(answer -> !answer.hasAnswered()).toList();
+        Optional<MemberListResponse> list =
+                answers.stream().flatMap(answer -> answer.list().stream()).findFirst();
+        if (list.isPresent()) {
+            silent.forEach(one -> problems.add(advice.forMember(one, list.get().getMembersList())));
+        } else if (!silent.isEmpty()) {
+            problems.addAll(advice.forCluster(silent));
+        }
     }
 
     private MemberFilesCheck files(Answer answer) {
@@ -79,23 +120,16 @@ final class ClusterComparison {
 
     private void compareMember(Answer answer) throws IOException {
         MemberEntry member = answer.member();
-        String log = ShellCommands.ssh(member, "journalctl -u kvd -n 20");
         if (answer.trust().isPresent()) {
             problems.addAll(files(answer).problems());
-        } else if (answer.list().isPresent()) {
+        } else {
             add(member.name() + " does not report its files, so they cannot be compared. That"
                     + " member needs this\nversion of kvd, and must serve HTTP at its client URL"
                     + " (do not set listen-client-http-urls).");
-        } else {
-            add(noAnswer(answer) + "\nRead its log: " + log
-                    + "\nIf a move, restore or recovery is in progress, finish its steps first."
-                    + "\nIf the member only needs to be installed and started, run:",
-                    shell.copyFolder(member), shell.install(member, false));
-            return;
         }
         if (answer.access().isEmpty()) {
             add(member.name() + " runs, but does not serve: " + answer.failure(),
-                    shell.kvsh("status"), log);
+                    shell.kvsh("status"), shell.log(member));
         }
     }
 

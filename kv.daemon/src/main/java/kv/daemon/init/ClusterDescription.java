@@ -52,8 +52,13 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
     }
 
     static ClusterDescription read(Path file) throws IOException {
+        return parse(WrittenFiles.read(file), file);
+    }
+
+    /// @param file names the text in an error
+    static ClusterDescription parse(String text, Path file) {
         try {
-            JsonElement given = JSON.fromJson(WrittenFiles.read(file), JsonElement.class);
+            JsonElement given = JSON.fromJson(text, JsonElement.class);
             var cluster = JSON.fromJson(given, ClusterDescription.class);
             // Gson skips what it does not know, and takes defaults for what is missing.
             if (cluster == null || cluster.issued != null && !JSON.toJsonTree(cluster).equals(given)
@@ -102,6 +107,22 @@ record ClusterDescription(String token, int clientPort, int peerPort, int consol
 
     String json() {
         return JSON.toJson(this) + "\n";
+    }
+
+    ClusterDescription copy() {
+        return JSON.fromJson(json(), ClusterDescription.class);
+    }
+
+    ClusterDescription with(WrittenFiles files) {
+        return new ClusterDescription(token, clientPort, peerPort, consolePort, configDir, dataDir,
+                members, users, days, settings, issued, files);
+    }
+
+    /// A checksum that stays the same when files are written or lists are signed again.
+    String contentChecksum() {
+        ClusterDescription content = with(null).copy();
+        content.issued.lists().clear();
+        return WrittenFiles.checksum(content.json());
     }
 
     Optional<MemberEntry> member(String name) {

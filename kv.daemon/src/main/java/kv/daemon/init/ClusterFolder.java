@@ -2,6 +2,7 @@ package kv.daemon.init;
 
 import static kv.daemon.init.ClusterDescription.COPY;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.process.DurableFile;
 import kv.api.report.TrustReport;
+import kv.api.spi.client.ClientProvider;
 import kv.daemon.init.IssuedCertificates.Entry;
 import kv.daemon.init.WrittenFiles.Unfinished;
 
@@ -30,16 +32,26 @@ import kv.daemon.init.WrittenFiles.Unfinished;
 ///
 /// New keys are saved first, then the description, and then the other files. So no certificate
 /// exists that is not recorded, and the next command can finish an interrupted one.
-///
-/// @param command tells the repetition of an interrupted command from another one
-/// @param days the validity that the command asks for
-record ClusterFolder(
-        Path root, String command, Optional<Integer> days, Instant now, PrintStream out) {
+record ClusterFolder(Path root, Invocation command, Instant now, PrintStream out) {
 
     static final Path DEFAULT_ROOT = Path.of("kvd-cluster");
 
     private static final String DESCRIPTION = "cluster.json";
     private static final String LOCK = ".lock";
+
+    /// The command line.
+    ///
+    /// @param name the command, such as `revoke`; empty for a new cluster
+    /// @param line tells the repetition of an interrupted command from another one
+    /// @param days the validity that the command asks for
+    record Invocation(String name, String line, Optional<Integer> days, boolean dryRun) {
+    }
+
+    /// What a command does once the folder is locked and complete.
+    private interface Action {
+        void run(ClusterDescription cluster, AuthorityFolder authorities)
+                throws IOException, GeneralSecurityException;
+    }
 
     /// Changes the description.
     @FunctionalInterface
@@ -73,7 +85,6 @@ record ClusterFolder(
             return;
         }
         requireUnused();
-        DurableFile.createFolder(root);
         try (var _ = lock()) {
             requireUnused();
             apply(cluster, authorities, ClusterChanges::found);
@@ -93,6 +104,26 @@ record ClusterFolder(
     }
 
     void change(Change change) throws IOException, GeneralSecurityException {
+        runLocked((cluster, authorities) -> apply(cluster, authorities, change));
+    }
+
+    void undo(Optional<String> expectedName, ClientProvider clients, boolean ignoreUnreachable)
+            throws IOException, GeneralSecurityException {
+        runLocked((cluster, authorities) -> {
+            var undo = Undo.of(new ShellCommands(root, cluster, now), authorities, expectedName);
+            Undo.Result result = undo.plan(clients, ignoreUnreachable);
+            var templates = new ClusterTemplates(result.cluster(), authorities);
+            if (command.dryRun()) {
+                printDryRun(result.text());
+                return;
+            }
+            undo.removeLeftovers(result.cluster());
+            save(result.cluster(), Optional.of(new Unfinished(command.line(), result.text())));
+            finish(templates, templates.files());
+        });
+    }
+
+    private void runLocked(Action action) throws IOException, GeneralSecurityException {
         read(); // a wrong folder gets no lock file
         try (var _ = lock()) {
             var authorities = new AuthorityFolder(root);
@@ -102,21 +133,30 @@ record ClusterFolder(
             }
             Optional<Unfinished> interrupted = cluster.written().unfinished();
             if (interrupted.isEmpty()) {
-                apply(cluster, authorities, change);
+                action.run(cluster, authorities);
                 return;
+            }
+            if (command.dryRun()) {
+                throw new InitRefusal(
+                        "first repeat the interrupted command: kvd " + interrupted.get().command());
             }
             out.println("Finishing the interrupted kvd " + interrupted.get().command());
             var templates = new ClusterTemplates(cluster, authorities);
             finish(templates, templates.files());
             // The next change may rely on these files being installed, as `authority issue` does.
-            if (!interrupted.get().command().equals(command)) {
-                throw new InitRefusal("first follow the steps above, then repeat: kvd " + command);
+            if (!interrupted.get().command().equals(command.line())) {
+                throw new InitRefusal("first follow the steps above or their way back, then repeat:"
+                        + " kvd " + command.line());
             }
         }
     }
 
     /// Waits for other commands, because two at once would lose one's certificates from the record.
-    private FileChannel lock() throws IOException {
+    private Closeable lock() throws IOException {
+        if (command.dryRun()) {
+            return () -> { };
+        }
+        DurableFile.createFolder(root);
         var file = FileChannel.open(
                 root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (file.tryLock() == null) {
@@ -131,10 +171,13 @@ record ClusterFolder(
         for (String name : CertificateRole.AUTHORITIES) {
             authorities.requireUnchanged(name, cluster.issued());
         }
-        var issuer = new CertificateIssuer(cluster, authorities, days, now);
+        var issuer = new CertificateIssuer(cluster, authorities, command.days(), now);
         var shell = new ShellCommands(root, cluster, now);
         var procedure = new Procedure(shell);
-        var changes = new ClusterChanges(cluster, issuer, shell, procedure);
+        ClusterDescription before = cluster.copy();
+        Optional<LastChange> sameLastChange =
+                LastChange.read(root, cluster).filter(last -> last.name().equals(command.name()));
+        var changes = new ClusterChanges(cluster, issuer, shell, procedure, sameLastChange);
         String summary = change.apply(changes) + changes.complete();
         var templates = new ClusterTemplates(cluster, authorities);
         Map<String, String> files = templates.files();
@@ -146,11 +189,29 @@ record ClusterFolder(
                 procedure.restart(member);
             }
         }
+        // A repeated command changes nothing, and leaves the record of its first run.
+        boolean recordsChange = !command.name().isEmpty()
+                && !before.contentChecksum().equals(cluster.contentChecksum());
+        if (recordsChange || sameLastChange.isPresent()) {
+            procedure.wayBack().undo(command.name());
+        }
         String steps = summary + (changed.isEmpty() ? "No file has changed.\n" : "")
                 + procedure.text(changed);
+        if (command.dryRun()) {
+            printDryRun(steps);
+            return;
+        }
         authorities.saveKeys();
-        save(cluster, Optional.of(new Unfinished(command, steps)));
+        if (recordsChange) {
+            new LastChange(command.name(), now, before).save(root, cluster);
+        }
+        save(cluster, Optional.of(new Unfinished(command.line(), steps)));
         finish(templates, files);
+    }
+
+    private void printDryRun(String steps) {
+        out.print("Dry run. Without --dry-run, the command would print:\n\n" + steps
+                + "\nDry run: the folder is unchanged, so do not follow these steps.\n");
     }
 
     private void finish(ClusterTemplates templates, Map<String, String> files) throws IOException {

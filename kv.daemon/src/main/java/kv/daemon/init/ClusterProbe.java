@@ -42,6 +42,10 @@ record ClusterProbe(ClientProvider clients, Path root, int clientPort) {
         boolean hasAnswered() {
             return trust.isPresent() || list.isPresent();
         }
+
+        String describeSilence() {
+            return member.name() + " does not answer: " + failure;
+        }
     }
 
     /// Whether authentication is on, and the names of the cluster's users.

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import kv.api.spi.client.ClientProvider;
 import kv.daemon.backup.CommandErrors;
 import kv.daemon.init.IssuedCertificates.Step;
 import kv.member.config.PluginConfig;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -35,7 +37,6 @@ public final class InitCommand implements Callable<Integer> {
 
     private static final String MEMBER = "NAME=HOST[,HOST]";
     private static final int MAX_DAYS = 3_650;
-    private static final int MAX_PORT = 65_535;
 
     private final PrintStream out;
     private final Instant now;
@@ -52,26 +53,12 @@ public final class InitCommand implements Callable<Integer> {
                     + " before, at first 365)")
     private Integer days;
 
-    @Option(names = "--client-port", paramLabel = "PORT", description = "default: 2379")
-    private int clientPort = 2379;
+    @Option(names = "--dry-run", scope = ScopeType.INHERIT,
+            description = "print the steps, but leave the folder unchanged")
+    private boolean dryRun;
 
-    @Option(names = "--peer-port", paramLabel = "PORT", description = "default: 2380")
-    private int peerPort = 2380;
-
-    @Option(names = "--console-port", paramLabel = "PORT", description = "default: 2390")
-    private int consolePort = 2390;
-
-    @Option(names = "--config-dir", paramLabel = "DIR",
-            description = "a member's folder is installed as DIR/NAME (default: /etc/kvd)")
-    private Path configDir = Path.of("/etc/kvd");
-
-    @Option(names = "--data-dir", paramLabel = "DIR",
-            description = "a member keeps its data in DIR/NAME (default: /var/lib/kvd)")
-    private Path dataDir = ShellCommands.PACKAGE_DATA_DIR;
-
-    @Option(names = "--backup-url", paramLabel = "URL",
-            description = "where all members keep the continuous backup")
-    private String backupUrl = "";
+    @Mixin
+    private final NewClusterOptions newCluster = new NewClusterOptions();
 
     @Parameters(paramLabel = MEMBER, description = "a member with its IP address or host name, and"
             + " further ones that its certificates must have")
@@ -108,9 +95,15 @@ public final class InitCommand implements Callable<Integer> {
         if (days != null && (days < 1 || days > MAX_DAYS)) {
             throw new InitRefusal("--days must lie between 1 and " + MAX_DAYS);
         }
-        return new ClusterFolder(root,
-                "init " + String.join(" ", spec.commandLine().getParseResult().originalArgs()),
-                Optional.ofNullable(days), now, out);
+        ParseResult line = spec.commandLine().getParseResult();
+        return new ClusterFolder(root, new ClusterFolder.Invocation(
+                line.hasSubcommand() ? line.subcommand().commandSpec().name() : "",
+                "init " + String.join(" ", line.originalArgs()), Optional.ofNullable(days), dryRun),
+                now, out);
+    }
+
+    private static ClientProvider clients() {
+        return PluginCatalog.inspect(PluginConfig.ofVariables(System.getenv())).client();
     }
 
     private ShellCommands shell() throws IOException {
@@ -120,22 +113,9 @@ public final class InitCommand implements Callable<Integer> {
     /// Changes an existing cluster. The flags for a new one must not contradict it.
     private void change(ClusterFolder.Change change) throws IOException, GeneralSecurityException {
         folder().change(changes -> {
-            ClusterDescription cluster = changes.cluster();
-            requireSame("--client-port", clientPort, cluster.clientPort());
-            requireSame("--peer-port", peerPort, cluster.peerPort());
-            requireSame("--console-port", consolePort, cluster.consolePort());
-            requireSame("--config-dir", configDir.toAbsolutePath(), Path.of(cluster.configDir()));
-            requireSame("--data-dir", dataDir.toAbsolutePath(), Path.of(cluster.dataDir()));
-            requireSame("--backup-url", backupUrl, cluster.settings().get("backup-url"));
+            newCluster.requireSame(changes.cluster(), spec.commandLine().getParseResult());
             return change.apply(changes);
         });
-    }
-
-    private void requireSame(String flag, Object given, Object saved) {
-        if (spec.commandLine().getParseResult().hasMatchedOption(flag) && !given.equals(saved)) {
-            throw new InitRefusal(flag + " is only for a new cluster; leave it out. kvd init set"
-                    + " changes the shared settings");
-        }
     }
 
     @Override
@@ -144,18 +124,9 @@ public final class InitCommand implements Callable<Integer> {
             throw new InitRefusal("name the members, as in: kvd init m1=10.0.0.1 m2=10.0.0.2"
                     + " m3=10.0.0.3. kvd init --help tells more");
         }
-        List<Integer> ports = List.of(clientPort, peerPort, consolePort);
-        if (ports.stream().filter(port -> port > 0 && port <= MAX_PORT).distinct().count() < 3) {
-            throw new InitRefusal("the three ports must differ, and lie between 1 and " + MAX_PORT);
-        }
-        var cluster = ClusterDescription.empty(ClusterDescription.newToken(), ports,
-                configDir.toAbsolutePath().toString(), dataDir.toAbsolutePath().toString(),
+        ClusterDescription cluster = newCluster.describe(
                 Objects.requireNonNullElse(days, ClusterDescription.DEFAULT_DAYS));
         members.forEach(member -> cluster.add(MemberEntry.parse(member)));
-        cluster.settings().put("auto-compaction-mode", "space");
-        if (!backupUrl.isEmpty()) {
-            cluster.settings().put("backup-url", backupUrl);
-        }
         folder().create(cluster);
         return 0;
     }
@@ -235,8 +206,7 @@ public final class InitCommand implements Callable<Integer> {
     int check(@Option(names = "--wait-seconds", paramLabel = "N", defaultValue = "15",
             description = "how long to wait for a match (default: 15)") int waitSeconds)
             throws IOException {
-        var check = new ClusterCheck(shell(),
-                PluginCatalog.inspect(PluginConfig.ofVariables(System.getenv())).client(), out);
+        var check = new ClusterCheck(shell(), clients(), out);
         return check.run(Duration.ofSeconds(waitSeconds)) ? 0 : 1;
     }
 
@@ -245,6 +215,16 @@ public final class InitCommand implements Callable<Integer> {
     void recover(@Parameters(paramLabel = "NAME", description = "the survivor") String name)
             throws IOException, GeneralSecurityException {
         change(changes -> changes.recover(name));
+    }
+
+    @Command(name = "undo", description = "Takes back the last change of the folder, unless the"
+            + " cluster already uses its revocations or its member list.")
+    void undo(@Parameters(paramLabel = "COMMAND", arity = "0..1", description = "undo only if this"
+            + " command, such as revoke, has made the last change") Optional<String> name,
+            @Option(names = UndoCheck.IGNORE_FLAG, description = "assume that members which do not"
+                    + " answer have never run with the changed files") boolean ignoreUnreachable)
+            throws IOException, GeneralSecurityException {
+        folder().undo(name, clients(), ignoreUnreachable);
     }
 
     @Command(name = "list", description = "Shows when the certificates expire.")

@@ -1,6 +1,7 @@
 package kv.daemon.init;
 
 import java.math.BigInteger;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -9,7 +10,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,12 +21,15 @@ import kv.transport.tls.file.Certificates;
 /// The part of the description with every certificate that was issued, and the authorities in use.
 final class IssuedCertificates {
 
+    /// In place of a further field, which kvd 0.8.0 would refuse.
+    private static final int UNDONE = 0;
+
     /// The steps that replace the authorities, in their order.
     enum Step { TRUST, ISSUE, DROP }
 
     /// One certificate.
     ///
-    /// @param generation counts the authorities from 1
+    /// @param generation counts the authorities from 1; [#UNDONE] if the command was undone
     /// @param days the validity that was asked for, which a renewal repeats
     /// @param revokedAt the time of the revocation in seconds since 1970; 0 if there was none
     /// @param der the certificate in Base64
@@ -32,6 +38,10 @@ final class IssuedCertificates {
 
         boolean isRevoked() {
             return revokedAt != 0;
+        }
+
+        PublicKey publicKey() {
+            return certificate().getPublicKey();
         }
 
         X509Certificate certificate() {
@@ -93,7 +103,7 @@ final class IssuedCertificates {
     }
 
     Optional<Entry> latest(String owner, CertificateRole role) {
-        return certificates.reversed().stream()
+        return certificates.reversed().stream().filter(entry -> entry.generation() != UNDONE)
                 .filter(entry -> entry.owner().equals(owner) && entry.role() == role).findFirst();
     }
 
@@ -110,9 +120,23 @@ final class IssuedCertificates {
                         Instant.now().getEpochSecond(), entry.der()));
     }
 
-    /// The last time at which a certificate for the peer port was revoked.
-    Optional<Instant> lastPeerRevocation() {
-        return revoked(CertificateRole.PEER.authority()).values().stream().max(Instant::compareTo);
+    /// Records the certificates that only the undone description has. They appear in no file, but
+    /// may have been handed out, so a later revocation of their owner must cover them.
+    ///
+    /// @return the owners of those certificates that have new keys
+    Set<String> keepUndone(IssuedCertificates undone) {
+        Set<String> known = all().map(Entry::der).collect(Collectors.toSet());
+        Set<PublicKey> keys = all().map(Entry::publicKey).collect(Collectors.toSet());
+        Set<String> owners = new TreeSet<>();
+        for (Entry entry : undone.all().filter(one -> !known.contains(one.der())).toList()) {
+            // At the front, because kvd 0.8.0 uses the last certificate of each owner.
+            certificates.addFirst(
+                    new Entry(entry.owner(), entry.role(), UNDONE, entry.days(), 0, entry.der()));
+            if (!keys.contains(entry.publicKey())) {
+                owners.add(entry.owner());
+            }
+        }
+        return owners;
     }
 
     /// The times of revocation by serial number, for all generations of an authority.

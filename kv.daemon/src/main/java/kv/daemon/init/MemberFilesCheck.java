@@ -127,7 +127,7 @@ record MemberFilesCheck(ShellCommands shell, MemberEntry member, TrustReport rep
         return TrustReport.digests(Certificates.read(new TlsFile("the authority", file)));
     }
 
-    private static String authority(Port port) {
+    static String authority(Port port) {
         return port.name().equals(TrustReport.PEER) ? "peer-ca" : "ca";
     }
 

@@ -15,11 +15,20 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
             procedure.install(member);
             starts.add(shell.install(member, member.equals(members.getLast())));
         }
+        procedure.beforeCopying(Instruction.chained("Check that the machines have no data under"
+                + " these names. Any listed data\nbelongs to another cluster, whose certificates"
+                + " the next step would overwrite:",
+                members.stream().map(shell::requireNoData).toList()));
         procedure.afterCopying(new Instruction("Start the members. " + startNotice(first), starts));
         procedure.afterCopying(Instruction.of("Enable authentication. The command asks you to"
                 + " choose a password for root:", shell.path("admin/enable-auth")));
-        procedure.endWith("Then log in as root at %s. The console's CA is %s.\n"
-                .formatted(first.url(shell.cluster().consolePort()), shell.path("admin/ca.pem")));
+        procedure.endWith("""
+                Then log in as root at %s. The console's CA is %s.
+
+                To go back at any step, delete the added line from /etc/default/kvd on each machine,
+                and restart or disable the service. The new data and files stay there.
+                """.formatted(
+                        first.url(shell.cluster().consolePort()), shell.path("admin/ca.pem")));
         return "Wrote %s. Keep this folder safe: %s contains the private keys of the CAs.\n"
                 .formatted(ShellCommands.quote(shell.root()), shell.path("authorities"));
     }
@@ -44,9 +53,10 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
                     + " the member, and move its old data aside:", shell.setDataAside(member)));
         }
         procedure.install(member);
-        procedure.afterCopying(Instruction.of("Start " + member.name() + " within a week, before"
-                + " its certificate for joining expires.\n"
-                + startNotice(member), shell.install(member, false)));
+        procedure.afterCopying(procedure.irreversible(Instruction.of("Start " + member.name()
+                + " within a week, before its certificate for joining expires.\n"
+                + startNotice(member), shell.install(member, false)),
+                "Afterwards, use: " + shell.init("remove " + member.name())));
         procedure.endWith("A new member has no rate limits. If other members have any, the check"
                 + " prints the commands to set them.\n");
         return "%s joins the cluster as a %s at its first start.\n"
@@ -74,8 +84,16 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
                 + " both addresses are on one machine, ignore \"File exists\":",
                 shell.shutOff(former) + " && " + shell.copyData(former, member)));
         procedure.install(member);
-        procedure.afterCopying(Instruction.of("Start " + member.name() + " at the new address:",
-                shell.startWithData(member, false)));
+        procedure.afterCopying(procedure.irreversible(
+                Instruction.of("Start " + member.name() + " at the new address:",
+                        shell.startWithData(member, false)),
+                "The data at the former address is then outdated: delete it\nbefore you ever move "
+                        + member.name() + " back."));
+        procedure.wayBack().expectStoppedMembers();
+        procedure.wayBack().add(Instruction.of("Start " + member.name() + " at its former address."
+                + " If the new address is another machine,\ndelete the copy of the data there, so"
+                + " that a later move cannot use it:",
+                shell.copyFolder(former) + " && " + shell.resume(former)));
         return """
                 %s moves with its data. If the member has never run, only copy the files.
                 kvd init check then prints the command that starts the member for the first time.
@@ -84,9 +102,10 @@ record MemberSteps(ShellCommands shell, Procedure procedure) {
 
     String removing(MemberEntry member) {
         String name = member.name();
-        procedure.beforeCopying(Instruction.of("If the cluster still lists " + name
-                + ", remove and stop that member. If its machine is lost, ignore the SSH error:",
-                shell.kvsh("member remove " + name) + " && " + shell.shutOff(member)));
+        procedure.beforeCopying(procedure.irreversible(Instruction.of("If the cluster still lists "
+                + name + ", remove and stop that member. If its machine is lost, ignore the SSH"
+                + " error:", shell.kvsh("member remove " + name) + " && " + shell.shutOff(member)),
+                "A removed member can only join again as a new member."));
         String revoked = "Revoked the old certificates of " + name + ".\n";
         if (member.isReplica() || shell.cluster().voters().size() > 1) {
             return revoked;

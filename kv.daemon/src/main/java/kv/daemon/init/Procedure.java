@@ -5,11 +5,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Collects the steps of one command, and prints them in their order: the preparation, the copying
-/// of changed files, a rolling restart, the remaining steps, and the check.
+/// Collects the steps of one command, and prints them in their order: the check of the settings,
+/// the preparation, the copying of changed files, a rolling restart, the remaining steps, the check
+/// of the result, and the [WayBack].
 final class Procedure {
 
+    private static final String COPYING = "Copy the files to the members:";
+
     private final ShellCommands shell;
+    private final WayBack wayBack;
     private final List<Instruction> beforeCopying = new ArrayList<>();
     private final List<Instruction> afterCopying = new ArrayList<>();
     private final Set<String> installed = new HashSet<>();
@@ -19,6 +23,23 @@ final class Procedure {
 
     Procedure(ShellCommands shell) {
         this.shell = shell;
+        wayBack = new WayBack(shell);
+    }
+
+    WayBack wayBack() {
+        return wayBack;
+    }
+
+    /// Marks the first step that cannot be undone.
+    ///
+    /// @param afterwards says why, or what the operator can still do
+    Instruction irreversible(Instruction step, String afterwards) {
+        wayBack.endsAt(step.text(), afterwards);
+        return step;
+    }
+
+    void copyingIsIrreversible(String afterwards) {
+        wayBack.endsAt(COPYING, afterwards);
     }
 
     void beforeCopying(Instruction step) {
@@ -57,7 +78,9 @@ final class Procedure {
 
     /// @param changed the paths of the changed files, below the folder
     String text(Set<String> changed) {
-        List<Instruction> steps = new ArrayList<>(beforeCopying);
+        List<Instruction> steps = new ArrayList<>();
+        addSettingsCheck(steps);
+        steps.addAll(beforeCopying);
         addCopying(steps, changed);
         addRestarts(steps);
         steps.addAll(afterCopying);
@@ -67,11 +90,22 @@ final class Procedure {
         steps.add(Instruction.of("Check the result:", shell.init("check")));
         String text = Instruction.numbered(steps);
         String prerequisites = !text.contains("root@") ? "" : """
-                Run these commands on this machine, one step at a time. The commands need rsync,
-                SSH access as root, and the Debian package on the members.
-                For other setups, see "Other installations" in docs/reference/init.md.
+                Run these commands on this machine, one step at a time, and stop if a step fails.
+                They need rsync, SSH access as root, and this version's Debian package on the
+                members. For other setups, see "Other installations" in docs/reference/init.md.
                 """;
-        return "\n" + prerequisites + text + ending;
+        return "\n" + prerequisites + text + ending + wayBack.text(steps);
+    }
+
+    /// Covers each member that a later step starts or restarts.
+    private void addSettingsCheck(List<Instruction> steps) {
+        List<String> commands = shell.cluster().members().stream()
+                .filter(one -> installed.contains(one.name()) || restarts.contains(one.name()))
+                .map(shell::checkConfig).toList();
+        if (!commands.isEmpty()) {
+            steps.add(Instruction.chained("Check the settings on the members' machines. This step"
+                    + " changes nothing:", commands));
+        }
     }
 
     private void addCopying(List<Instruction> steps, Set<String> changed) {
@@ -85,7 +119,7 @@ final class Procedure {
             }
         }
         if (!commands.isEmpty() && !shell.runsInFolder()) {
-            steps.add(new Instruction("Copy the files to the members:", commands));
+            steps.add(new Instruction(COPYING, commands));
         }
     }
 

@@ -1,11 +1,18 @@
 package kv.daemon.init;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kv.api.pb.snappb.snapshot;
+import kv.daemon.backup.Restore;
 import kv.daemon.backup.RestoreGoalOptions;
+import kv.daemon.recover.RevisionBump;
+import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
+import kv.store.file.DiskFiles;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -25,17 +32,15 @@ final class RestoreSourceOptions {
 
     @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
             + " revision, so that watching clients read the data again; 0 keeps the key history"
-            + " (default for a snapshot: the Unix time in milliseconds)")
+            + " (default for a snapshot: as for kvd recover)")
     private Optional<Long> revisionBump = Optional.empty();
 
     Optional<Path> snapshot() {
         return snapshot;
     }
 
-    /// The words after `kvd` that restore the same data whenever and wherever they run.
-    ///
-    /// @param snapshotCopy the path of the snapshot on the member's machine
-    List<String> command(Instant now, String snapshotCopy) {
+    /// The flags that restore the same data whenever and wherever the command runs.
+    List<String> flags(Instant now) throws IOException {
         if (revisionBump.orElse(0L) < 0) {
             throw new InitRefusal("--bump-revision must not be negative");
         }
@@ -44,24 +49,28 @@ final class RestoreSourceOptions {
                 throw new InitRefusal("a snapshot has only one moment: give --snapshot without"
                         + " --history, --to-time, --to-revision and --to-index");
             }
-            return snapshotCommand(now, snapshotCopy);
+            return snapshotFlags(snapshot.get(), now);
         }
-        List<String> words = new ArrayList<>(List.of("backup", "restore"));
+        List<String> words = new ArrayList<>();
         history.ifPresent(id -> words.addAll(List.of("--history", id)));
         words.addAll(moment.fixedFlags(now));
         revisionBump.ifPresent(bump -> words.addAll(List.of("--bump-revision", bump.toString())));
         return words;
     }
 
-    /// The default bump grows with time, like the bump of `kvd recover`, because a snapshot does
-    /// not know the revisions of earlier restores.
-    private List<String> snapshotCommand(Instant now, String snapshotCopy) {
-        List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshotCopy));
-        long bump = revisionBump.orElse(now.toEpochMilli());
-        if (bump > 0) {
-            words.addAll(List.of("--bump-revision", Long.toString(bump), "--mark-compacted"));
+    /// The default bump is that of `kvd recover`, because a snapshot does not know the revisions of
+    /// earlier restores.
+    private List<String> snapshotFlags(Path file, Instant now) throws IOException {
+        long bump = revisionBump.isPresent()
+                ? revisionBump.get() : RevisionBump.byDefault(revisionOf(file), now);
+        return bump == 0 ? List.of()
+                : List.of("--bump-revision", Long.toString(bump), "--mark-compacted");
+    }
+
+    private static long revisionOf(Path file) throws IOException {
+        try (BoltFile snapshot = BoltFile.open(DiskFiles.INSTANCE, file)) {
+            return Restore.revisionOf(new BoltRows(snapshot));
         }
-        return words;
     }
 
     /// Tells the operator what the commands restore.
@@ -75,8 +84,8 @@ final class RestoreSourceOptions {
         }
         return """
                 These commands restore the backup up to now, according to this machine's clock.
-                If a member is still running, stop that member and run kvd init restore again.
-                Otherwise the restore omits all writes made from now on.
+                Writes from now on are not restored. If clients still write, stop those clients, and
+                run kvd init restore again.
                 """;
     }
 }

@@ -99,6 +99,17 @@ final class WrittenFiles {
                 text + added.orElse(""));
     }
 
+    /// Deletes a file that is no longer generated, unless it was edited, and its folder if empty.
+    void delete(Path root, String path) throws IOException {
+        Path file = root.resolve(path);
+        if (checksum(read(file)).equals(files.remove(path))) {
+            Files.delete(file);
+            if (ClusterFolder.entries(file.getParent()).isEmpty()) {
+                Files.delete(file.getParent());
+            }
+        }
+    }
+
     /// The text of a file; empty if it is missing.
     static String read(Path file) throws IOException {
         return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)

@@ -115,8 +115,7 @@ class RestoreFromConfigTest implements Providers {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         String folder = "--dir=" + temp.resolve("cluster");
-        assertEquals(0, InitCommand.create(out, out).execute(
-                "m1=127.0.0.1", "--backup-url=file:///backup", folder));
+        assertEquals(0, InitCommand.create(out, out).execute("m1=127.0.0.1", folder));
         assertEquals(0, InitCommand.create(out, out).execute("restore", folder));
         String moment = bytes.toString(StandardCharsets.UTF_8)
                 .replaceFirst("(?s).*kvd backup restore (.*)--config-file.*", "$1");

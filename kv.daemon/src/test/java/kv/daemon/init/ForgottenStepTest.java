@@ -5,22 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import kv.daemon.ToolRunner;
-import kv.testing.FreePorts;
-import kv.testing.HostFeature;
 import kv.testing.Polling;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,31 +18,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `kvd init check` must fail and name what is missing, and must pass once the step is done.
 @Tag("long")
 @Timeout(900)
-class ForgottenStepTest {
+class ForgottenStepTest extends ProcedureFixture {
 
-    private static final String CHECK = "check --wait-seconds=0";
+    /// Matches the commands that change nothing, so that nothing is missing without them.
+    private static final String ONLY_CHECKS = ".*(check-config|--dry-run|'! ls).*";
     /// Stands for the new password, which the check says that it cannot see.
     private static final String UNCHECKED = "Not checked";
     /// Stands for a step without which a later command fails before it has changed anything.
     private static final String REFUSED = "refused";
 
-    @TempDir
-    private Path temp;
-    private Path folder;
-    private InitRunner init;
-    private String clientUrl;
-
-    @BeforeEach
-    void requireAddresses() {
-        HostFeature.MORE_LOOPBACK_ADDRESSES.ifMissing(Assumptions::abort);
-    }
-
     /// @param history commands of `kvd init`; the last is the procedure under test
     /// @param findings what the check must say for each step that is left out
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        user app, save, revoke app, lose m3, restore | m3 does not answer, refused, \
-                m3 does not answer, m3 does not answer, m3 does not answer, app is revoked, \
+        user app, save, revoke app, lose m3, restore | m3 does not answer, m3 does not answer, \
+                refused, m3 does not answer, m3 does not answer, app is revoked, \
                 Not checked
         member r=127.0.0.4 --replica, recover r | former member m3 still runs, \
                 r needs a restart, r lacks the folder's, r does not answer, r does not answer, \
@@ -93,6 +73,7 @@ class ForgottenStepTest {
         System.out.println(history + ": without step " + (index + 1) + ", at all: " + atAll);
         try (LocalMachines machines = newMachines()) {
             List<List<String>> steps = LocalMachines.steps(prepare(machines, history));
+            steps.removeIf(commands -> commands.getFirst().matches(ONLY_CHECKS));
             assertEquals(findings.size(), steps.size(), steps::toString);
             List<String> step = steps.get(index);
             List<String> omitted = atAll ? step : List.of(step.getLast());
@@ -175,64 +156,5 @@ class ForgottenStepTest {
                     + " save, restore"));
             awaitCheck(0, "matches");
         }
-    }
-
-    private LocalMachines newMachines() throws IOException {
-        folder = Files.createTempDirectory(temp, "run");
-        Files.createDirectory(folder.resolve("etc"));
-        init = new InitRunner(folder.resolve("cluster"), Instant.now());
-        return new LocalMachines(folder, init);
-    }
-
-    /// Founds a cluster, and follows all procedures but the last.
-    ///
-    /// @return what the last procedure has printed
-    private String prepare(LocalMachines machines, String history) throws IOException {
-        int clientPort = freePort();
-        clientUrl = "https://127.0.0.1:" + clientPort;
-        String printed = init.run(0, "m1=127.0.0.1 m2=127.0.0.2 m3=127.0.0.3 --client-port="
-                + clientPort + " --peer-port=" + freePort() + " --console-port=" + freePort()
-                + " --config-dir=" + folder.resolve("etc")
-                + " --data-dir=" + folder.resolve("data"));
-        init.run(0, "set tls-provider= bcrypt-cost=4 heartbeat-interval=50"
-                + " election-timeout=500 strict-reconfig-check=false");
-        if (history.equals("found")) {
-            return printed;
-        }
-        for (String line : history.split(", ")) {
-            if (!printed.isEmpty()) {
-                machines.follow(printed);
-                awaitCheck(0, "matches");
-            }
-            init = new InitRunner(init.root(), init.now().plusSeconds(1));
-            printed = begin(machines, line);
-        }
-        return printed;
-    }
-
-    private String begin(LocalMachines machines, String line) throws IOException {
-        Path admin = init.root().resolve("admin");
-        String snapshot = folder.resolve("saved.db").toString();
-        switch (line) {
-            case "save" -> assertEquals(0, ToolRunner.run(List.of("snapshot", "save", snapshot,
-                    "--endpoints=" + clientUrl, "--cacert=" + admin.resolve("ca.pem"),
-                    "--cert=" + admin.resolve("user.pem"), "--key=" + admin.resolve("user.key"))));
-            case "lose m3" -> assertTrue(machines.run("rm -r etc/m3"));
-            default -> {
-                return init.run(0, line.replace("restore", "restore --snapshot=" + snapshot));
-            }
-        }
-        return "";
-    }
-
-    private static int freePort() throws IOException {
-        return URI.create(FreePorts.freeUrl()).getPort();
-    }
-
-    private void awaitCheck(int exitCode, String text) throws IOException {
-        Polling.eventually(() -> {
-            String printed = init.run(exitCode, CHECK);
-            assertTrue(printed.contains(text), text + " is not in:\n" + printed);
-        });
     }
 }

@@ -78,6 +78,20 @@ class InitChangesTest {
     }
 
     @Test
+    void aPlainPathIsNoBackupUrl() {
+        assertHas(init.run(1, "m1=10.0.0.1 --backup-url=/mnt/backup"), "file:///mnt/backup");
+        init.run(0, "m1=10.0.0.1");
+        assertHas(init.run(1, "set backup-url=/mnt/backup"), "file:///mnt/backup");
+    }
+
+    @Test
+    void onlyAnUnusualPathNeedsAFlagThatTheRsyncOfMacOsLacks() {
+        assertHas(init.run(0, "m1=10.0.0.1 --dry-run"), "'install -d -o kvd -m 700 /etc/kvd/m1'",
+                "rsync -acL --rsync-path='runuser -u kvd -- rsync' " + root);
+        assertHas(init.run(0, "m1=10.0.0.1 --config-dir=/a;b"), "rsync' -s ", ":/a;b/'");
+    }
+
+    @Test
     void aSoleFounderJoinsWithoutACertificateOfRoot() throws IOException {
         init.run(0, "m1=10.0.0.1");
         String founding = text(CONFIG);
@@ -154,7 +168,7 @@ class InitChangesTest {
         assertHas(init.run(0, "revoke m1"), "1. Copy the new keys", "2. Copy", "ca.crl");
         assertHas(init.run(0, "revoke admin"), "ca.crl", "has a new key", "passwd");
         init.run(0, "user app");
-        assertHas(init.run(0, "revoke app"), "kvd: ca.crl root@10.0.0.1:", "user delete app");
+        assertHas(init.run(0, "revoke app"), " ca.crl root@10.0.0.1:", "user delete app");
         assertTrue(init.run(0, "list").matches("(?s).*revoked +\\S*app/user.pem.*"));
         assertHas(init.run(1, "renew app"), "gets a new key");
     }

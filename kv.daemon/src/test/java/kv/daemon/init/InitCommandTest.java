@@ -128,7 +128,7 @@ class InitCommandTest {
 
         Map<String, String> after = files();
         assertEquals(before.keySet(), after.keySet());
-        before.keySet().removeIf(file -> file.endsWith("cluster.json"));
+        before.keySet().removeIf(file -> file.matches(".*(cluster.json|last-change)"));
         before.forEach((file, text) -> assertEquals(file.matches(".*(server|peer|user)\\.pem"),
                 !text.equals(after.get(file)), file));
         assertEquals(certificate("authorities/ca.pem").getNotAfter(),

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,27 +37,49 @@ class InitRestoreTest {
         """)
     void everyCommandNamesTheSameMoment(String line, String expected) {
         assertEquals(Collections.nCopies(3, "kvd " + expected), init.run(0, line).lines()
-                .filter(printed -> printed.contains("--config-file"))
+                .filter(printed -> printed.contains("--config-file") && !isDryRun(printed))
                 .map(printed -> printed.replaceFirst(".* -- (.*) --config-file.*", "$1"))
                 .map(remote -> remote.replace("'\\''", "'")).toList());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --snapshot a.db                   | .db --bump-revision 1769852700123 --mark-compacted
         --snapshot a.db --bump-revision 5 | .db --bump-revision 5 --mark-compacted
         --snapshot a.db --bump-revision 0 | .db
         --to-index 9 --bump-revision 0    | --to-index 9 --bump-revision 0
         """)
     void everyCommandRaisesTheRevisionEqually(String flags, String expected) {
         assertEquals(3, init.run(0, "restore " + flags).lines()
-                .filter(line -> line.contains(expected + " --config-file")).count());
+                .filter(line -> line.contains(expected + " --config-file") && !isDryRun(line))
+                .count());
+    }
+
+    private static boolean isDryRun(String line) {
+        return line.contains("--dry-run");
     }
 
     @Test
     void everyMemberGetsTheSnapshot() {
-        assertEquals(3, init.run(0, "restore --snapshot $old.db").lines()
-                .filter(line -> line.contains("kvd: '$old.db' root@")).count());
+        assertEquals(3, init.run(0, "restore --snapshot $old.db --bump-revision 1").lines()
+                .filter(line -> line.contains(" '$old.db' root@")).count());
+    }
+
+    @Test
+    void theDefaultBumpRaisesTheSnapshotsRevisionToTheClock(@TempDir Path temp) throws IOException {
+        Path file = temp.resolve("saved.db");
+        try (var packed = new GZIPInputStream(Files.newInputStream(
+                Path.of("../tests/golden/disk/snapshots/v3.4.23-one-key-1500-revisions.db.gz")))) {
+            Files.copy(packed, file);
+        }
+        String printed = init.run(0, "restore --snapshot " + file);
+        long clock = 192_015_900_123L * 100;
+        assertTrue(printed.contains("--bump-revision " + (clock - 1501) + " --mark"), printed);
+        assertFalse(printed.contains("Warning"));
+    }
+
+    @Test
+    void warnsOfAClusterWithoutABackup() {
+        assertTrue(init.run(0, "restore").contains("Warning: the cluster has no backup-url"));
     }
 
     @ParameterizedTest
@@ -63,6 +88,7 @@ class InitRestoreTest {
         --to-time 2026-01-31T09:30:00   | a zone
         --to-index 1 --to-revision 2    | only one of
         --snapshot a.db --to-revision 2 | only one moment
+        --snapshot absent.db            | no such file
         --bump-revision=-1              | negative
         --snapshot a.db --history h     | only one moment
         """)

@@ -53,7 +53,7 @@ class InitYearsTest {
     private static final int DAYS = 400;
     private static final List<String> STEPS = List.of("trust", "issue", "drop");
     private static final Pattern COPY =
-            Pattern.compile("/(members/\\w+) (?:&& rsync .* kvd: (.*) )?root@");
+            Pattern.compile("/(members/\\w+) (?:&& rsync .*' (.*) )?root@");
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?:admin|\\w+/(\\w+))/(server|peer|join|user)\\.pem");
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
@@ -24,6 +25,7 @@ final class LocalMachines implements AutoCloseable {
 
     private static final int READY_SECONDS = 30;
     private static final String CALL_TEST = """
+            [ "$1" != check-config ] || cat >"${0%/*}/stdin"
             (IFS='|'; echo "${0##*/}|$MACHINE|$*") >&4
             read -r status <&3
             exit "$status"
@@ -31,17 +33,18 @@ final class LocalMachines implements AutoCloseable {
     private static final Map<String, String> PROGRAMS = Map.of(
             "ssh", "[ $1 != -n ] || shift; MACHINE=${1#root@} exec sh -c \"$2\"",
             "rsync", """
-                    shift 4
+                    [ -z "$FAILING" ] && shift 2 || exit
                     for target; do :; done
                     while [ $# -gt 1 ]; do cp -R "$1" "${target#root@*:}" || exit; shift; done""",
             "install", "mkdir -p \"$6\"",
             "runuser", "shift 3; exec \"$@\"",
-            "mv", "command -p mv \"$2\" \"$3\"",
+            "mv", "[ -z \"$FAILING\" ] && command -p mv \"$2\" \"$3\"",
             "systemctl", CALL_TEST, "kvd", CALL_TEST, "kvsh", CALL_TEST);
 
     private final Path folder;
     private final InitRunner init;
     private final Map<String, Kvd> serversByHost = new TreeMap<>();
+    private boolean failing;
 
     LocalMachines(Path folder, InitRunner init) throws IOException {
         this.folder = folder;
@@ -76,6 +79,17 @@ final class LocalMachines implements AutoCloseable {
         }
     }
 
+    /// Runs a command while every program that changes something fails. A member still stops.
+    void runWithFailure(String command) throws IOException {
+        failing = true;
+        run(command);
+        failing = false;
+    }
+
+    Set<String> runningHosts() {
+        return serversByHost.keySet();
+    }
+
     /// @return whether the command has succeeded, or has an error that its step says to ignore
     boolean run(String command) throws IOException {
         Path errors = Files.createTempFile(folder, "errors", "");
@@ -83,6 +97,7 @@ final class LocalMachines implements AutoCloseable {
                 + command.replace("/etc/default/kvd", "default-$MACHINE"));
         builder.environment().clear();
         builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        builder.environment().put("FAILING", failing ? "yes" : "");
         Process shell = builder.directory(folder.toFile()).redirectError(errors.toFile()).start();
         try (var calls = shell.inputReader(); var replies = shell.outputWriter()) {
             for (String call = calls.readLine(); call != null; call = calls.readLine()) {
@@ -98,7 +113,11 @@ final class LocalMachines implements AutoCloseable {
         List<String> words = call.subList(2, call.size());
         try {
             if (call.getFirst().equals("systemctl")) {
-                systemctl(call.get(1), words);
+                return systemctl(call.get(1), words);
+            } else if (failing) {
+                return false;
+            } else if (words.getFirst().equals("check-config")) {
+                return ToolRunner.checkConfig(folder.resolve("bin/stdin")) == 0;
             } else if (call.getFirst().equals("kvsh")) {
                 AdminCalls.run(init.root(), words);
             } else if (words.getFirst().equals("init")) {
@@ -114,20 +133,23 @@ final class LocalMachines implements AutoCloseable {
         }
     }
 
-    private void systemctl(String host, List<String> words) throws IOException {
-        if (words.getFirst().equals("enable")) {
-            return;
+    private boolean systemctl(String host, List<String> words) throws IOException {
+        String verb = words.getFirst();
+        if (verb.equals("enable") || verb.equals("start") && serversByHost.containsKey(host)) {
+            return true;
         }
         Optional.ofNullable(serversByHost.remove(host)).ifPresent(Kvd::close);
-        if (words.getFirst().equals("restart")) {
-            String[] variable =
-                    Files.readAllLines(folder.resolve("default-" + host)).getLast().split("=", 2);
-            Kvd server = Kvd.builder().environment(Map.of(variable[0], variable[1])).start();
-            serversByHost.put(host, server);
-            if (!words.contains("--no-block")) {
-                server.ready().copy().orTimeout(READY_SECONDS, TimeUnit.SECONDS).join();
-            }
+        if (verb.equals("disable") || failing) {
+            return verb.equals("disable");
         }
+        String[] variable =
+                Files.readAllLines(folder.resolve("default-" + host)).getLast().split("=", 2);
+        Kvd server = Kvd.builder().environment(Map.of(variable[0], variable[1])).start();
+        serversByHost.put(host, server);
+        if (!words.contains("--no-block")) {
+            server.ready().copy().orTimeout(READY_SECONDS, TimeUnit.SECONDS).join();
+        }
+        return true;
     }
 
     @Override

@@ -162,7 +162,7 @@ class ClusterLifeIT {
         members.values().forEach(RunningProcess::kill);
         shell("""
                 mv data former
-                kvd init restore --snapshot saved.db |
+                kvd init restore --snapshot saved.db | grep -v -e --dry-run |
                     sed -n "s/.* -- kvd snapshot restore [^ ]*\\(.*\\)'.*/\\1/p" |
                     xargs -L 1 kvd snapshot restore saved.db""").succeed();
         start("m1", "m2", "m3");

@@ -8,12 +8,12 @@ import kv.harness.Await;
 record PrintedSteps(SiteMembers members) {
 
     private static final String STAND_INS = """
-            ssh() { eval "$3"; }
+            ssh() { [ "$1" != -n ] || shift; (eval "$2"); }
             systemctl() { :; }
             install() { mkdir -p "$6"; }
             runuser() { shift 3; "$@"; }
             rsync() {
-                shift 4
+                shift 2
                 for target; do :; done
                 while [ $# -gt 1 ]; do cp -a "$1" "${target#root@*:}" || exit; shift; done
             }

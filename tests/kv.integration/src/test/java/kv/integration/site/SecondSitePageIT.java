@@ -138,6 +138,7 @@ class SecondSitePageIT {
         members.kvsh("m1", "put /app/lock holder --lease " + lease);
         awaitObjects("s1", "deleted", "kept");
         network.setCut(true);
+        members.shell("mv backup unreachable").succeed(); // or the failover would lose nothing
         kubernetes.delete("deleted");
         kubernetes.create("lost");
         members.kvsh("m1", "put /app/lost 1; user delete leaver; lease revoke " + lease);
@@ -145,6 +146,7 @@ class SecondSitePageIT {
         Await.until("the standby misses its leader", () ->
                 members.kvsh("s1", "endpoint status").contains("no leader"));
         killFirstSite();
+        members.shell("mv unreachable backup").succeed();
     }
 
     private void killFirstSite() {
@@ -174,6 +176,7 @@ class SecondSitePageIT {
     /// Returns the standby's last revision.
     private long recover() throws IOException {
         String output = follow(FAIL_OVER);
+        assertTrue(output.contains("the survivor ends at index"), output);
         return Long.parseLong(output.replaceFirst("(?s).*revision (\\d+), bumped.*", "$1"));
     }
 
