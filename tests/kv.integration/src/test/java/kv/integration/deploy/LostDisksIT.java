@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -131,14 +132,11 @@ class LostDisksIT {
     /// @return the page's last command, the Helm upgrade that restores the cluster
     private String followChartPage() throws IOException {
         try (var page = new PageCommands("docs/kubernetes.md", directory)) {
-            String list = cluster.node().run(cluster.pod(0).container().spec()
-                    .with(Map.of("URL", URL))
-                    .runningInShell(
-                            firstGroup("kubectl exec kvd-0 -- (.*)", page.take(CHART_HEADING))))
-                    .requireSuccess();
+            String list = runInFirstPod(page.take(CHART_HEADING));
             assertEquals(1, list.split("founded empty").length - 1, list);
             page.replace(SHOWN_HISTORY, firstGroup("history (\\S+)", list))
                     .replace(SHOWN_INDEX, firstGroup("  to .* index (\\d+)", list));
+            runInFirstPod(page.take(CHART_HEADING));
             String deletion = page.take(CHART_HEADING);
             String upgrade = page.take(CHART_HEADING);
             page.requireAllRun(CHART_HEADING);
@@ -146,6 +144,12 @@ class LostDisksIT {
             cluster.succeed(deletion);
             return upgrade;
         }
+    }
+
+    private String runInFirstPod(String kubectlLine) throws IOException {
+        return cluster.node().run(cluster.pod(0).container().spec().with(Map.of("URL", URL))
+                .runningInShell(firstGroup("kubectl exec kvd-0 -- (.*)", kubectlLine)))
+                .requireSuccess();
     }
 
     /// Restores each member with the commands of docs/recovery.md, in the folders of the deleted
@@ -164,6 +168,7 @@ class LostDisksIT {
                 String list = first ? page.run(RECOVERY_HEADING) : page.take(RECOVERY_HEADING);
                 history = first ? firstGroup("history (\\S+)", list) : history;
                 page.replace(SHOWN_HISTORY, history).run(RECOVERY_HEADING);
+                page.run(RECOVERY_HEADING);
                 page.run(RECOVERY_HEADING);
                 if (first) {
                     index = firstGroup("--to-index (\\d+)", page.run(RECOVERY_HEADING));

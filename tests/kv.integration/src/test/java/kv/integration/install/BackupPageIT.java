@@ -75,8 +75,9 @@ class BackupPageIT {
                     () -> member.metric(SNAPSHOT_TIME) > before);
 
             awaitBackup(member);
-            server.kill();
             page.replace("20260131-080000-9f3a1c07", page.run(CLUSTER).split(" ")[1]);
+            page.run(CLUSTER);
+            server.kill();
             page.run(CLUSTER);
             page.run(CLUSTER);
             page.run(CLUSTER);

@@ -111,6 +111,7 @@ class RecoveryPageIT {
         // Each member has another URL, because a member id is derived from the URL and the current
         // time in seconds.
         etcdctl.succeed("member", "add", "lost", "--peer-urls", "http://127.0.0.2:0");
+        page.run(SURVIVOR);
         server.kill();
         for (int i = 0; i < 3; i++) {
             page.run(SURVIVOR);
@@ -138,6 +139,7 @@ class RecoveryPageIT {
                 "--endpoints", endpoint, "--user", "root:secret");
         server.stop();
         page.run("Disk full");
+        abandonRestore();
         Path original = Files.createDirectory(directory.resolve("etcd-original"));
         for (int i = 0; i < 4; i++) {
             page.run(RESTORE);
@@ -154,6 +156,16 @@ class RecoveryPageIT {
         }
         start(CHANGE);
         assertKeys("fifth", "first", "fourth", "second", "third");
+    }
+
+    private void abandonRestore() throws IOException {
+        String before = LinkedImage.BUILT.kvd().succeed("inspect", directory);
+        for (int i = 0; i < 4; i++) {
+            page.run(RESTORE);
+        }
+        page.run("Go back");
+        assertEquals(before, LinkedImage.BUILT.kvd().succeed("inspect", directory));
+        page.with("docs/recovery.md", RESTORE);
     }
 
     private void start(String heading) throws IOException {
