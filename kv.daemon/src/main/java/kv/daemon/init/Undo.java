@@ -17,7 +17,7 @@ import kv.member.loop.Clock;
 /// @param shell has the present description
 record Undo(ShellCommands shell, LastChange change, AuthorityFolder authorities) {
 
-    /// Members look for changed files once a second.
+    /// Members look for changed files twice a second.
     static final Duration RELOAD_TIME = Duration.ofSeconds(2);
 
     /// The description after the undo, and the text for the operator.
