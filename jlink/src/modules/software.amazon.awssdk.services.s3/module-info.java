@@ -22,7 +22,6 @@ open module software.amazon.awssdk.services.s3 {
     exports software.amazon.awssdk.utils.builder;
 
     // The STS client, which gets a role's credentials, finds its HTTP client as a service.
+    // The backup plugin provides that service.
     uses software.amazon.awssdk.http.SdkHttpService;
-    provides software.amazon.awssdk.http.SdkHttpService
-            with software.amazon.awssdk.http.urlconnection.UrlConnectionSdkHttpService;
 }

@@ -113,6 +113,19 @@ class CompanyNetworkIT {
     }
 
     @Test
+    void stsFollowsTheSameRules() throws IOException {
+        proxy.requiredLogin = LOGIN;
+        assertReached(kvd("").withEnv("AWS_ACCESS_KEY_ID", "")
+                .withEnv("HTTPS_PROXY", "ann:p%40ss@" + proxyAddress)
+                .withEnv("AWS_ENDPOINT_URL_STS", "https://sts.corp.test")
+                .withEnv("AWS_ROLE_ARN", "arn:aws:iam::1:role/backup")
+                .withEnv("AWS_WEB_IDENTITY_TOKEN_FILE",
+                        Files.writeString(folder.resolve("token"), "token")));
+        assertTrue(proxy.requests.getFirst().startsWith("CONNECT sts.corp.test:443"));
+        assertTrue(bucketRequests.getFirst().contains("Credential=assumed/"));
+    }
+
+    @Test
     void theCredentialServiceOfAContainerGetsNoProxy() throws IOException {
         assertReached(kvd("").withEnv("AWS_ACCESS_KEY_ID", "").withEnv("HTTP_PROXY", proxyAddress)
                 .withEnv("AWS_CONTAINER_CREDENTIALS_FULL_URI",
@@ -180,6 +193,13 @@ class CompanyNetworkIT {
     private String response(HttpExchange exchange) {
         if (exchange.getRequestURI().getPath().equals("/role")) {
             return "{\"AccessKeyId\":\"container\",\"SecretAccessKey\":\"test\"}";
+        }
+        if (exchange.getRequestMethod().equals("POST")) {
+            return """
+                    <Response><AssumeRoleWithWebIdentityResult><Credentials>
+                    <AccessKeyId>assumed</AccessKeyId><SecretAccessKey>test</SecretAccessKey>
+                    <SessionToken>test</SessionToken><Expiration>2100-01-01T00:00:00Z</Expiration>
+                    </Credentials></AssumeRoleWithWebIdentityResult></Response>""";
         }
         bucketRequests.add(exchange.getRequestHeaders().entrySet().toString());
         return "<ListBucketResult/>";
