@@ -27,6 +27,7 @@ import kv.store.bolt.EngineLoader;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.AmbiguousPath;
 import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
 import kv.store.file.EtcdGuard;
 import kv.store.file.FileAccess;
 import kv.store.schema.MemberRow;
@@ -170,6 +171,13 @@ public final class Restore {
     /// The revision of a state, to which a bump is added.
     public static long revisionOf(StorageReads state) {
         return RestoredRows.revisionOf(state);
+    }
+
+    /// The revision of a database file, to which a bump is added.
+    public static long revisionOf(Path database) throws IOException {
+        try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, database)) {
+            return RestoredRows.newestRevision(file);
+        }
     }
 
     /// @throws SnapshotFailure if the engine keeps its data in memory

@@ -55,13 +55,18 @@ final class RestoredRows {
     /// fails, because it is marked as compacted. As in etcdutl, this adds a row with an empty key
     /// and schedules a compaction.
     static List<Row> bumped(BoltFile file, long amount) {
+        return bumpedTo(new BoltRows(file), Math.addExact(newestRevision(file), amount));
+    }
+
+    /// The revision of a file's newest row.
+    static long newestRevision(BoltFile file) {
         long[] newest = new long[1];
         file.root().bucket(MetaRows.key(Table.KEY.bucket())).ifPresent(
                 bucket -> bucket.forEach((key, value) -> {
                     newest[0] = Math.max(newest[0], RevisionKey.main(key));
                     return true;
                 }));
-        return bumpedTo(new BoltRows(file), Math.addExact(newest[0], amount));
+        return newest[0];
     }
 
     /// The revision of a state. A compaction may have deleted the rows of the newest revision.

@@ -10,9 +10,6 @@ import kv.api.pb.snappb.snapshot;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.RestoreGoalOptions;
 import kv.daemon.recover.RevisionBump;
-import kv.store.bolt.BoltFile;
-import kv.store.bolt.BoltRows;
-import kv.store.file.DiskFiles;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -62,15 +59,9 @@ final class RestoreSourceOptions {
     /// earlier restores.
     private List<String> snapshotFlags(Path file, Instant now) throws IOException {
         long bump = revisionBump.isPresent()
-                ? revisionBump.get() : RevisionBump.byDefault(revisionOf(file), now);
+                ? revisionBump.get() : RevisionBump.byDefault(Restore.revisionOf(file), now);
         return bump == 0 ? List.of()
                 : List.of("--bump-revision", Long.toString(bump), "--mark-compacted");
-    }
-
-    private static long revisionOf(Path file) throws IOException {
-        try (BoltFile snapshot = BoltFile.open(DiskFiles.INSTANCE, file)) {
-            return Restore.revisionOf(new BoltRows(snapshot));
-        }
     }
 
     /// Tells the operator what the commands restore.
