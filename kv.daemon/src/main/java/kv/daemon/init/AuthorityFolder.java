@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
@@ -53,8 +54,11 @@ final class AuthorityFolder {
         String mark = ".undone-" + ClusterDescription.newToken();
         for (String name : CertificateRole.AUTHORITIES) {
             if (Files.exists(file(name, generation, ".key")) && isMadeByInit(name, generation)) {
-                Files.copy(file(name, generation, ".pem"), file(name, generation, mark + ".pem"));
-                Files.move(file(name, generation, ".key"), file(name, generation, mark + ".key"));
+                for (String suffix : List.of(".pem", ".key")) {
+                    DurableFile.write(file(name, generation, mark + suffix), DurableFile.PRIVATE,
+                            Files.readString(file(name, generation, suffix)));
+                }
+                Files.delete(file(name, generation, ".key"));
             }
         }
     }

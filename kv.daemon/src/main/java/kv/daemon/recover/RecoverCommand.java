@@ -72,10 +72,10 @@ public final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private final EngineOptions settings = new EngineOptions();
 
-    /// The data for the new member.
+    /// Where the new member gets its data.
     ///
     /// @param writer writes the data, and returns its exact revision before the bump
-    private record Data(
+    private record Origin(
             long index, long revision, long neededBytes, ToLongFunction<Restore> writer) {
     }
 
@@ -158,55 +158,57 @@ public final class RecoverCommand implements Callable<Integer> {
             String engine = member.engineOr(survivor.provider(settings, providers).name());
             Optional<BackupEnd> newer = backup.newerThan(survivor.log());
             if (newer.isPresent()) {
-                createMember(dataOf(newer.get(), engine, target), cluster, target, engine);
+                createMember(originOf(newer.get(), engine, target), cluster, target, engine);
                 return;
             }
             try (ReadOnlyEngine stored = survivor.engine(settings, providers)) {
-                createMember(dataOf(stored, survivor.log()), cluster, target, engine);
+                createMember(originOf(stored, survivor.log()), cluster, target, engine);
             }
         }
     }
 
-    private Data dataOf(BackupEnd end, String engine, RecoveryTarget target) throws IOException {
+    private Origin originOf(BackupEnd end, String engine, RecoveryTarget target)
+            throws IOException {
         if (dryRun) {
             end.checkPieces();
         }
-        return new Data(end.moment().index(), end.moment().revision(),
+        return new Origin(end.moment().index(), end.moment().revision(),
                 end.neededBytes(engine, target.dataDirectory()), end::restore);
     }
 
-    private Data dataOf(ReadOnlyEngine stored, WalDirectory log) throws IOException {
+    private Origin originOf(ReadOnlyEngine stored, WalDirectory log) throws IOException {
         err.println("reading " + source.directory() + ", and applying its log");
         var state = StoppedMemberState.read(stored.engine(), log, true);
         source.survivorCheck(err).check(state);
-        return new Data(state.appliedPosition().index(), Restore.revisionOf(state.rows()),
+        return new Origin(state.appliedPosition().index(), Restore.revisionOf(state.rows()),
                 estimateBytes(state),
                 restore -> restore.copyFrom(state.rows(), new ProgressLines(err, "copied")::add));
     }
 
-    private void createMember(Data data, ClusterBootstrap cluster, RecoveryTarget target,
+    private void createMember(Origin origin, ClusterBootstrap cluster, RecoveryTarget target,
             String engine) throws IOException {
         long bump = givenBump.orElse(RevisionBump.byDefault(
-                data.revision(), Instant.ofEpochMilli(Clock.SYSTEM.unixMs())));
+                origin.revision(), Instant.ofEpochMilli(Clock.SYSTEM.unixMs())));
         var restore = new Restore(files, settings.provider(engine, providers), settings.options(),
                 new Restore.Plan(source.directory(), target.workDirectory(), target.outsideLog(),
                         cluster, true, bump));
         if (dryRun) {
-            requireSpace(data.neededBytes(), RestoreSpace.nearestDirectory(target.dataDirectory()));
+            requireSpace(
+                    origin.neededBytes(), RestoreSpace.nearestDirectory(target.dataDirectory()));
             return;
         }
         files.createDurably(target.dataDirectory());
         try (DirectoryLock _ = files.lock(target.dataDirectory())) {
             target.begin(cluster.clusterId()); // frees the space of an interrupted recovery
-            requireSpace(data.neededBytes(), target.dataDirectory());
-            long revision = data.writer().applyAsLong(restore);
+            requireSpace(origin.neededBytes(), target.dataDirectory());
+            long revision = origin.writer().applyAsLong(restore);
             Path limits = DataDirectory.clientLimits(source.directory());
             if (files.exists(limits)) {
                 files.replaceText(DataDirectory.clientLimits(target.workDirectory()),
                         Files.readString(limits));
             }
             target.publish();
-            out.println("recovered index " + data.index() + ", revision " + revision
+            out.println("recovered index " + origin.index() + ", revision " + revision
                     + ", bumped to " + (revision + bump));
         }
     }
