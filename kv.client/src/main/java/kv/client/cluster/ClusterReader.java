@@ -76,9 +76,13 @@ public final class ClusterReader {
             StatusResponse first = status.await();
             List<Member> listed = answered(members).map(MemberListResponse::getMembersList)
                     .filter(list -> !list.isEmpty()).orElseGet(() -> List.of(alone(first)));
+            // A single proxy has just responded, even if it advertises a wrong address.
+            long responder = listed.size() == 1 && listed.getFirst().getID() == ProbeRound.PROXY_ID
+                    ? ProbeRound.PROXY_ID : first.getHeader().getMemberId();
             ProbeRound round = ProbeRound.read(session, addresses(listed, first), call);
             List<MemberView> views = new LearnerReader(session, call).describe(listed.stream()
-                    .map(member -> view(member, round, first)).toList(), first.getLeader());
+                    .map(member -> view(member, round, first, responder)).toList(),
+                    first.getLeader());
             checkToken(read);
             return view(first, views, alarms,
                     new ClusterView.Read(failure(read), readTime.join() / 1_000),
@@ -138,13 +142,12 @@ public final class ClusterReader {
                 .sorted(Comparator.comparing(url -> !session.takesLogin(url))).toList();
     }
 
-    private MemberView view(Member member, ProbeRound round, StatusResponse first) {
+    private MemberView view(Member member, ProbeRound round, StatusResponse first, long responder) {
         Optional<MemberProbe> probe = member.getID() == ProbeRound.PROXY_ID
                 ? urls(member).stream().findFirst().map(round.probes()::get)
                 : round.from(member.getID());
         Optional<StatusResponse> status = probe.flatMap(MemberProbe::status)
-                .or(() -> Optional.of(first)
-                        .filter(response -> first.getHeader().getMemberId() == member.getID()));
+                .or(() -> Optional.of(first).filter(response -> responder == member.getID()));
         return new MemberView(member.getID(), member.getName(), member.getIsLearner(), urls(member),
                 status, status.isEmpty() ? Optional.of(silence(member, round)) : Optional.empty());
     }

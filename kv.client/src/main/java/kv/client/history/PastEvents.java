@@ -1,7 +1,9 @@
 package kv.client.history;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeResponse;
@@ -24,9 +26,15 @@ import kv.client.keys.KeySpace;
 ///
 /// Only a watch returns deletions and the changes before them. The server's progress notification
 /// shows that the watcher has received them all. Used by one thread, which blocks.
+///
+/// etcd's gRPC proxy does not answer requests for progress. There the changes end when the watch is
+/// silent, and reads show that the keys have not changed since the last event.
 public final class PastEvents {
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(50);
+    private static final Duration PROXY_SILENCE = Duration.ofSeconds(1);
+    /// etcd's gRPC proxy is recognized by responding with another id.
+    private static final long WATCH_ID = 1;
     private static final int SAMPLE_KEY_COUNT = 100;
     /// etcd 3.4 reports its progress even before it has sent the events, which it does every
     /// 100 ms. So for a range, whose last change is unknown, several reports in a row are needed.
@@ -71,7 +79,7 @@ public final class PastEvents {
         while (Math.max(first, compacted) <= lastRevision) {
             long later = watch(WatchCreateRequest.newBuilder().setKey(range.start())
                     .setRangeEnd(range.end()).setStartRevision(Math.max(first, compacted))
-                    .setPrevKv(previous).setFragment(true).build(), events);
+                    .setPrevKv(previous).setFragment(true).setWatchId(WATCH_ID).build(), events);
             if (later <= compacted) {
                 break;
             }
@@ -89,8 +97,13 @@ public final class PastEvents {
                     .watch(call, answers);
             requests.next(WatchRequest.newBuilder().setCreateRequest(watcher).build());
             WatchResponse answer;
+            boolean viaProxy = false;
             do {
+                if (viaProxy && !awaitMore(answers, watcher.getStartRevision())) {
+                    return 0;
+                }
                 answer = next(answers, requests);
+                viaProxy |= answer.getCreated() && answer.getWatchId() != WATCH_ID;
             } while (answer.getCompactRevision() == 0
                     && !isLast(answer, watcher.getStartRevision(), events));
             return answer.getCompactRevision();
@@ -98,6 +111,41 @@ public final class PastEvents {
             throw new KvException(StatusCode.CANCELED, "canceled");
         } finally {
             call.cancel();
+        }
+    }
+
+    /// Waits for a response of a proxy; false if no change is missing.
+    private boolean awaitMore(PulledStream<WatchResponse> answers, long start)
+            throws InterruptedException {
+        while (!answers.await(PROXY_SILENCE)) {
+            if (isUnchangedSince(Math.max(receivedRevision, Math.max(1, start - 1)))) {
+                return answers.await(Duration.ZERO);
+            }
+        }
+        return true;
+    }
+
+    /// If no key is newer than the revision, an equal count shows that none has been deleted.
+    private boolean isUnchangedSince(long revision) {
+        // A watch can start at a compaction, but the revision before it cannot be read.
+        OptionalLong before = countAt(revision);
+        long base = before.isPresent() ? revision : revision + 1;
+        RangeResponse newer = KeySpace.of(caller).range(range.request().setRevision(lastRevision)
+                .setMinModRevision(base + 1).setKeysOnly(true).setLimit(1).build());
+        return newer.getKvsCount() == 0
+                && (before.isPresent() ? before : countAt(base)).equals(countAt(lastRevision));
+    }
+
+    /// The number of keys; empty if the revision is compacted.
+    private OptionalLong countAt(long revision) {
+        try {
+            return OptionalLong.of(KeySpace.of(caller).range(
+                    range.request().setRevision(revision).setCountOnly(true).build()).getCount());
+        } catch (KvException refusal) {
+            if (refusal.code().orElse(null) != ErrorCode.COMPACTED) {
+                throw refusal;
+            }
+            return OptionalLong.empty();
         }
     }
 

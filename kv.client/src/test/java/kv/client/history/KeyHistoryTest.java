@@ -48,7 +48,8 @@ class KeyHistoryTest {
     private void respond(WatchRequest request, ReplyStream<WatchResponse> replies) {
         if (request.hasCreateRequest()) {
             starts.add(request.getCreateRequest().getStartRevision());
-            replies.next(WatchResponse.newBuilder().setCreated(true).setHeader(at(9)).build());
+            replies.next(WatchResponse.newBuilder().setCreated(true).setHeader(at(9))
+                    .setWatchId(request.getCreateRequest().getWatchId()).build());
             if (request.getCreateRequest().getStartRevision() < compacted) {
                 replies.next(WatchResponse.newBuilder().setCanceled(true)
                         .setCompactRevision(starts.size() == 1 ? COMPACTED : compacted)

@@ -1,8 +1,6 @@
 package kv.shell.session;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
@@ -10,7 +8,7 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.service.ClientCall;
 import kv.api.service.LeaseService;
 import kv.api.service.RequestSink;
-import kv.client.call.AwaitedStream;
+import kv.client.call.PulledStream;
 
 /// Renews a lease with a stream of its own, so that each renewal can go to another server.
 public final class KeepAlive {
@@ -23,14 +21,18 @@ public final class KeepAlive {
     /// @throws KvException if the server refuses or is unreachable
     public static LeaseKeepAliveResponse once(
             Connection connection, LeaseKeepAliveRequest request, Duration limit) {
-        List<LeaseKeepAliveResponse> answers = new ArrayList<>();
-        AwaitedStream<LeaseKeepAliveResponse> stream = new AwaitedStream<>(answers::add);
+        PulledStream<LeaseKeepAliveResponse> stream = new PulledStream<>();
         RequestSink<LeaseKeepAliveRequest> requests = connection.service(LeaseService.class)
                 .leaseKeepAlive(connection.signed(ClientCall.within(limit)), stream);
         requests.next(request);
-        requests.halfClosed();
-        stream.await();
-        return answers.stream().findFirst().orElseThrow(() ->
-                new KvException(StatusCode.UNAVAILABLE, "the server has ended the stream"));
+        try {
+            LeaseKeepAliveResponse answer = stream.take().orElseThrow(() ->
+                    new KvException(StatusCode.UNAVAILABLE, "the server has ended the stream"));
+            // Not earlier: etcd's gRPC proxy drops the renewal when the client closes its side.
+            requests.halfClosed();
+            return answer;
+        } catch (InterruptedException e) {
+            throw OutageRetry.canceled();
+        }
     }
 }

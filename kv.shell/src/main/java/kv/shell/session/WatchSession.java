@@ -1,5 +1,9 @@
 package kv.shell.session;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +24,9 @@ import kv.api.service.WatchService;
 /// Watchers that survive the loss of their server. When the stream ends, the session opens it again
 /// at any endpoint that responds, and each watcher continues after the last revision it has
 /// received. Responses are processed on the connection's thread.
+///
+/// etcd's gRPC proxy ignores the watch id in a request, and confirms watchers in any order. So the
+/// session creates one watcher at a time, and translates the server's ids into its own.
 public final class WatchSession implements AutoCloseable {
 
     private static final long RETRY_MS = 100;
@@ -31,6 +38,10 @@ public final class WatchSession implements AutoCloseable {
     /// The requests with which the watchers are created again, by watch id. Each request starts at
     /// the next revision that the watcher has not received.
     private final Map<Long, WatchCreateRequest> watchers = new TreeMap<>();
+    /// The session's watch ids, by those that the server has given on the current stream.
+    private final Map<Long, Long> idsByServerId = new HashMap<>();
+    /// The request whose watcher the server has yet to confirm, and the unsent requests after it.
+    private final Deque<WatchRequest> pending = new ArrayDeque<>();
     private ClientCall call;
     private RequestSink<WatchRequest> requests;
     private long lastId;
@@ -64,8 +75,10 @@ public final class WatchSession implements AutoCloseable {
 
     private synchronized void open(ClientCall next) {
         call = next;
+        idsByServerId.clear();
+        pending.clear();
         requests = connection.service(WatchService.class).watch(call, new Responses());
-        watchers.values().forEach(this::create);
+        List.copyOf(watchers.values()).forEach(this::create);
     }
 
     /// Creates a watcher.
@@ -81,14 +94,30 @@ public final class WatchSession implements AutoCloseable {
 
     /// Always asks for progress, so that the watcher of a quiet key resumes above a compaction.
     private void create(WatchCreateRequest request) {
-        requests.next(WatchRequest.newBuilder()
+        enqueue(WatchRequest.newBuilder()
                 .setCreateRequest(request.toBuilder().setProgressNotify(true)).build());
     }
 
     /// Requests a progress notification.
     public synchronized void progress() {
-        requests.next(WatchRequest.newBuilder()
+        enqueue(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+    }
+
+    private void enqueue(WatchRequest request) {
+        pending.add(request);
+        if (pending.size() == 1) {
+            sendPending();
+        }
+    }
+
+    private void sendPending() {
+        while (!pending.isEmpty() && !pending.element().hasCreateRequest()) {
+            requests.next(pending.remove());
+        }
+        if (!pending.isEmpty()) {
+            requests.next(pending.element());
+        }
     }
 
     /// Blocks until the user or the listener ends the session, or the server rejects it.
@@ -110,7 +139,22 @@ public final class WatchSession implements AutoCloseable {
         end.complete(null);
     }
 
-    private void take(WatchResponse answer) {
+    /// Returns the session's id of the watcher that a response belongs to.
+    private synchronized long identify(WatchResponse answer) {
+        if (!answer.getCreated() || pending.isEmpty()) {
+            return idsByServerId.getOrDefault(answer.getWatchId(), answer.getWatchId());
+        }
+        long id = pending.remove().getCreateRequest().getWatchId();
+        // A refusal has the id -1, like the response to a request for progress.
+        if (!answer.getCanceled()) {
+            idsByServerId.put(answer.getWatchId(), id);
+        }
+        sendPending();
+        return id;
+    }
+
+    private void take(WatchResponse received) {
+        WatchResponse answer = received.toBuilder().setWatchId(identify(received)).build();
         remember(answer);
         if (answer.getCanceled()) {
             listener.canceled(answer);
@@ -147,7 +191,13 @@ public final class WatchSession implements AutoCloseable {
     /// endpoint is reported immediately.
     private synchronized boolean resumesAfter(KvException failure) {
         return served && !call.cancelled() && !end.isDone()
-                && OutageRetry.isTransient(connection, failure);
+                && (OutageRetry.isTransient(connection, failure) || isCancellation(failure));
+    }
+
+    /// etcd's gRPC proxy cancels the stream of a slow reader. Older versions give only the text.
+    private static boolean isCancellation(KvException failure) {
+        return failure.status() == StatusCode.CANCELED
+                || failure.getMessage().endsWith("context canceled");
     }
 
     private synchronized void resumeLater() {

@@ -146,13 +146,18 @@ class WatchSessionTest {
             assertTrue(created.take().getProgressNotify());
             session.watch(WatchCreateRequest.newBuilder()
                     .setProgressNotify(true).setStartRevision(50).build());
-            created.take();
+            assertTrue(created.isEmpty(), "one creation at a time");
             ReplyStream<WatchResponse> first = streams.take();
-            for (long id : List.of(1L, 2L, -1L)) {
+            // Like etcd's proxy, this server counts its own ids from 0.
+            first.next(response(4).toBuilder().setWatchId(0).build());
+            created.take();
+            first.next(response(4));
+            for (long id : List.of(0L, 1L, -1L)) {
                 first.next(response(9).toBuilder().setCreated(false).setWatchId(id).build());
             }
             first.fail(LOST);
             assertEquals(10, created.take().getStartRevision());
+            streams.take().next(response(9));
             assertEquals(50, created.take().getStartRevision());
         }
         assertEquals(List.of(2L, -1L), notifiedIds);
@@ -163,6 +168,19 @@ class WatchSessionTest {
         try (WatchSession session = watch()) {
             streams.take().fail(LOST);
             assertEquals(LOST, assertThrows(CommandFailure.class, session::await).getCause());
+        }
+    }
+
+    @Test
+    void continuesAfterAProxyHasCanceledTheStream() throws InterruptedException {
+        try (WatchSession _ = watch()) {
+            created.take();
+            for (StatusCode status : List.of(StatusCode.CANCELED, StatusCode.UNKNOWN)) {
+                ReplyStream<WatchResponse> stream = streams.take();
+                stream.next(response(4));
+                stream.fail(new KvException(status, "context canceled"));
+                assertEquals(5, created.take().getStartRevision());
+            }
         }
     }
 }

@@ -67,7 +67,7 @@ final class Caller {
             return;
         }
         ClientCall<Q, R> call = start(
-                method, MethodType.UNARY, context, new UnaryAnswer<>(reply));
+                method, MethodType.UNARY, context, new UnaryAnswer<>(method.fullName(), reply));
         // Requests a second response, so that gRPC detects a server that sends two.
         call.request(2);
         send(call, request, context);

@@ -5,6 +5,8 @@ import java.nio.channels.ClosedChannelException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.plugin.protocol.grpc.wire.Refusals;
@@ -42,6 +44,17 @@ final class Failures {
         }
         return new KvException(failure.status(), "the call failed with the status "
                 + status.getCode() + (status.getCause() == null ? "" : ": " + reason(status)));
+    }
+
+    /// Like [#of], but restores the status of a member's error, which etcd's gRPC proxy replaces
+    /// with `UNKNOWN`. For locks and elections the member itself sends `UNKNOWN`, so that stays.
+    static KvException ofMethod(String fullName, Status status) {
+        if (status.getCode() != Status.Code.UNKNOWN || !fullName.contains("etcdserverpb.")) {
+            return of(status);
+        }
+        return Stream.of(ErrorCode.values())
+                .filter(code -> code.text().equals(status.getDescription()))
+                .findFirst().map(KvException::new).orElseGet(() -> of(status));
     }
 
     private static KvException byCode(Status status) {

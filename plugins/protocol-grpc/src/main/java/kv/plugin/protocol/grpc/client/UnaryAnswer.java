@@ -14,9 +14,12 @@ import kv.api.service.Reply;
 final class UnaryAnswer<R extends MessageLite> extends ClientCall.Listener<R> {
 
     private final Reply<R> reply;
+    private final String method;
     private R answer;
 
-    UnaryAnswer(Reply<R> reply) {
+    /// @param method the full name of the method
+    UnaryAnswer(String method, Reply<R> reply) {
+        this.method = method;
         this.reply = reply;
     }
 
@@ -28,7 +31,7 @@ final class UnaryAnswer<R extends MessageLite> extends ClientCall.Listener<R> {
     @Override
     public void onClose(Status status, Metadata trailers) {
         if (!status.isOk()) {
-            reply.fail(Failures.of(status));
+            reply.fail(Failures.ofMethod(method, status));
         } else if (answer == null) {
             reply.fail(new KvException(StatusCode.INTERNAL, "the server sent no response"));
         } else {
