@@ -78,6 +78,7 @@ read_limit() {
         before=$argument
     done
     [ -z "$file" ] || asked=$(limit_in "$file" 2>/dev/null)
+    case $asked in *.* | *' '*) asked=$(exec_helper SizeInBytes "$asked" 2>/dev/null) ;; esac
     asked=${asked%[bB]}
     asked=$(megabytes "${asked%[iI]}")
     [ "${asked:-0}" -ge 128 ] || asked=
@@ -86,18 +87,23 @@ read_limit() {
 # limit_in FILE: lets the server read a configuration file, if that may name the limit, perhaps with
 # an escape. A pipe can be read only once.
 limit_in() {
-    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     [ ! -f "$1" ] || while read -r line || [ -n "$line" ]; do
         case $line in *[Mm][Ee][Mm][Oo][Rr][Yy]* | *\\*)
-            set -- -m kv.daemon/kv.daemon.FileMemoryLimit "$1"
-            # Only the options that the AOT cache needs: agents must not start twice.
-            for option in $(options_in "$home/conf/kvd.jvm"); do
-                case $option in --*=* | *ObjectHeaders) set -- "$option" "$@" ;; esac
-            done
-            exec "$java" -Xlog:disable -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-                ${cache:+"$cache"} "$@"
+            exec_helper FileMemoryLimit "$1"
         esac
     done <"$1"
+}
+
+# exec_helper CLASS ARGUMENT: replaces this subshell with a small program of the server.
+exec_helper() {
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    set -- -m "kv.daemon/kv.daemon.$1" "$2"
+    # Only the options that the AOT cache needs: agents must not start twice.
+    for option in $(options_in "$home/conf/kvd.jvm"); do
+        case $option in --*=* | *ObjectHeaders) set -- "$option" "$@" ;; esac
+    done
+    exec "$java" -Xlog:disable -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+        ${cache:+"$cache"} "$@"
 }
 
 # size_server OPTION...: sets $collector to the file with the options of the server's garbage

@@ -4,13 +4,19 @@ import static kv.shell.TestShell.BINARY_KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.client.history.RevisionPeriod;
+import kv.shell.command.Kvsh;
 import kv.shell.command.history.RevertCommandLine;
 import kv.shell.line.TypedBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which keys the words of a command mean.
 @Timeout(60)
@@ -64,5 +70,28 @@ class KeyArgumentsTest {
                 RevertCommandLine.ofPrefix(shell.session.place(), "/a/", RevisionPeriod.of(7)));
         assertEquals("cd; revert '' --prefix @6 @7",
                 RevertCommandLine.ofPrefix(shell.session.place(), "", RevisionPeriod.of(7)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get /a @yesterday", "get /a '@2026-03-01 14:05:09 CST'",
+        "revert /a/ '@2026-03-01 14:05:09 to 14:20:00' @29", "log /a '@before 2026-03-01'"})
+    void anUnreadableTimeIsRefused(String line) {
+        assertEquals(128, shell.run(line));
+        shell.assertPrinted("is not a revision such as");
+        assertEquals(List.of(), shell.sentRequests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMMAND_LINE, get /a @5m, true", "COMMAND_LINE, watch /a @12, true",
+        "SCRIPT, del /a @12 --yes, true", "SCRIPT, get /a @monday, true",
+        "SCRIPT, log /a @monday, true", "SCRIPT, revert /a @monday @3, true",
+        "SCRIPT, get @a @5m, true", "SCRIPT, get /a @5 weeks, true", "SCRIPT, get @a @b, false",
+        "SCRIPT, get /a ./@12, false", "COMMAND_LINE, get @12, false"})
+    void warnsOfARangeEndThatMayBeATime(Kvsh.Source source, String line, boolean warns) {
+        shell.source = source;
+        shell.failure = new KvException(ErrorCode.PERMISSION_DENIED);
+        shell.run(line);
+        shell.assertPrinted("permission denied");
+        assertEquals(warns, shell.printed().contains("is taken as the end of a range"));
     }
 }

@@ -107,7 +107,7 @@ class ScriptTest {
                     + size, false);
         }
         run("put a " + "x".repeat(1024) + " --max-request-bytes=1KiB", false);
-        assertEquals(List.of("a=1KiB", "a=4GiB", "a=1000", "a=_1"), sent);
+        assertEquals(List.of("a=1KiB", "a=4GiB", "a=1000", "a=_1", "a=1.5k"), sent);
     }
 
     @Test

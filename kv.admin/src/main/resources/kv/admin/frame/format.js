@@ -18,13 +18,13 @@ export function rate(value) {
   return value >= 100 ? whole.format(value) : String(Math.round(value * 10) / 10);
 }
 
-/** In decimal units, as kvsh and etcdctl print sizes. @param {number | undefined} value */
+/** In binary units, as kvsh prints sizes. @param {number | undefined} value */
 export function bytes(value) {
   if (value === undefined) return "–";
-  const units = ["B", "kB", "MB", "GB", "TB"];
+  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
   let unit = 0;
-  while (value >= 1000 && unit < units.length - 1) {
-    value /= 1000;
+  while (value >= 1024 && unit < units.length - 1) {
+    value /= 1024;
     unit += 1;
   }
   return (unit === 0 || value >= 10 ? Math.round(value) : value.toFixed(1)) + " " + units[unit];
@@ -48,4 +48,7 @@ export function millis(ms) {
 export const moment = time => new Date(time).toLocaleString("sv");
 
 /** The same with its time zone, for a text beside the server's times in UTC. @param {string | Date} time */
-export const zonedMoment = time => moment(time) + " " + new Date(time).toLocaleString("en", { timeZoneName: "short" }).split(" ").pop();
+export const zonedMoment = time => moment(time) + " " + zone(new Date(time));
+
+/** An offset such as UTC+5:30, because kvd cannot read ambiguous names such as CST. @param {Date} time */
+const zone = time => time.toLocaleString("en", { timeZoneName: "shortOffset" }).replace(/.*GMT(\+0$)?/, "UTC");

@@ -36,7 +36,7 @@ function exactSize(size) {
 async function setQuota(quota, isNew) {
   const prefix = element("input", { name: "prefix", value: quota.prefix.text ?? "", placeholder: "/tenant-a/", autocomplete: "off", spellcheck: "false" });
   const size = element("input", { name: "bytes", value: exactSize(quota.maxBytes), placeholder: "no limit", autocomplete: "off",
-    pattern: "[0-9]+ ?([kKmMgGtT][iI]?[bB]?)?", title: "A whole number, such as 1500MiB or 2GiB" });
+    pattern: "[0-9]+( B| bytes| |([.][0-9]+)? ?[kKmMgGtT][iI]?[bB]?)?", title: "A size, such as 500 MiB or 1.5 GiB" });
   const keys = element("input", { name: "keys", type: "number", min: "0", value: String(quota.maxKeys ?? ""), placeholder: "no limit" });
   const warnOnly = element("input", { name: "warnOnly", type: "checkbox" });
   warnOnly.checked = quota.warnOnly ?? false;
@@ -48,8 +48,10 @@ async function setQuota(quota, isNew) {
     element("div", { class: "row" }, element("label", {}, "Size, such as 500MiB", size), element("label", {}, "Number of keys", keys)),
     element("label", {}, warnOnly, "Only warn, and refuse no write")],
   { accept: "Set the quota", ready: () => prefix.value !== "" && size.value + keys.value !== "" })) return;
+  // Released versions read "8 GB" in this field as 8 GiB.
+  const sizeText = size.value.trim().replace(/^(\d+) (?=[kmgt])/i, "$1");
   const done = await change("space/set-quota", { prefix: prefix.value, warnOnly: warnOnly.checked,
-    ...size.value && { bytes: size.value.replace(" ", "") }, ...keys.value && { keys: keys.valueAsNumber } });
+    ...size.value && { bytes: sizeText }, ...keys.value && { keys: keys.valueAsNumber } });
   report(done.sentence + " " + done.usage);
   say("quota-review", done.warnings.join(" "));
   await refresh();

@@ -18,6 +18,8 @@ public final class GoDuration {
             Pattern.compile("([0-9]*)\\.?([0-9]*)(ns|us|µs|μs|ms|s|m|h|d)");
     private static final Pattern LOOSE_PART =
             Pattern.compile("(?=\\.?[0-9])([0-9]*)(?:\\.[0-9]*)?([^0-9.]*)");
+    private static final Pattern IN_WORDS =
+            Pattern.compile("([0-9.]+) (ms|s|seconds?|min|minutes?|h|hours?|days?)");
     private static final Map<String, Long> UNITS_NS = Map.of(
             "ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L, "ms", 1_000_000L,
             "s", 1_000_000_000L, "m", 60_000_000_000L, "h", 3_600_000_000_000L,
@@ -31,11 +33,21 @@ public final class GoDuration {
     ///
     /// @return nanoseconds; empty if the text is not a duration or does not fit into 64 bits
     public static OptionalLong parseNs(String text) {
-        return text.contains("d") ? OptionalLong.empty() : parseNsWithDays(text);
+        return text.contains("d") ? OptionalLong.empty() : parseParts(text);
     }
 
-    /// Like [#parseNs], but also accepts days of 24 hours, which Go lacks: `30d`, `1d12h`.
+    /// Like [#parseNs], but also accepts days of 24 hours, which Go lacks: `30d`, `1d12h`. It also
+    /// reads the durations in kvd's sentences: `1.5 s`, `5 min`, `3 days`.
     public static OptionalLong parseNsWithDays(String text) {
+        Matcher words = IN_WORDS.matcher(text);
+        if (!words.matches()) {
+            return parseParts(text);
+        }
+        String unit = words.group(2);
+        return parseParts(words.group(1) + (unit.equals("ms") ? unit : unit.substring(0, 1)));
+    }
+
+    private static OptionalLong parseParts(String text) {
         if (text.matches("[+-]?0")) {
             return OptionalLong.of(0);
         }

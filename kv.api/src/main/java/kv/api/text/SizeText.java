@@ -1,7 +1,9 @@
 package kv.api.text;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,13 +15,17 @@ public final class SizeText {
     private static final double UNIT = 1000;
     private static final List<String> BINARY_UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
     private static final double BINARY_UNIT = 1024;
-    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,18})(?:([kmgt])i?b?)?");
+    private static final Pattern SIZE = Pattern.compile("(?i)(?<whole>[0-9]{1,18})(?: b| bytes?"
+            + "|(?:\\.(?<fraction>[0-9]{1,18}))?(?<unit> ?[kmgt]i?b?| [pe]b))?");
 
     private SizeText() {
     }
 
-    /// Reads a size: a number of bytes, or a number with a binary unit, as in `512m`, `512Mi`,
-    /// `512MB` and `512MiB`, in upper or lower case.
+    /// Reads a size: a number of bytes, or a number with a unit in upper or lower case. A part of a
+    /// byte is rounded up, because 0 often means "no limit".
+    ///
+    /// Units are binary, as in `512m`, `512MB` and `1.5 GiB`. Only the form that [#of] and etcdctl
+    /// print is decimal: `2.1 GB`, with a blank and without an `i`.
     ///
     /// @return empty if the text is no size
     public static OptionalLong parse(String text) {
@@ -27,11 +33,21 @@ public final class SizeText {
         if (!size.matches()) {
             return OptionalLong.empty();
         }
-        long number = Long.parseLong(size.group(1));
-        int shift = size.group(2) == null
-                ? 0 : 10 * ("kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT)) + 1);
-        return number > Long.MAX_VALUE >> shift
-                ? OptionalLong.empty() : OptionalLong.of(number << shift);
+        String fraction = Objects.requireNonNullElse(size.group("fraction"), "");
+        BigInteger scale = BigInteger.TEN.pow(fraction.length());
+        BigInteger bytes = new BigInteger(size.group("whole") + fraction)
+                .multiply(unitBytes(size.group("unit")))
+                .add(scale.subtract(BigInteger.ONE)).divide(scale);
+        return bytes.bitLength() < Long.SIZE
+                ? OptionalLong.of(bytes.longValue()) : OptionalLong.empty();
+    }
+
+    private static BigInteger unitBytes(String unit) {
+        if (unit == null) {
+            return BigInteger.ONE;
+        }
+        int power = "kmgtpe".indexOf(Character.toLowerCase(unit.strip().charAt(0))) + 1;
+        return BigInteger.valueOf((long) (unit.matches(" .[bB]") ? UNIT : BINARY_UNIT)).pow(power);
     }
 
     /// Like [#parse], but empty without a unit. For flags that have their own rules for plain
@@ -55,6 +71,11 @@ public final class SizeText {
         double tenths = Math.floor(value * 10 + 0.5) / 10;
         return String.format(Locale.ROOT, tenths < 10 ? "%.1f %s" : "%.0f %s", tenths,
                 UNITS.get(unit));
+    }
+
+    /// Like [#binary], but with `B` for bytes, as in the columns of kvsh and in the console.
+    public static String brief(long bytes) {
+        return bytes < BINARY_UNIT ? bytes + " B" : binary(bytes);
     }
 
     /// Formats a size in binary units, as for memory: `4.0 KiB`, `28 KiB`.

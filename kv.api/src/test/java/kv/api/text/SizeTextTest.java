@@ -2,6 +2,9 @@ package kv.api.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +23,23 @@ class SizeTextTest {
         "2147483648, 2.0 GiB", "1125899906842624, 1024 TiB"})
     void hasBinaryUnitsForTheConsole(long bytes, String text) {
         assertEquals(text, SizeText.binary(bytes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8GB, 8589934592", "8 GiB, 8589934592", "8 GB, 8000000000", "1.5k, 1536",
+        "0.0001k, 1", "7 B, 7", "1.5, -1", "1.5 B, -1", "'1,5k', -1", "9.3 EB, -1", "-1k, -1"})
+    void onlyEtcdctlsFormIsDecimal(String text, long bytes) {
+        assertEquals(bytes, SizeText.parse(text).orElse(-1));
+    }
+
+    @Test
+    void randomSizesReadBackWithinTheirRounding() {
+        var random = new Random(1);
+        for (int round = 0; round < 2000; round++) {
+            long bytes = random.nextLong() >>> random.nextInt(2, Long.SIZE);
+            for (String text : List.of(SizeText.of(bytes), SizeText.binary(bytes))) {
+                assertEquals(bytes, SizeText.parse(text).orElseThrow(), bytes * 0.055, text);
+            }
+        }
     }
 }

@@ -136,7 +136,7 @@ final class StorageRules {
         return evidence.view().members().stream().flatMap(member ->
                 member.status().filter(StorageRules::isMostlyUnused).stream().map(status ->
                         new Advice(Level.TIP, "The database of " + member.shownName() + " has "
-                                + SizeText.of(status.getDbSize() - status.getDbSizeInUse())
+                                + SizeText.brief(status.getDbSize() - status.getDbSizeInUse())
                                 + " of unused space.", "Release it; etcd stops for this time.",
                                 List.of("defrag --endpoints " + member.clientUrls().stream()
                                         .findFirst().orElse("URL")), Advice.MAINTENANCE)));

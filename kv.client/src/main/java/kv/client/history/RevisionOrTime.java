@@ -3,10 +3,7 @@ package kv.client.history;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Optional;
@@ -14,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kv.api.KvException;
 import kv.api.text.GoDuration;
+import kv.api.text.TimeText;
 
 /// A point in the key history as users name it: a revision or a time. Immutable.
 public sealed interface RevisionOrTime {
@@ -66,8 +64,7 @@ public sealed interface RevisionOrTime {
 
     private static Optional<UnaryOperator<Instant>> time(String text, ZoneId zone) {
         if (text.matches("[0-9]{4}-.*")) {
-            Instant time = parseDateTime(text.replace(' ', 'T'), zone);
-            return Optional.of(instant -> time);
+            return TimeText.parse(text, zone).map(time -> now -> time);
         }
         if (text.contains(":")) {
             LocalTime time = LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);
@@ -79,13 +76,5 @@ public sealed interface RevisionOrTime {
         String age = text.startsWith("-") ? text.substring(1) : text;
         Duration ago = Duration.ofNanos(GoDuration.parseNsWithDays(age).orElse(-1));
         return ago.isNegative() ? Optional.empty() : Optional.of(now -> now.minus(ago));
-    }
-
-    private static Instant parseDateTime(String text, ZoneId zone) {
-        if (!text.contains("T")) {
-            return LocalDate.parse(text).atStartOfDay(zone).toInstant();
-        }
-        return text.matches(".*T.*[-+Z].*") ? OffsetDateTime.parse(text).toInstant()
-                : LocalDateTime.parse(text).atZone(zone).toInstant();
     }
 }

@@ -50,7 +50,7 @@ public final class QuotaDefinitions {
             return null;
         }
         return SizeText.parse(text).orElseThrow(() -> new IllegalArgumentException(
-                "\"" + text + "\" is not a size: give a whole number, such as 1500MiB or 2GiB"));
+                "\"" + text + "\" is not a size: give bytes or a unit, such as 500MiB or 1.5GiB"));
     }
 
     /// Whether any definition is stored. Needs no quorum.

@@ -93,7 +93,7 @@ public record DataSafety(
     private static Optional<Verdict> diskShortage(String member, IntegrityReport report) {
         return Optional.of(report.missingBytes())
                 .filter(missing -> missing > 0).map(missing -> new Verdict(Level.CONCERN,
-                        "The disk of " + member + " lacks " + SizeText.of(missing)
+                        "The disk of " + member + " lacks " + SizeText.brief(missing)
                                 + " for freeing deleted data, so it may fill up.",
                         "Enlarge the disk, or remove other files from it.", List.of()));
     }

@@ -224,7 +224,7 @@ class AdvisorTest {
                 """));
         StatusResponse loose = STATUS.toBuilder()
                 .setDbSize(3L << 30).setDbSizeInUse(1L << 30).build();
-        assertAdvice(Level.TIP, "2.1 GB of unused space",
+        assertAdvice(Level.TIP, "2.0 GiB of unused space",
                 evidence(List.of(member(1, false, LOCAL, loose)), Optional.empty()));
     }
 

@@ -110,7 +110,7 @@ class DataSafetyTest {
 
     @Test
     void aMemberTellsThatItsDiskLacksRoom() {
-        assertEquals(List.of("The disk of m1 lacks 50 MB for freeing deleted data, so it may fill"
+        assertEquals(List.of("The disk of m1 lacks 48 MiB for freeing deleted data, so it may fill"
                         + " up."),
                 Stream.of(0, 50_000_000).map(bytes -> ReportJson.read(
                         "{revision: 0, different: [], majority: true, logDamaged: false,"

@@ -1,11 +1,11 @@
 package kv.daemon.backup;
 
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.api.text.TimeText;
 import picocli.CommandLine.Option;
 
 /// The flags that say up to which moment a backup is restored.
@@ -62,11 +62,16 @@ public final class RestoreGoalOptions {
     /// Parses a time into epoch milliseconds. The zone is required, because members in different
     /// zones must restore the same moment.
     static long parseTimeMs(String flag, String text) {
-        try {
-            return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException invalid) {
-            throw SnapshotFailure.arguments(flag + " needs a date, a time and a zone, such as"
-                    + " 2026-01-31T09:30:00Z or 2026-01-31T10:30:00+01:00");
-        }
+        return TimeText.parseZoned(text).orElseThrow(() -> SnapshotFailure.arguments(
+                flag + " needs a date, a time and a zone" + example(text))).toEpochMilli();
+    }
+
+    /// `kvsh log` and the console's tables print local times, which lack only the zone.
+    private static String example(String text) {
+        ZoneId zone = ZoneId.systemDefault();
+        return TimeText.parse(text, zone)
+                .map(time -> ". If you mean this machine's time zone, write "
+                        + time.atZone(zone).toOffsetDateTime())
+                .orElse(", such as 2026-01-31T09:30:00Z or 2026-01-31T10:30:00+01:00");
     }
 }

@@ -139,6 +139,6 @@ final class MigrateCommand implements Callable<Integer> {
     }
 
     private void progress(long bytes) {
-        err.println("wrote " + (bytes >> 20) + " MB of the database");
+        err.println("wrote " + (bytes >> 20) + " MiB of the database");
     }
 }

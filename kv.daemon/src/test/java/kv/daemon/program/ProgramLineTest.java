@@ -67,8 +67,8 @@ class ProgramLineTest {
             --listen-addr        | flag needs an argument: --listen-addr
             --retry-delay=5      | invalid argument "5" for "--retry-delay" flag: \
             time: missing unit in duration "5"~Use a duration without days, such as 30s or 24h.
-            --max-bytes=1.5g     | invalid argument "1.5g" for "--max-bytes" flag: \
-            strconv.ParseInt: parsing "1.5g": invalid syntax~\
+            --max-bytes=1,5g     | invalid argument "1,5g" for "--max-bytes" flag: \
+            strconv.ParseInt: parsing "1,5g": invalid syntax~\
             Use a whole number of bytes, or a size such as 4MiB.
             --ttl=60s            | invalid argument "60s" for "--ttl" flag: \
             strconv.ParseInt: parsing "60s": invalid syntax~\

@@ -360,7 +360,7 @@ class FlagsTest {
         for (String size : List.of("512m", "512Mi", "512MB", "512MiB", "524288k", "536870912")) {
             assertEquals(512L << 20, config("--memory-limit=" + size).limits().memoryBytes());
         }
-        for (String wrong : List.of("512", "0.5g", "much", "99999999999t")) {
+        for (String wrong : List.of("512", "0.1g", "much", "99999999999t")) {
             refusal("--memory-limit=" + wrong);
         }
     }

@@ -38,6 +38,8 @@ class UnitsTest {
         "quota-backend-bytes, 0x1B, 27", "quota-backend-bytes, 010, 8",
         "max-request-bytes, 4Mi, 4194304", "audit-max-megabytes, 1GiB, 1024",
         "experimental-bootstrap-defrag-threshold-megabytes, 100MB, 100",
+        "quota-backend-bytes, 1.5 GiB, 1610612736", "quota-backend-bytes, 2.1 GB, 2100000000",
+        "audit-max-megabytes, 1500KiB, 2", "backup-retention, 90 min, 1h30m0s",
         "backup-retention, 30d, 720h0m0s", "verify-files-interval, 1.5d1h, 37h0m0s"})
     void unitsMeanTheSameEverywhere(String name, String text, String plain) throws IOException {
         assertEquals(config(fromFlag(name, plain)), config(fromFlag(name, text)));
@@ -48,9 +50,9 @@ class UnitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"quota-backend-bytes, 1.5GiB, 8GiB", "quota-backend-bytes, 8 GiB, 8GiB",
+    @CsvSource({"quota-backend-bytes, 1.5.0GiB, 8GiB", "quota-backend-bytes, 8 Gigs, 8GiB",
         "quota-backend-bytes, 16777216TiB, 8GiB", "max-request-bytes, -1, 4MiB",
-        "audit-max-megabytes, 1500KiB, 100MiB", "backup-retention, 106752d, 30d",
+        "audit-max-megabytes, 1XB, 100MiB", "backup-retention, 106752d, 30d",
         "backup-retention, 1w, 30d", "auth-token-ttl, 5m, 300"})
     void aRefusalShowsAValidExample(String name, String text, String example) {
         String printed = ((Flags.Request.Print) fromFlag(name, text)).err();
@@ -112,7 +114,7 @@ class UnitsTest {
                     "backup-retention")) {
                 Optional<Object> withoutUnits = tryParse(flag(name).type()::parse, text);
                 Optional<Object> withUnits = tryParse(flag(name)::parse, text);
-                if (withoutUnits.isPresent() || !text.matches(".*[kmGTd].*")) {
+                if (withoutUnits.isPresent() || !text.matches(".*([kmGTd]| [Bbhs]).*")) {
                     assertEquals(withoutUnits, withUnits, name + "=" + text);
                 }
             }

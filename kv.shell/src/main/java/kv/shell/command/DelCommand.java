@@ -13,6 +13,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.client.history.RevisionPeriod;
 import kv.client.safety.GraveAction;
+import kv.shell.command.history.MomentArguments;
 import kv.shell.command.history.RevertCommandLine;
 import kv.shell.report.Counted;
 import kv.shell.session.CommandFailure;
@@ -83,6 +84,7 @@ final class DelCommand implements Callable<Integer> {
             throw Kvsh.badArguments("del command needs one argument as key and an optional argument"
                     + " as range_end");
         }
+        MomentArguments.of(arguments, arguments.size()).warnOfRangeEnd(kvsh, arguments);
         KeyScope.Range range = scope.range(kvsh.place().keys(arguments));
         return DeleteRangeRequest.newBuilder()
                 .setKey(range.key())

@@ -160,14 +160,18 @@ final class GetCommand implements Callable<Integer> {
     /// Handles `get KEY @REVISION`, which is short for `--rev` in the shell. In etcdctl, the second
     /// argument is always the end of a range.
     private void takeRevision() {
-        if (kvsh.streams().source() != Kvsh.Source.COMMAND_LINE) {
-            MomentArguments typed =
-                    arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]*")
-                            ? MomentArguments.of(arguments, 1)
-                            : MomentArguments.afterKey(arguments);
-            selection.revision = typed.revision(kvsh, selection.revision);
-            arguments = typed.names();
+        MomentArguments typed = typed();
+        typed.warnOfRangeEnd(kvsh, arguments);
+        selection.revision = typed.revision(kvsh, selection.revision);
+        arguments = typed.names();
+    }
+
+    private MomentArguments typed() {
+        if (kvsh.streams().source() == Kvsh.Source.COMMAND_LINE) {
+            return MomentArguments.of(arguments, arguments.size());
         }
+        return arguments.size() > 1 && arguments.getLast().matches("@[1-9][0-9]*")
+                ? MomentArguments.of(arguments, 1) : MomentArguments.afterKey(arguments);
     }
 
     /// Builds the request from arguments and flags.

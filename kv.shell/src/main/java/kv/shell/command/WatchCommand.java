@@ -134,6 +134,7 @@ final class WatchCommand implements Callable<Integer> {
         // In etcdctl, the second argument is always the end of a range.
         MomentArguments typed = kvsh.streams().source() == Kvsh.Source.COMMAND_LINE
                 ? MomentArguments.of(keys, keys.size()) : MomentArguments.afterKey(keys);
+        typed.warnOfRangeEnd(kvsh, keys);
         KeyScope.Range range = scope.range(kvsh.place().keys(typed.names()));
         return WatchCreateRequest.newBuilder()
                 .setKey(range.key())

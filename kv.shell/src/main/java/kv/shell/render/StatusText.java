@@ -54,7 +54,7 @@ public final class StatusText {
     }
 
     private static String size(StatusResponse status) {
-        return SizeText.of(status.getDbSize()) + (status.getDbSizeQuota() == 0 ? ""
-                : " of " + SizeText.of(status.getDbSizeQuota()));
+        return SizeText.brief(status.getDbSize()) + (status.getDbSizeQuota() == 0 ? ""
+                : " of " + SizeText.brief(status.getDbSizeQuota()));
     }
 }

@@ -102,7 +102,8 @@ class ImageIT {
     @ParameterizedTest
     @CsvSource({"--memory-limit=256m, , 120, 256", "-memory-limit 1GiB, , 512, 1024",
         "--name=a, 400Mi, 200, 400", "--config-file FILE, 400m, 256, 512",
-        "--memory-limit=3gIb, , 1024, 2048"})
+        "--memory-limit=3gIb, , 1024, 2048", "--memory-limit=0.5g, , 256, 512",
+        "--name=a, 420 MB, 200, 400"})
     void sizesJavaByTheMemoryLimit(String flags, String variable, int heap, int memory)
             throws Exception {
         Path file = Files.writeString(directory.resolve("kvd.yml"),

@@ -25,26 +25,26 @@ public final class FlagUnits {
     /// Converts a size to a plain number, and days to hours. Any other text is returned unchanged,
     /// so etcd's rules decide its meaning or its error.
     public static String toEtcdFormat(Flag flag, String text) {
-        if (takesDays(flag) && text.contains("d")) {
+        if (takesDays(flag) && (text.contains("d") || text.contains(" "))) {
             OptionalLong ns = GoDuration.parseNsWithDays(text);
             return ns.isPresent() ? GoDuration.format(Duration.ofNanos(ns.getAsLong())) : text;
         }
         return convertSize(flag, text).orElse(text);
     }
 
-    /// Converts a size with a unit to the flag's number of bytes or megabytes.
+    /// Converts a size with a unit to the flag's number of bytes or megabytes, rounded up.
     ///
-    /// @return empty for other flags and texts, and if the number would have to be rounded
+    /// @return empty for other flags and texts
     public static Optional<String> convertSize(Flag flag, String text) {
         if (!countsBytes(flag) && !countsMegabytes(flag)) {
             return Optional.empty();
         }
         long unitBytes = countsBytes(flag) ? 1 : 1 << 20;
         OptionalLong bytes = SizeText.parseWithUnit(text);
-        if (bytes.isEmpty() || bytes.getAsLong() % unitBytes != 0) {
+        if (bytes.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Long.toString(bytes.getAsLong() / unitBytes));
+        return Optional.of(Long.toString(Math.ceilDiv(bytes.getAsLong(), unitBytes)));
     }
 
     /// Describes the valid values with an example; empty unless the flag is a number or a duration.

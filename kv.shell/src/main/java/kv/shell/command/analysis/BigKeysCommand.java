@@ -55,7 +55,7 @@ public final class BigKeysCommand implements Callable<Integer> {
         try (ListingStream listing = new ListingStream(
                 kvsh.format(), kvsh.out(), "key", "bytes", "version", "mod_revision")) {
             largest.sizes().forEach(size -> listing.add(
-                    String.format("%8s  %s", SizeText.of(size.bytes()), KeyText.of(size.key())),
+                    String.format("%8s  %s", SizeText.brief(size.bytes()), KeyText.of(size.key())),
                     size.key(), size.bytes(), size.version(), size.modRevision()));
         }
         return 0;

@@ -42,8 +42,8 @@ record ClientTables(Invocation kvsh, int maxRows) {
         kvsh.format().list(new Listing(List.of(by, "requests", "received", "sent", "busy_ms",
                 "errors", "watchers", "latest", "members"), table.rows().stream().limit(maxRows)
                 .map(row -> List.<Object>of(MemberReports.printable(row.name()),
-                        rounded(row.requests()), SizeText.of(Math.round(row.receivedBytes())),
-                        SizeText.of(Math.round(row.sentBytes())),
+                        rounded(row.requests()), SizeText.brief(Math.round(row.receivedBytes())),
+                        SizeText.brief(Math.round(row.sentBytes())),
                         Math.round(row.busySeconds() * MS_PER_SECOND), rounded(row.errors()),
                         row.watchers(), latest(by, row), String.join(",", row.members())))
                 .toList()));

@@ -32,8 +32,8 @@ record SpacePrinter(Invocation kvsh) {
     }
 
     private static void print(Folder folder, ListingStream listing) {
-        listing.add(String.format(LINE_FORMAT, SizeText.of(folder.valueBytes()),
-                SizeText.of(folder.historyBytes()), folder.keyCount(),
+        listing.add(String.format(LINE_FORMAT, SizeText.brief(folder.valueBytes()),
+                SizeText.brief(folder.historyBytes()), folder.keyCount(),
                 folder.name().isEmpty() ? "(all)" : KeyText.of(folder.name())),
                 folder.name(), folder.keyCount(), folder.valueBytes(), folder.historyBytes());
     }
@@ -43,7 +43,7 @@ record SpacePrinter(Invocation kvsh) {
             kvsh.out().println("\nKeys with the most history:");
         }
         space.longestHistories().forEach(key -> kvsh.out().println(String.format(
-                LINE_FORMAT, "", SizeText.of(key.changes()), "", KeyText.of(key.name()))));
+                LINE_FORMAT, "", SizeText.brief(key.changes()), "", KeyText.of(key.name()))));
         kvsh.out().println(space.isMostlyHistory()
                 ? "\nMost of it is history. reclaim removes it, and with it every undo;"
                         + " compact @1h keeps the last hour."

@@ -50,7 +50,7 @@ public final class StatCommand implements Callable<Integer> {
 
         String line() {
             return String.format("%12d %10.1f %10d %9s %9s %6d", revision, perSecond, keys,
-                    SizeText.of(status.getDbSize()), SizeText.of(status.getDbSizeInUse()),
+                    SizeText.brief(status.getDbSize()), SizeText.brief(status.getDbSizeInUse()),
                     status.getRaftTerm());
         }
 

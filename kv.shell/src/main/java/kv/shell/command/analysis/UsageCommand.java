@@ -68,7 +68,7 @@ public final class UsageCommand implements Callable<Integer> {
         try (Progress progress = kvsh.progress()) {
             return kvsh.connection().read(false, caller -> FolderSpaceUsage.read(caller,
                     new FolderSpaceUsage.Scope(prefix, options.separator(), depth),
-                    bytes -> progress.show(() -> "du: " + SizeText.of(bytes))));
+                    bytes -> progress.show(() -> "du: " + SizeText.brief(bytes))));
         }
     }
 
@@ -96,7 +96,7 @@ public final class UsageCommand implements Callable<Integer> {
     }
 
     private static String line(Usage usage) {
-        return String.format("%8s %15s  %s", SizeText.of(usage.bytes()),
+        return String.format("%8s %15s  %s", SizeText.brief(usage.bytes()),
                 Counted.keys(usage.keys()),
                 usage.name().isEmpty() ? "(all)" : KeyText.of(usage.name()));
     }

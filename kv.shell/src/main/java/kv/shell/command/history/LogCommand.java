@@ -47,6 +47,7 @@ public final class LogCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MomentArguments typed = MomentArguments.of(arguments, 1);
+        typed.warnOfRangeEnd(kvsh, arguments);
         if (typed.names().isEmpty() || typed.names().size() > 2 || limit < 1) {
             throw Invocation.badArguments("log needs one key or folder, and a limit above 0");
         }

@@ -1,11 +1,13 @@
 package kv.shell.command.history;
 
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.api.KvException;
+import kv.api.text.TerminalEscaper;
 import kv.client.history.RevisionOrTime;
 import kv.client.history.RevisionPeriod;
 import kv.client.history.RevisionTimes;
@@ -18,14 +20,16 @@ import kv.shell.command.access.Invocation;
 /// @param moments the revisions or times, as typed
 public record MomentArguments(List<String> names, List<String> moments) {
 
-    private static final String MOMENT_PATTERN = "@-?[0-9][0-9a-zA-Z:.+-]*";
+    private static final String MOMENT_PATTERN = "@(-?[0-9][0-9a-zA-Z:.+ µ-]*"
+            + "|(?i:now|today|yesterday|tomorrow|before)( .*)?)";
     /// The prefix that marks an argument as a name although it looks like a revision or time.
     private static final String NAME_MARKER = "./";
 
     /// Divides arguments into names and trailing revisions or times.
     ///
     /// @param names the number of leading arguments that are always names
-    public static MomentArguments of(List<String> arguments, int names) {
+    public static MomentArguments of(List<String> words, int names) {
+        List<String> arguments = joinMoments(words, names);
         int first = arguments.size();
         while (first > names && isMoment(arguments.get(first - 1), first == 1)) {
             first--;
@@ -39,6 +43,32 @@ public record MomentArguments(List<String> names, List<String> moments) {
     /// second argument with `@` is the end of a range if the key begins with `@` too.
     public static MomentArguments afterKey(List<String> arguments) {
         return of(arguments, arguments.size() == 2 && arguments.getFirst().startsWith("@") ? 2 : 1);
+    }
+
+    /// Joins the words of a time that was pasted without quotes, such as `@2026-03-01 14:05:09`.
+    private static List<String> joinMoments(List<String> words, int names) {
+        List<String> joined = new ArrayList<>();
+        for (String word : words) {
+            boolean continues = joined.size() > names && joined.getLast().startsWith("@")
+                    && parse(joined.getLast() + " " + word).isPresent();
+            joined.add(continues ? joined.removeLast() + " " + word : word);
+        }
+        return joined;
+    }
+
+    /// Warns if the second name, which ends a range, may have been meant as a revision or time.
+    ///
+    /// @param words the arguments as typed
+    public void warnOfRangeEnd(Invocation kvsh, List<String> words) {
+        if (names.size() < 2 || !words.get(1).startsWith("@")) {
+            return;
+        }
+        String end = words.get(1);
+        if (!words.getFirst().startsWith("@") || end.matches(MOMENT_PATTERN)) {
+            kvsh.err().println("Warning: " + TerminalEscaper.of(end) + " is taken as the end of a"
+                    + " range of keys, not as a revision or time. For an earlier value, use"
+                    + " log KEY and get KEY --rev REVISION.");
+        }
     }
 
     /// After a name, a mistyped time must not pass as a file or as the end of a range.

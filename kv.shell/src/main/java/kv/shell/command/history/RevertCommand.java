@@ -72,6 +72,7 @@ public final class RevertCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MomentArguments typed = typed();
+        typed.warnOfRangeEnd(kvsh, arguments);
         RevisionPeriod period = typed.period(kvsh);
         if (typed.names().size() > 2 || period.from() == 0 || maxOperations < 1) {
             throw Invocation.badArguments("revert needs a key and a revision: see log KEY");

@@ -100,7 +100,7 @@ class ConsoleIT {
         open("");
         tab.shows("#sentence", "Healthy. One member (default), no alarms.");
         tab.shows("#revision", Long.toString(revision));
-        tab.shows("#size-note", "of 2.1 GB quota");
+        tab.shows("#size-note", "of 2.0 GiB quota");
         tab.shows("#members", "leader");
         tab.shows("#calls", "Txn");
         tab.shows("#size-chart .legend", "default ");

@@ -44,7 +44,7 @@ class FirstHourPageIT {
                 var commands = new PageCommands("docs/first-hour.md", temp)) {
             // The roles depend on the election and the sizes on the engine, so any text may match.
             page = commands.replace("follower", "…").replace("leader", "…")
-                    .replace("m3 leads", "… leads").replace("28 kB", "…")
+                    .replace("m3 leads", "… leads").replace("28 KiB", "…")
                     .set("ETCDCTL_COMMAND_TIMEOUT", "60s").set("ETCDCTL_DIAL_TIMEOUT", "60s");
             for (int shown : SHOWN_PORTS) {
                 page.replace(":" + shown, ":" + ports.reserve());

@@ -38,7 +38,7 @@ class LargeValuesIT {
                     .withEnv("KVSH_JVM_OPTS", "-Xmx64m")
                     .with("--endpoints", member.clientUrl(), "--command-timeout=2m");
             assertPrints("256 keys", kvsh.run("du", "/"));
-            assertPrints("128 MB", kvsh.run("du", "--history", "/"));
+            assertPrints("122 MiB", kvsh.run("du", "--history", "/"));
             assertPrints("/old/a/99", kvsh.run("find", "--values", "small"));
             assertPrints("256", kvsh.run("cp", "--prefix", "/old/", "/copy/"));
             assertPrints("256", kvsh.run("mv", "--prefix", "/old/", "/copy/"));

@@ -58,7 +58,7 @@ class QuotaCommandIT {
             endpoint = member.clientUrl();
             run("quota set /a/ --bytes 2GiB").requireSuccess();
             assertRefused("quota set /b/", "needs --bytes");
-            assertRefused("quota set /b/ --bytes 1.5GiB", "whole number");
+            assertRefused("quota set /b/ --bytes 1,5GiB", "is not a size");
             assertRefused("quota set /b/ --keys=-1", "negative");
             assertRefused("quota set _ --keys 1", "_kvd/");
             assertRefused("quota set /a --keys 1", "overlaps the quota of /a/");
