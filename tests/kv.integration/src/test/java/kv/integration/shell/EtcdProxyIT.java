@@ -110,7 +110,7 @@ class EtcdProxyIT {
     void shortCommandsSucceed() throws IOException {
         for (CommandUse use : uses("put|get|del|txn|lease (grant|revoke|list|timetolive|.*once)"
                 + "|endpoint .*|alarm list|defrag|snapshot save|ls|tree|find|cp|mv|export|import"
-                + "|log.*|revert|status|advice|du.*|bigkeys|top|stat|latency|quota list")) {
+                + "|log.*|status|advice|du.*|bigkeys|top|stat|latency|quota list")) {
             try (CommandRun run = begin(use)) {
                 assertEquals(0, run.exitCode(), use.name() + ": " + run.output());
             }
@@ -127,6 +127,8 @@ class EtcdProxyIT {
         List.of("kept", "new", "deleted").forEach(part -> assertContains(part, log));
         assertContains("deleted", run("log /a/").requireSuccess());
         run("log /never").requireSuccess();
+        run("revert /a/ @4 --yes").requireSuccess();
+        assertEquals("new", member.rpc().get("/a/k"));
     }
 
     @Test
