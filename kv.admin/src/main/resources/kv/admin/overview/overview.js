@@ -115,8 +115,7 @@ function drawVerdict(verdict) {
   at("advice").hidden = verdict.advice === "";
   fill("commands", ...commands.map(command => element("li", {}, element("code", {}, "kvsh " + command))));
   at("commands").hidden = commands.length === 0;
-  fill("notes", markBlanks((verdict.notes ?? []).join(" ")));
-  at("notes").hidden = !verdict.notes?.length;
+  fill("notes", ...(verdict.notes ?? []).map(note => element("p", { class: "notice", "data-level": "concern" }, markBlanks(note))));
   document.title = MARKS[verdict.level] + (self ? self + " – " : "") + "kvd console";
 }
 

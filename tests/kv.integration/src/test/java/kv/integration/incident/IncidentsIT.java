@@ -109,7 +109,7 @@ class IncidentsIT {
 
     private void assertOverviewShows(String text) {
         tab.open(console);
-        tab.shows("#verdict", text);
+        tab.page().locator("#verdict, #notes").getByText(text).first().waitFor();
         tab.page().screenshot(new ScreenshotOptions().setPath(
                 SCREENSHOTS.resolve(text.replaceAll("\\W+", "-") + ".png")));
     }
