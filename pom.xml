@@ -140,6 +140,9 @@
     <javalin.version>7.3.0</javalin.version>
     <!-- Also in kv.admin.web.Files and tests/scripts/package.json. -->
     <uplot.version>1.6.30</uplot.version>
+    <!-- Also in tests/scripts/package.json. -->
+    <ace.version>1.41.0</ace.version>
+    <re2j.version>1.9</re2j.version>
     <kubernetes.version>27.0.1</kubernetes.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -451,6 +454,7 @@
       <dependency><groupId>com.github.freva</groupId><artifactId>ascii-table</artifactId><version>${ascii-table.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>${javalin.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>${simpleclient.version}</version></dependency>

@@ -498,6 +498,10 @@
                   <moduleInfoFile>src/modules/simpleclient.tracer.otel.agent/module-info.java</moduleInfoFile>
                 </module>
                 <module>
+                  <artifact><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></artifact>
+                  <moduleInfoFile>src/modules/com.google.re2j/module-info.java</moduleInfoFile>
+                </module>
+                <module>
                   <artifact><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></artifact>
                   <moduleInfoFile>src/modules/uplot/module-info.java</moduleInfoFile>
                 </module>

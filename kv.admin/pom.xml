@@ -57,4 +57,44 @@
       <scope>runtime</scope>
     </dependency>
   </dependencies>
+
+  <!-- The editor Ace has 12 MB, so only the files that the console uses become resources. -->
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>../jlink/src/licences</directory>
+        <includes><include>ace-BSD-3-Clause.txt</include></includes>
+        <targetPath>META-INF/legal/ace-builds</targetPath>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>ace</id>
+            <phase>generate-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>ace-builds</artifactId>
+                  <version>${ace.version}</version>
+                  <includes>**/css/ace.css,**/src-min-noconflict/ace.js,**/src-min-noconflict/ext-searchbox.js,**/src-min-noconflict/mode-json.js,**/src-min-noconflict/mode-yaml.js</includes>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.outputDirectory}/kv/admin/libraries</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -55,3 +55,6 @@ sh "$base/src/build/licences.sh" "$target/mods" "$target/licences" "$image/legal
 # kv.client contains the protobuf descriptors of this library, without its classes.
 mkdir "$image/legal/kubernetes-client-java-proto"
 cp "$base/src/licences/Apache-2.0.txt" "$image/legal/kubernetes-client-java-proto/"
+# kv.admin contains some files of this library.
+mkdir "$image/legal/ace-builds"
+cp "$base/src/licences/ace-BSD-3-Clause.txt" "$image/legal/ace-builds/"

@@ -25,6 +25,7 @@ module kv.admin {
     opens kv.admin.access to com.google.gson;
     opens kv.admin.advice to com.google.gson;
     opens kv.admin.audit to com.google.gson;
+    opens kv.admin.bulk to com.google.gson;
     opens kv.admin.clients to com.google.gson;
     opens kv.admin.events to com.google.gson;
     opens kv.admin.frame to com.google.gson;

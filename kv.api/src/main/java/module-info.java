@@ -57,8 +57,8 @@ module kv.api {
             kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
     exports kv.api.report to kv.store, kv.client, kv.member, kv.server, kv.shell, kv.admin,
             kv.daemon;
-    exports kv.api.text to kv.client, kv.daemon, kv.member, kv.server, kv.shell, kv.transport,
-            kv.plugin.auth.oidc, kv.plugin.protocol.http2;
+    exports kv.api.text to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
+            kv.transport, kv.plugin.auth.oidc, kv.plugin.protocol.http2;
 
     opens kv.api.report to com.google.gson;
 }

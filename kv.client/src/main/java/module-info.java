@@ -14,6 +14,7 @@ module kv.client {
     requires kv.net;
     requires com.google.gson;
     requires com.google.protobuf;
+    requires com.google.re2j;
     requires info.picocli;
     requires org.snakeyaml.engine;
 
@@ -22,6 +23,7 @@ module kv.client {
     // The shell and the console complete keys, list them as a tree, and show earlier values.
     exports kv.client.keys to kv.shell, kv.admin;
     exports kv.client.history to kv.shell, kv.admin;
+    exports kv.client.syntax to kv.shell, kv.admin;
     exports kv.client.values to kv.shell, kv.admin;
     // They copy keys, write them to files, show what has changed, and where the bytes are.
     exports kv.client.copy to kv.shell, kv.admin;

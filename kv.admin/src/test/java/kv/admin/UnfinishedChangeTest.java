@@ -17,6 +17,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthStatusResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -87,7 +88,8 @@ class UnfinishedChangeTest {
             }
             writesLeft = writesLeft - 1;
         }
-        TxnResponse.Builder answer = TxnResponse.newBuilder().setSucceeded(true);
+        TxnResponse.Builder answer = TxnResponse.newBuilder().setSucceeded(true)
+                .setHeader(ResponseHeader.newBuilder().setRevision(DELETED_AT + 1));
         request.getSuccessList()
                 .forEach(op -> answer.addResponses(ResponseOp.getDefaultInstance()));
         return answer.build();
@@ -121,7 +123,7 @@ class UnfinishedChangeTest {
     @Test
     void aCopySaysHowFarItGot() throws IOException {
         assertEquals(FULL + " The copy stopped halfway. Keys: 128 new. To continue, copy again to"
-                + " the same name.", copy());
+                + " the same name. To undo it, revert to revision 3 on the page History.", copy());
         assertEquals(FULL, copy(), "nothing was done");
     }
 

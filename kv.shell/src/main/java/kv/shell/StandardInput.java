@@ -26,6 +26,12 @@ record StandardInput(BufferedReader lines, PrintStream out, PrintStream err) imp
     }
 
     @Override
+    public Optional<String> answer(String question) {
+        return isTerminal()
+                ? Optional.ofNullable(System.console().readLine("%s", question)) : line(question);
+    }
+
+    @Override
     public Optional<String> secret(String prompt) {
         if (isTerminal()) {
             return Optional.ofNullable(System.console().readPassword("%s", prompt))

@@ -14,9 +14,13 @@ public final class UnfinishedChange extends RuntimeException {
     /// @param next a sentence that tells the user how to continue
     public UnfinishedChange(KvException refusal, String change, KeyOutcomeCounts<?> done,
             String next) {
-        super("The " + change + " stopped halfway. " + done.text() + ". " + next, refusal, false,
-                false);
+        super(progress(change, done) + " " + next, refusal, false, false);
         this.refusal = refusal;
+    }
+
+    /// Says how far a change has come.
+    public static String progress(String change, KeyOutcomeCounts<?> done) {
+        return "The " + change + " stopped halfway. " + done.text() + ".";
     }
 
     /// The error that has stopped the change.

@@ -1,14 +1,18 @@
 package kv.admin.keys;
 
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.client.diff.ThreeWayMerge;
-import kv.client.values.ValueForms;
+import kv.client.syntax.Syntax;
+import kv.client.syntax.SyntaxError;
 
-/// The API calls for the console's value editor: merging texts and checking YAML. They neither read
-/// nor change keys. Stateless.
+/// The API calls for the console's value editor: merging texts and checking syntax. They neither
+/// read nor change keys. Stateless.
 final class Editing {
 
     private Editing() {
@@ -21,6 +25,34 @@ final class Editing {
 
     /// @param error why the text is not YAML; missing if it is valid
     record Checked(Optional<String> error) {
+    }
+
+    /// @param syntax `JSON`, `YAML` or `TEXT`
+    /// @param error the first mistake; missing if there is none
+    /// @param line the line of that mistake, from 1
+    record SyntaxReport(String syntax, Optional<String> error, Optional<Integer> line) {
+    }
+
+    static Call check() {
+        return Call.query("keys/check", "Recognizes JSON and YAML, and finds the first mistake.")
+                .needs("key", Type.KEY, "The key, whose end may name the syntax.")
+                .needs("value", Type.VALUE, "The text.")
+                .takes("before", Type.STRING, "The syntax before the edit: JSON, YAML or TEXT.")
+                .returns(SyntaxReport.class, visit -> check(visit.values()));
+    }
+
+    private static SyntaxReport check(Values values) {
+        Syntax before;
+        try {
+            before = values.has("before") ? Syntax.valueOf(values.text("before")) : Syntax.TEXT;
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalid("The parameter before must be JSON, YAML or TEXT.");
+        }
+        ByteString value = values.bytes("value");
+        Syntax syntax = before.afterEdit(values.bytes("key"), value);
+        Optional<SyntaxError> error = syntax.check(value);
+        return new SyntaxReport(
+                syntax.name(), error.map(SyntaxError::sentence), error.map(SyntaxError::line));
     }
 
     static Call merge() {
@@ -38,8 +70,8 @@ final class Editing {
     static Call checkYaml() {
         return Call.query("keys/check-yaml", "Says why a text is not YAML.")
                 .needs("value", Type.VALUE, "The text.")
-                .returns(Checked.class,
-                        visit -> new Checked(ValueForms.yamlError(text(visit, "value"))));
+                .returns(Checked.class, visit -> new Checked(Syntax.YAML
+                        .check(visit.values().bytes("value")).map(SyntaxError::sentence)));
     }
 
     private static String text(Visit visit, String name) {

@@ -3,6 +3,7 @@ package kv.admin.keys;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import kv.admin.bulk.DeleteSelectionCall;
 import kv.admin.frame.Attempt;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
@@ -149,19 +150,8 @@ record KeyChanges(Masks masks) {
 
     /// Deletes all keys with a prefix, unless one was written after the user has seen them.
     Deleted deleteAll(Visit visit) {
-        KeyRange range = KeyRange.prefix(visit.values().bytes("prefix"));
-        TxnResponse answer = KeySpace.of(visit.cluster()).txn(TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(range.start()).setRangeEnd(range.end())
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setResult(Compare.CompareResult.LESS)
-                        .setModRevision(visit.values().number("revision", 0) + 1))
-                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest
-                        .newBuilder().setKey(range.start()).setRangeEnd(range.end())))
-                .build());
-        if (!answer.getSucceeded()) {
-            throw new Refusal(409, "Somebody has written such a key in the meantime, so nothing was"
-                    + " deleted. Look at the keys again.");
-        }
+        TxnResponse answer = DeleteSelectionCall.deleteUnchanged(
+                visit, List.of(KeyRange.prefix(visit.values().bytes("prefix"))));
         return new Deleted(answer.getResponses(0).getResponseDeleteRange().getDeleted(),
                 answer.getHeader().getRevision());
     }

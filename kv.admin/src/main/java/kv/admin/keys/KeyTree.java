@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
@@ -19,6 +21,7 @@ import kv.client.keys.KeyRange;
 import kv.client.keys.KeySearch;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Levels;
+import kv.client.keys.SearchText;
 import kv.client.keys.Separator;
 
 /// Finds keys without reading them all: level by level, and by text with a time limit.
@@ -134,18 +137,27 @@ record KeyTree(Masks masks, RightsCache rights) {
         Values values = visit.values();
         var search = new KeySearch(readable(visit), KeyRange.prefix(values.bytes("prefix"))
                 .request().setKeysOnly(!values.flag("values")).build(),
-                ByteString.copyFromUtf8(values.text("text")), masks::hide);
+                matcher(values), masks::hide);
         if (values.has("after")) {
             search.skipTo(values.bytes("after"));
         }
         long startNs = System.nanoTime();
+        BooleanSupplier isTimeUp = () -> System.nanoTime() - startNs > SEARCH_NS;
         List<Blob> found = new ArrayList<>();
         do {
-            search.next(MAX_FOUND - found.size()).forEach(key -> found.add(Blob.of(key)));
-        } while (search.hasMore() && found.size() < MAX_FOUND
-                && System.nanoTime() - startNs <= SEARCH_NS);
+            search.next(MAX_FOUND - found.size(), isTimeUp).forEach(key -> found.add(Blob.of(key)));
+        } while (search.hasMore() && found.size() < MAX_FOUND && !isTimeUp.getAsBoolean());
         return new Matches(found, search.searchedCount(),
                 search.hasMore() ? Optional.of(Blob.of(search.lastKey())) : Optional.empty());
+    }
+
+    private static Predicate<ByteString> matcher(Values values) {
+        try {
+            return SearchText.matcher(
+                    values.bytes("text"), values.flag("ignoreCase"), values.flag("regex"));
+        } catch (IllegalArgumentException e) {
+            throw Refusal.invalid("Change the search: " + e.getMessage() + ".");
+        }
     }
 
     private <T> T read(Visit visit, Function<KeySpace, T> read) {

@@ -1,5 +1,9 @@
 package kv.admin.keys;
 
+import kv.admin.bulk.CopyCalls;
+import kv.admin.bulk.DeleteSelectionCall;
+import kv.admin.bulk.ExportCalls;
+import kv.admin.bulk.ImportCall;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Download;
@@ -14,12 +18,14 @@ public final class KeysArea {
     private static final String REPEATED = "Whether keys that were permitted to the user within"
             + " the last minute may be left out. That makes frequent reads cheaper.";
 
+    private final Masks masks;
     private final KeyTree tree;
     private final KeyPast past;
     private final KeyChanges changes;
 
     /// @param masks keys whose values are hidden
     public KeysArea(Masks masks) {
+        this.masks = masks;
         tree = new KeyTree(masks, new RightsCache(System::nanoTime));
         past = new KeyPast(masks);
         changes = new KeyChanges(masks);
@@ -30,7 +36,9 @@ public final class KeysArea {
         return Area.of("keys", "Keys", level(), names(), count(), search(), value(), reveal(),
                 history(), compare(), save(), restore(), delete(), deleteAll(),
                 revision(), download(),
-                Editing.merge(), Editing.checkYaml(), Folders.export(), Folders.copy());
+                Editing.merge(), Editing.checkYaml(), Editing.check(),
+                CopyCalls.copy(masks), CopyCalls.rename(masks), ImportCall.of(masks),
+                ExportCalls.folder(), ExportCalls.selection(), DeleteSelectionCall.of());
     }
 
     private Call level() {
@@ -63,6 +71,8 @@ public final class KeysArea {
     private Call search() {
         return Call.read("keys/search", "Finds keys that contain a text, for up to two seconds.")
                 .needs("text", Type.STRING, "The text.")
+                .takes("ignoreCase", Type.BOOLEAN, "Whether upper and lower case match alike.")
+                .takes("regex", Type.BOOLEAN, "Whether the text is a regular expression (RE2).")
                 .takes("values", Type.BOOLEAN, "Whether to search the values too.")
                 .takes("prefix", Type.KEY, "The beginning of the keys.")
                 .takes("after", Type.KEY, "Where the previous response has stopped.")

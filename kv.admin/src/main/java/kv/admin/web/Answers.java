@@ -87,6 +87,7 @@ final class Answers {
                     ? "The console cannot connect: " : "The cluster does not respond: ") + text;
             case DEADLINE_EXCEEDED -> "The cluster did not respond in time. Check its state on the"
                     + " overview page.";
+            case ABORTED -> "There is a conflict: " + text + ".";
             case UNIMPLEMENTED -> "This server does not offer that (" + text + ").";
             default -> refusal.code().map(SENTENCES::get)
                     .orElse("The cluster refuses: " + text + ".");

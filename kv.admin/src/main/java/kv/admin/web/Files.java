@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class Files {
 
     /// A folder and a name. No other path is looked up, so no request reaches other resources.
-    private static final Pattern PATH = Pattern.compile("/(?:[a-z]+/)?[a-z]+\\.(js|css|svg)");
+    private static final Pattern PATH = Pattern.compile("/(?:[a-z]+/)?[a-z-]+\\.(js|css|svg)");
 
     private static final Map<String, String> TYPES = Map.of(
             "js", "text/javascript; charset=utf-8",

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kv.admin.frame.Download;
 import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter;
 import kv.admin.frame.Signature;
@@ -75,11 +76,10 @@ final class OpenApi {
     }
 
     private JsonObject answer(Signature call) {
-        JsonObject answer = switch (call.kind()) {
-            case FILE -> content("application/octet-stream", object("type", "string"));
-            case LIVE -> content("text/event-stream", schema(call.answer()));
-            default -> content("application/json", schema(call.answer()));
-        };
+        JsonObject answer = call.answer() == Download.class
+                ? content("application/octet-stream", object("type", "string"))
+                : content(call.kind() == Signature.Kind.LIVE
+                        ? "text/event-stream" : "application/json", schema(call.answer()));
         answer.addProperty("description", "The response.");
         return answer;
     }

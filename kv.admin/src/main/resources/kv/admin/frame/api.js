@@ -21,6 +21,11 @@ export function download(path, parameters) {
   return withLogin(() => requestBytes(urlOf(path, parameters)));
 }
 
+/** The same for a call that takes its parameters in a body. @param {string} path @param {object} parameters */
+export function downloadByPost(path, parameters) {
+  return withLogin(() => requestBytes(urlOf(path), parameters));
+}
+
 /**
  * Changes something.
  * @param {string} path

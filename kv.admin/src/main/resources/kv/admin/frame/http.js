@@ -37,14 +37,16 @@ export function urlOf(path, parameters = {}) {
  */
 export async function request(url, body, headers = {}) {
   // The server limits the time of a change: a defragmentation may take minutes.
-  const options = body === undefined ? { signal: AbortSignal.timeout(PATIENCE_MS) }
-    : { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } };
+  const options = body === undefined ? { signal: AbortSignal.timeout(PATIENCE_MS) } : post(body, headers);
   return (await send(url, options)).json();
 }
 
-/** Reads a file. @param {string} url @throws {Fault} */
-export async function requestBytes(url) {
-  return new Uint8Array(await (await send(url, {})).arrayBuffer());
+/** @param {object} body @param {Record<string, string>} [headers] */
+const post = (body, headers) => ({ method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json", ...headers } });
+
+/** Reads a file. @param {string} url @param {object} [body] @throws {Fault} */
+export async function requestBytes(url, body) {
+  return new Uint8Array(await (await send(url, body ? post(body) : {})).arrayBuffer());
 }
 
 /**

@@ -5,42 +5,52 @@ import { change } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
 import { at, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count } from "../frame/format.js";
+import { request, urlOf } from "../frame/http.js";
 import { fragment, keyLink, parameter, shown } from "../frame/key.js";
 import { announce, showConflict } from "./changes.js";
-import { compact, indented, isJson, jsonError } from "./json.js";
+import { focusText, getText, openText, replaceText } from "./code.js";
+import { compact, indented, isJson } from "./json.js";
+import { checkSyntax, showReport } from "./syntax.js";
+import { withWholeText } from "./transfer.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /**
  * @typedef {object} Draft
  * @property {Blob} key
  * @property {any} base the value that the edit changes; empty for a new key
+ * @property {string} baseText the text of `base` in the editor
  * @property {string} text
  * @property {string} lease
  * @property {boolean} oneLine whether JSON is stored without blanks
  */
 
-const CONFLICT_MARK = /^(<{7} yours|>{7} theirs)$/m;
+const MAX_EDITED_BYTES = 2 << 20;
+const TYPING_MS = 500;
 
 /** By the fragments of their keys. In memory only, because values may be secret. @type {Map<string, Draft>} */
 const drafts = new Map();
 /** What the open editor shows. @type {Draft | undefined} */
 let draft;
+/** The timer of the next check. @type {number | undefined} */
+let typing;
 
-/** A text field would change carriage returns, and hide other control characters. @param {any} value */
-export const isEditable = value => value.forms.Text !== undefined && !value.cut && !value.text.includes("\r");
+/** @param {any} value */
+export const isEditable = value => value.forms.Text !== undefined && value.bytes <= MAX_EDITED_BYTES;
 
 /** @param {string} text */
 const isOneLine = text => isJson(text) && compact(text) === text;
 
-/** The text of a value in the editor. @param {any} value */
-const textOf = ({ text = "" }) => isOneLine(text) ? indented(text) : text;
+/** The text of a value in the editor. It must still fit into a request. @param {any} value */
+function textOf({ text = "" }) {
+  const readable = isOneLine(text) ? indented(text) : text;
+  return readable.length <= MAX_EDITED_BYTES ? readable : text;
+}
 
-/** Opens the editor. @param {Blob} key @param {any} base the value; empty for a new key */
+/** Opens the editor. @param {Blob} key @param {any} base the whole value; empty for a new key */
 export function edit(key, base) {
-  open({ key, base, text: textOf(base), lease: base.lease ?? "", oneLine: isOneLine(base.text ?? "") });
-  input("edited").focus();
-  input("edited").setSelectionRange(0, 0);
-  input("edited").scrollTop = 0;
+  const text = textOf(base);
+  open({ key, base, baseText: text, text, lease: base.lease ?? "", oneLine: isOneLine(base.text ?? "") });
+  focusText();
 }
 
 /** Asks for the name of a key, and makes the page open the editor for it. @param {string} beginning */
@@ -63,10 +73,28 @@ function open(next) {
   draft = next;
   at("value").hidden = at("actions").hidden = at("forms").hidden = at("conflict").hidden = true;
   at("editor").hidden = false;
-  input("edited").value = next.text;
+  openText(next.text, onTyping);
+  say("objection", "");
   input("lease").value = next.lease;
   input("one-line").checked = next.oneLine;
   update();
+  checkInBackground();
+}
+
+function onTyping() {
+  update();
+  clearTimeout(typing);
+  typing = setTimeout(checkInBackground, TYPING_MS);
+}
+
+/** Never opens the login, and ignores failures: Save checks again, and reports them. */
+async function checkInBackground() {
+  const edited = draft;
+  if (!edited) return;
+  const { text } = edited;
+  const found = await checkSyntax(edited, (path, body) => request(urlOf(path), body)).catch(() => undefined);
+  if (!found || edited !== draft || text !== edited.text) return;
+  showReport(text === "" ? { syntax: found.syntax } : found);
 }
 
 /** Closes the editor. Its draft stays. */
@@ -87,11 +115,10 @@ function forget(key) {
 function update() {
   if (!draft) return;
   const { key, base } = draft;
-  Object.assign(draft, { text: input("edited").value, lease: input("lease").value.trim(), oneLine: input("one-line").checked });
-  if (draft.text === textOf(base) && draft.lease === (base.lease ?? "")) drafts.delete(fragment(key));
+  Object.assign(draft, { text: getText(), lease: input("lease").value.trim(), oneLine: input("one-line").checked });
+  if (draft.text === draft.baseText && draft.lease === (base.lease ?? "")) drafts.delete(fragment(key));
   else drafts.set(fragment(key), draft);
-  at("layout").hidden = !isJson(draft.text);
-  say("objection", objection(draft));
+  at("indent").hidden = at("layout").hidden = !isJson(draft.text);
   listDrafts();
 }
 
@@ -100,21 +127,13 @@ function listDrafts() {
   fill("drafts", ...others.length === 0 ? [] : ["Not saved yet:", ...others.flatMap(other => [" ", keyLink(other.key)])]);
 }
 
-/** What is wrong with the text; empty if nothing is. @param {Draft} edited */
-function objection({ base, text }) {
-  if (CONFLICT_MARK.test(text)) return "The text still has the marks of a conflict.";
-  const error = isJson(base.text ?? "") || /^\s*(\{\s*"|\[\s*["{])/.test(text) ? jsonError(text) : "";
-  return error && "This is not JSON: " + error;
-}
-
 /** Asks before a broken text is stored. @param {Draft} edited */
 async function accepted(edited) {
-  let reason = objection(edited);
-  if (reason === "" && edited.base.forms?.YAML && !edited.base.forms.JSON) {
-    const { error } = await change("keys/check-yaml", { value: edited.text });
-    if (error) reason = "This is not YAML: " + error;
-  }
-  return reason === "" || askUser("Save it anyway?", [element("pre", {}, reason)], { accept: "Save anyway", danger: true });
+  const { text } = edited;
+  const { error } = await checkSyntax(edited, change);
+  // The user has typed on during the check.
+  if (text !== edited.text) return accepted(edited);
+  return !error || askUser("Save it anyway?", [element("p", {}, error)], { accept: "Save anyway", danger: true });
 }
 
 /** @param {number} [modified] the revision to overwrite, if it is not that of the draft's base */
@@ -136,22 +155,21 @@ async function store(modified) {
   }
 }
 
-/** Brings the other change into the draft. @param {Draft} edited @param {any} current */
-async function merge(edited, current) {
-  const { base } = edited;
-  const { text, conflicts } = await change("keys/merge", { base: textOf(base), yours: edited.text, theirs: textOf(current) });
+/** Brings the other change into the draft. @param {Draft} edited @param {any} newer */
+async function merge(edited, newer) {
+  const { key, base } = edited;
+  const current = await withWholeText(key, newer);
+  const theirs = textOf(current);
+  const { text, conflicts } = await change("keys/merge", { base: edited.baseText, yours: edited.text, theirs });
   if (edited !== draft) return;
-  open({ ...edited, base: current, text, lease: edited.lease === (base.lease ?? "") ? current.lease : edited.lease });
+  open({ ...edited, base: current, baseText: theirs, text, lease: edited.lease === (base.lease ?? "") ? current.lease : edited.lease });
   report(conflicts === 0 ? "The editor has both changes. Check and save them."
     : "Both have changed the same lines at " + count(conflicts, "place") + ". Choose between the marks, then save.");
-  input("edited").focus();
+  focusText();
 }
 
 onSubmit("editor", () => store());
-at("editor").addEventListener("input", update);
+for (const id of ["lease", "one-line"]) at(id).addEventListener("input", update);
 at("cancel").addEventListener("click", () => draft && forget(draft.key));
-at("indent").addEventListener("click", () => {
-  input("edited").value = indented(input("edited").value);
-  update();
-});
+at("indent").addEventListener("click", () => replaceText(indented(getText())));
 window.addEventListener("beforeunload", event => drafts.size > 0 && event.preventDefault());

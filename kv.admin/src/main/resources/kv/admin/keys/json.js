@@ -1,20 +1,16 @@
-// Checks and lays out JSON as text. Parsing and writing it again would change large numbers.
+// Lays out JSON as text. Parsing and writing it again would change large numbers.
 
-const TOKENS = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
+const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
 const MAX_INDENT = 40;
 
-/** Returns why a text is not JSON; empty if it is. @param {string} text */
-export function jsonError(text) {
+/** Whether a text is a JSON object or list. @param {string} text */
+export function isJson(text) {
   try {
-    JSON.parse(text);
-    return "";
-  } catch (error) {
-    return /** @type {Error} */ (error).message;
+    return /^\s*[{[]/.test(text) && Boolean(JSON.parse(text));
+  } catch {
+    return false;
   }
 }
-
-/** Whether a text is a JSON object or list. @param {string} text */
-export const isJson = text => /^\s*[{[]/.test(text) && jsonError(text) === "";
 
 /** @param {string} json */
 const tokens = json => (json.match(TOKENS) ?? []).map(token => token.replace(/^([{[])\s+/, "$1"));

@@ -4,6 +4,7 @@
 import { at, explain, input, onSubmit, run, say } from "../frame/dom.js";
 import { fragment, fromFragment, same } from "../frame/key.js";
 import { ownRights } from "../frame/rights.js";
+import { importFile } from "./bulk.js";
 import { updateCounts } from "./counts.js";
 import { createKey } from "./editor.js";
 import { deleteAll } from "./folder.js";
@@ -22,7 +23,7 @@ async function refresh() {
   // Without a prefix, "these" would be the whole cluster. A folder has its own menu.
   at("delete-all").hidden = text !== "" || prefix().text === "";
   if (text === "") await drawTree(prefix());
-  else await drawMatches(prefix(), text, input("values").checked);
+  else await drawMatches(prefix(), { text, values: input("values").checked, ignoreCase: input("ignore-case").checked, regex: input("regex").checked });
   const { root, writable } = await ownRights();
   at("tree").classList.toggle("unwritable", !root && writable.length === 0);
   say("narrowed", root ? "" : "These are the keys that your user may read.");
@@ -52,6 +53,7 @@ onSubmit("search", () => {
   return refresh();
 });
 at("new").addEventListener("click", () => createKey(prefix().text));
+at("import").addEventListener("click", () => run(null, importFile));
 at("delete-all").addEventListener("click", () => run(null, () => deleteAll(prefix())));
 window.addEventListener("folder", () => run(null, () => Promise.all([refresh(), showKey(fromFragment())])));
 window.addEventListener("hashchange", () => run(null, show));

@@ -17,10 +17,26 @@ async function bytesOf(key, { text, base64, cut, modified }) {
   return base64 === undefined ? new TextEncoder().encode(text) : Uint8Array.from(atob(base64), one => one.charCodeAt(0));
 }
 
+/** @param {Uint8Array} bytes */
+const decode = bytes => new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
+
+/** @param {Uint8Array} bytes */
+export const toBase64 = bytes => btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
+
+/** Completes a text of which the page has only the beginning. @param {Key} key @param {Value} value @returns {Promise<any>} */
+export async function withWholeText(key, value) {
+  return value.cut ? { ...value, cut: false, text: decode(await bytesOf(key, value)) } : value;
+}
+
 /** @param {Key} key @param {Value} value */
 export async function saveAsFile(key, value) {
-  const href = URL.createObjectURL(new Blob([await bytesOf(key, value)], { type: "application/octet-stream" }));
-  element("a", { href, download: key.text?.match(/[\p{L}\d][\p{L}\d._-]{0,99}$/u)?.[0] ?? "value" }).click();
+  saveBytes(key.text?.match(/[\p{L}\d][\p{L}\d._-]{0,99}$/u)?.[0] ?? "value", await bytesOf(key, value));
+}
+
+/** @param {string} name of the file @param {Uint8Array<ArrayBuffer>} bytes */
+export function saveBytes(name, bytes) {
+  const href = URL.createObjectURL(new Blob([bytes], { type: "application/octet-stream" }));
+  element("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), KEEP_FILE_MS);
 }
 
@@ -29,8 +45,7 @@ export async function copy(key, value) {
   const bytes = await bytesOf(key, value);
   // Some clipboards end a text at a zero byte.
   const isText = value.base64 === undefined && !bytes.includes(0);
-  const text = isText ? new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes)
-    : btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
+  const text = isText ? decode(bytes) : toBase64(bytes);
   try {
     await navigator.clipboard.writeText(text);
   } catch {

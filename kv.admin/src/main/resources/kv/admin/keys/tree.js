@@ -10,6 +10,7 @@ import { countNew, createCount } from "./counts.js";
 import { offerActions } from "./folder.js";
 import { pollTree, read } from "./read.js";
 import { chooseTabStop, createRow, drawRows, isInView, note } from "./rows.js";
+import { selectable } from "./selection.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {import("./rows.js").Row} Row */
@@ -145,9 +146,9 @@ function ending(name, prefix) {
 
 /** @param {Blob} name @param {Blob} prefix @returns {Row} */
 function leaf(name, prefix) {
-  return { id: fragment(name), create: () => createRow(element("a", {
+  return { id: fragment(name), create: () => createRow(selectable(element("a", {
     href: fragment(name), ...(same(name, fromFragment()) && { "aria-current": "true" })
-  }, markBlanks(ending(name, prefix)))) };
+  }, markBlanks(ending(name, prefix))), name, false)) };
 }
 
 /** @param {Blob} name @param {Blob} prefix @returns {Row} */
@@ -157,7 +158,7 @@ function folder(name, prefix) {
     const list = element("ul", { id, role: "group" });
     const menu = element("button", { type: "button", class: "actions", tabindex: "-1", "aria-label": "Actions for " + shown(name) });
     const item = element("div", { "aria-expanded": "false", "aria-owns": id }, markBlanks(ending(name, prefix)), " ", createCount(name), menu);
-    const row = createRow(item, list);
+    const row = createRow(selectable(item, name, true), list);
     item.addEventListener("click", event => {
       item.focus();
       if (event.target === menu) run(null, () => offerActions(name));
@@ -207,15 +208,15 @@ export function markCurrent(key) {
 
 /**
  * Finds keys that contain a text. That may read all keys, so it is not repeated after changes.
- * @param {Blob} prefix @param {string} text @param {boolean} values
+ * @param {Blob} prefix @param {{text: string, values: boolean, ignoreCase: boolean, regex: boolean}} query
  */
-export async function drawMatches(prefix, text, values) {
+export async function drawMatches(prefix, query) {
   const mine = ++turn;
   levels.delete(tree);
   drawRows(tree, [note("searching")]);
   /** @param {Row[]} earlier @param {number} searchedBefore @param {Record<string, string>} after */
   const search = async (earlier, searchedBefore, after) => {
-    const found = await read("keys/search", { ...parameter("prefix", prefix), text, values, ...after });
+    const found = await read("keys/search", { ...parameter("prefix", prefix), ...query, ...after });
     if (mine !== turn) return;
     const searched = searchedBefore + found.searched;
     const rows = [...earlier, ...found.keys.map((/** @type {Blob} */ key) => leaf(key, {}))];

@@ -8,12 +8,14 @@ import { bytes } from "../frame/format.js";
 import { isDenied, isTemporary } from "../frame/http.js";
 import { parameter, same, shown } from "../frame/key.js";
 import { markWritable } from "../frame/rights.js";
+import { copyKeys, renameKeys } from "./bulk.js";
 import { deleted, save } from "./changes.js";
+import { focusText } from "./code.js";
 import { coloured } from "./colours.js";
 import { closeEditor, edit, isEditable, resume } from "./editor.js";
 import { clearHistory, showHistory } from "./past.js";
 import { consistency, poll, read } from "./read.js";
-import { copy, saveAsFile } from "./transfer.js";
+import { copy, saveAsFile, withWholeText } from "./transfer.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /**
@@ -186,11 +188,11 @@ function drawActions({ key, value, seen }) {
   const earlier = exists && !current;
   const offered = {
     reveal: value.masked, edit: current, restore: earlier, back: earlier, copy: readable, download: readable, watch: current,
-    delete: current, undelete: !exists && deleted && same(key, deleted.key), create: !exists
+    rename: current, duplicate: current, delete: current, undelete: !exists && deleted && same(key, deleted.key), create: !exists
   };
   for (const [id, isOffered] of Object.entries(offered)) at(id).hidden = !isOffered;
   const refused = at("edit").toggleAttribute("disabled", !exists || !isEditable(value));
-  at("edit").title = refused ? "Only visible text of up to 200 kB without carriage returns can be edited here." : "";
+  at("edit").title = refused ? "Only visible text of up to 2 MiB can be edited here." : "";
 }
 
 /** @param {Element} control */
@@ -208,11 +210,23 @@ async function act(control, action) {
   if (view) restoreFocus();
 }
 
+/** @param {View} mine */
+async function startEditing(mine) {
+  if (resume(mine.key)) {
+    focusText();
+    return;
+  }
+  const value = await withWholeText(mine.key, mine.value);
+  if (mine === view) edit(mine.key, value);
+}
+
 /** By the ids of their buttons. @type {Record<string, (mine: View) => unknown>} */
 const ACTIONS = {
   reveal: async mine => choose(mine,
     await change("keys/reveal", { ...parameter("key", mine.key), revision: mine.value.modified, ...consistency() })),
-  edit: ({ key, value }) => resume(key) ? at("edited").focus() : edit(key, value),
+  edit: startEditing,
+  rename: ({ key }) => renameKeys(key, true),
+  duplicate: ({ key }) => copyKeys(key, true),
   restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen.modified ?? 0),
   back: showLatest,
   copy: ({ key, value }) => copy(key, value),

@@ -68,8 +68,9 @@ function draw(quotas) {
     { title: "Size", type: "number", cell: quota => usage(bytes, quota.usedBytes, quota.maxBytes) },
     { title: "Keys", type: "number", cell: quota => usage(number, quota.usedKeys, quota.maxKeys) },
     { title: "Used", type: "number", cell: ({ percent }) => percent === undefined ? "–" : [
-      element("span", percent >= WARNING_PERCENT ? { class: "fault" } : {}, percent + " %"),
-      element("meter", { value: String(percent / 100), "aria-label": "share of the quota" })] },
+      element("span", percent >= WARNING_PERCENT ? { class: percent >= 100 ? "fault" : "slow" } : {}, percent + " %"),
+      element("meter", { low: String((WARNING_PERCENT - 0.5) / 100), high: "0.995", optimum: "0", value: String(percent / 100),
+        "aria-label": "share of the quota" })] },
     { title: "Refused", type: "number", help: "Writes that the members have refused since they started.", cell: quota => number(quota.refused) },
     { title: "Actions", type: "actions writes", cell: quota => [
       button("Change", () => setQuota(quota, false), { "aria-label": "Change the quota of " + shown(quota.prefix) }),

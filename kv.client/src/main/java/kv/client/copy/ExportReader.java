@@ -121,6 +121,17 @@ public final class ExportReader {
         return Optional.ofNullable(held.poll());
     }
 
+    /// Reads to the end of the file, and returns the number of keys on the way.
+    ///
+    /// @throws IOException if the file cannot be read or is damaged
+    public long countRemainingKeys() throws IOException {
+        long count = 0;
+        while (next().isPresent()) {
+            count++;
+        }
+        return count;
+    }
+
     private Optional<KeyValue> read() throws IOException {
         JsonObject object = ahead == null ? records.next() : ahead;
         ahead = null;

@@ -43,7 +43,7 @@ public final class Import {
     public void run(ExportReader file, boolean update) throws IOException {
         TargetWriter writer =
                 new TargetWriter(keys, options, false, outcomes, UnaryOperator.identity());
-        long seen = options.overwrite() ? Long.MAX_VALUE : update ? seen(file) : 0;
+        long seen = update && options.replaceUpTo() == 0 ? seen(file) : options.replaceUpTo();
         for (Optional<KeyValue> next = file.next(); next.isPresent(); next = file.next()) {
             KeyValue pair = next.get();
             long lease = permanent ? 0 : pair.getLease();

@@ -128,7 +128,13 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
         return targets;
     }
 
-    private RangeRequest.Builder sources() {
+    /// Returns the name that a source gets.
+    public ByteString newName(ByteString source) {
+        return to.concat(source.substring(from.size()));
+    }
+
+    /// Creates a request for the keys to copy.
+    public RangeRequest.Builder sources() {
         return (single ? KeyRange.key(from) : KeyRange.prefix(from)).request();
     }
 
@@ -143,7 +149,9 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     }
 
     private Target target(KeyValue source, CopyOptions options, KeyValue deleted) {
-        return new Target(to.concat(source.getKey().substring(from.size())), source.getValue(),
-                source.getLease(), options.overwrite() ? Long.MAX_VALUE : 0, deleted);
+        // A preview has not shown what a newer source would replace.
+        long seen = source.getModRevision() <= options.replaceUpTo() ? options.replaceUpTo() : 0;
+        return new Target(
+                newName(source.getKey()), source.getValue(), source.getLease(), seen, deleted);
     }
 }

@@ -1,6 +1,7 @@
 package kv.client.keys;
 
 import com.google.protobuf.ByteString;
+import java.util.Arrays;
 
 /// Converts a key prefix to a range. Stateless.
 public final class KeyPrefix {
@@ -21,5 +22,17 @@ public final class KeyPrefix {
             }
         }
         return ENDLESS;
+    }
+
+    /// Returns the longest prefix of both keys that does not end inside a character of UTF-8.
+    public static ByteString common(ByteString one, ByteString other) {
+        int size = Arrays.mismatch(one.toByteArray(), other.toByteArray());
+        if (size < 0 || size == one.size()) {
+            return one;
+        }
+        while (size > 0 && (one.byteAt(size) & 0xC0) == 0x80) {
+            size--;
+        }
+        return one.substring(0, size);
     }
 }

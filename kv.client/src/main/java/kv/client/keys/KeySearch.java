@@ -1,10 +1,10 @@
 package kv.client.keys;
 
 import com.google.protobuf.ByteString;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
@@ -21,20 +21,21 @@ public final class KeySearch {
     private final KeySpace keys;
     private final RangeRequest.Builder request;
     private final int maxPageKeys;
-    private final String text;
+    private final Predicate<ByteString> matcher;
     private final Predicate<ByteString> hidden;
     private ByteString lastKey = ByteString.EMPTY;
     private long searchedCount;
     private boolean hasMore = true;
 
     /// @param range the keys and their revision; with `keys_only`, only names are searched
+    /// @param matcher tests a name or a value; see [SearchText]
     /// @param hidden the keys whose values must not be searched
-    public KeySearch(
-            KeySpace keys, RangeRequest range, ByteString text, Predicate<ByteString> hidden) {
+    public KeySearch(KeySpace keys, RangeRequest range, Predicate<ByteString> matcher,
+            Predicate<ByteString> hidden) {
         this.keys = keys;
         this.maxPageKeys = range.getKeysOnly() ? KEYS_ONLY_PAGE_SIZE : VALUES_PAGE_SIZE;
         this.request = range.toBuilder().setLimit(maxPageKeys);
-        this.text = text.toString(StandardCharsets.ISO_8859_1);
+        this.matcher = matcher;
         this.hidden = hidden;
     }
 
@@ -45,6 +46,11 @@ public final class KeySearch {
 
     /// Searches the next page, up to a number of matches.
     public List<ByteString> next(int most) {
+        return next(most, () -> false);
+    }
+
+    /// Like [#next(int)], but also stops after any key once the time is up.
+    public List<ByteString> next(int most, BooleanSupplier isTimeUp) {
         if (!lastKey.isEmpty()) {
             request.setKey(lastKey.concat(ZERO_BYTE));
         }
@@ -55,17 +61,21 @@ public final class KeySearch {
             KeyValue pair = pairs.next();
             lastKey = pair.getKey();
             searchedCount++;
-            if (matches(lastKey) || matches(pair.getValue()) && !hidden.test(lastKey)) {
+            if (matcher.test(lastKey) || matchesValue(pair)) {
                 found.add(lastKey);
+            }
+            if (isTimeUp.getAsBoolean()) {
+                break;
             }
         }
         hasMore = pairs.hasNext() || page.getMore();
         return found;
     }
 
-    /// In ISO 8859-1 each byte is one character, so binary values are compared exactly.
-    private boolean matches(ByteString bytes) {
-        return bytes.toString(StandardCharsets.ISO_8859_1).contains(text);
+    /// A hidden value never reaches the matcher, whose duration could reveal something of it.
+    private boolean matchesValue(KeyValue pair) {
+        return !request.getKeysOnly() && !hidden.test(pair.getKey())
+                && matcher.test(pair.getValue());
     }
 
     /// Whether keys remain to be searched.

@@ -18,13 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.parser.ParserImpl;
-import org.snakeyaml.engine.v2.scanner.StreamReader;
+import kv.client.syntax.YamlCheck;
 
 /// The forms in which a value can be shown. Stateless.
 public final class ValueForms {
@@ -34,7 +28,6 @@ public final class ValueForms {
     private static final int MAX_PARSED_BYTES = 1 << 20;
 
     private static final int MAX_DIGITS = 1_000;
-    private static final int MAX_DEPTH = 255;
     /// A line that begins with a name and a colon, or with a dash.
     private static final Pattern FIELD_OR_ITEM =
             Pattern.compile("^[ \\t]*(?:- |[^\\s#][^:\n]*:)", Pattern.MULTILINE);
@@ -76,16 +69,6 @@ public final class ValueForms {
     /// for other values.
     public static Optional<String> kubernetesTitle(ByteString value) {
         return KubernetesObject.title(value);
-    }
-
-    /// Returns why a text is not YAML; empty if it is.
-    public static Optional<String> yamlError(String text) {
-        try {
-            hasCollection(text);
-            return Optional.empty();
-        } catch (YamlEngineException | IllegalArgumentException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
     }
 
     /// Whether bytes are text without control characters, apart from line ends and tabs.
@@ -139,31 +122,8 @@ public final class ValueForms {
 
     /// Whether a text is a YAML document with fields or a list. Any line is a valid YAML text too.
     private static boolean isYaml(String text) {
-        if (text.length() > MAX_PARSED_BYTES || !FIELD_OR_ITEM.matcher(text).find()) {
-            return false;
-        }
-        try {
-            return hasCollection(text);
-        } catch (YamlEngineException | IllegalArgumentException e) {
-            return false;
-        }
-    }
-
-    /// Looks at events only: building the objects of a deeply nested text would overflow the stack.
-    private static boolean hasCollection(String text) {
-        LoadSettings settings = LoadSettings.builder().setLabel("the value").build();
-        Iterable<Event> events = () -> new ParserImpl(settings, new StreamReader(settings, text));
-        boolean found = false;
-        int depth = 0;
-        for (Event event : events) {
-            if (event instanceof CollectionEndEvent) {
-                found = true;
-                depth--;
-            } else if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
-                return false;
-            }
-        }
-        return found;
+        return text.length() <= MAX_PARSED_BYTES && FIELD_OR_ITEM.matcher(text).find()
+                && YamlCheck.isStructured(text);
     }
 
     /// Writes the first bytes in hexadecimal, with their characters beside them.

@@ -181,4 +181,12 @@ class TreeCopyTest {
                 (outcome, key) -> outcomes.add(outcome.name()));
         assertEquals(List.of("CREATED", "EXPIRED", "CREATED"), outcomes);
     }
+
+    @Test
+    void replacesOnlyWhatAPreviewHasShown() {
+        long preview = keys.put("a/1=x", "a/2=y", "b/1=seen", "b/2=seen", "b/3=unseen").revision();
+        keys.put("b/2=newer", "a/3=z");
+        run(tree("a/", "b/", true), new CopyOptions(preview, false, 128));
+        assertEquals(List.of("a/2=y", "a/3=z", "b/1=x", "b/2=newer", "b/3=unseen"), keys.texts());
+    }
 }

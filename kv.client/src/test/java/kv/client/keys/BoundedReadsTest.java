@@ -89,7 +89,8 @@ class BoundedReadsTest {
     void pagesOfASearchInPermittedKeysAreBounded() {
         KeyRange range = KeyRange.prefix(PREFIX);
         var search = new KeySearch(ReadableKeys.narrowedTo(keys, List.of(range)),
-                range.request().build(), ByteString.copyFromUtf8("x"), key -> false);
+                range.request().build(),
+                SearchText.matcher(ByteString.copyFromUtf8("x"), false, false), key -> false);
         int foundCount = 0;
         while (search.hasMore()) {
             foundCount += search.next(Integer.MAX_VALUE).size();

@@ -16,7 +16,8 @@ class KeySearchTest {
     private List<String> found(boolean values) {
         var search = new KeySearch(keys,
                 KeyRange.prefix(ByteString.EMPTY).request().setKeysOnly(!values).build(),
-                ByteString.copyFromUtf8("é"), ByteString.copyFromUtf8("secret")::equals);
+                SearchText.matcher(ByteString.copyFromUtf8("é"), false, false),
+                ByteString.copyFromUtf8("secret")::equals);
         List<String> found = new ArrayList<>();
         while (search.hasMore()) {
             search.next(2).forEach(key -> found.add(key.toStringUtf8()));
@@ -29,5 +30,24 @@ class KeySearchTest {
     void searchesEachKeyOnceAndNoHiddenValue() {
         assertEquals(List.of("aé"), found(false));
         assertEquals(List.of("aé", "b", "c", "z"), found(true));
+    }
+
+    @Test
+    void theMatcherSeesNeitherAHiddenNorAnUnreadValue() {
+        for (boolean hidden : List.of(true, false)) {
+            List<String> seen = new ArrayList<>();
+            new KeySearch(keys, KeyRange.key(ByteString.copyFromUtf8("secret")).request()
+                    .setKeysOnly(!hidden).build(), bytes -> !seen.add(bytes.toStringUtf8()),
+                    key -> hidden).next(1);
+            assertEquals(List.of("secret"), seen);
+        }
+    }
+
+    @Test
+    void stopsWithinAPageWhenTheTimeIsUp() {
+        var search = new KeySearch(keys, KeyRange.prefix(ByteString.EMPTY).request().build(),
+                bytes -> true, key -> false);
+        search.next(100, () -> true);
+        assertEquals(List.of(ByteString.copyFromUtf8("b")), search.next(100, () -> true));
     }
 }

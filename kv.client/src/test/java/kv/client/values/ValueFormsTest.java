@@ -177,12 +177,6 @@ class ValueFormsTest {
     }
 
     @Test
-    void saysWhereYamlIsBroken() {
-        assertEquals(Optional.empty(), ValueForms.yamlError("a: 1\nb: [2]"));
-        assertTrue(ValueForms.yamlError("a: 1\nb: c: d").orElseThrow().contains("line 2"));
-    }
-
-    @Test
     void acceptsAnyBytes() {
         var random = new Random(1);
         for (int i = 0; i < 2_000; i++) {

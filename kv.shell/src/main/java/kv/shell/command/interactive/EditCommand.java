@@ -5,12 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.client.syntax.Syntax;
+import kv.client.syntax.SyntaxError;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.Replacement;
 import kv.shell.line.TypedBytes;
@@ -22,10 +25,12 @@ import picocli.CommandLine.Parameters;
 
 /// The command `edit KEY`, which opens the value of a key in the user's editor.
 @Command(name = "edit", description = "Opens the value of a key in your editor ($VISUAL or $EDITOR)"
-        + " and saves it, unless somebody else changes the key in the meantime.")
+        + " and saves it, unless somebody else changes the key in the meantime. Asks before"
+        + " it saves broken JSON or YAML; without a terminal, it only warns.")
 public final class EditCommand implements Callable<Integer> {
 
     private static final ByteString LINE_FEED = ByteString.copyFromUtf8("\n");
+    private static final ByteString CARRIAGE_RETURN = ByteString.copyFromUtf8("\r");
 
     private final Invocation kvsh;
 
@@ -42,15 +47,20 @@ public final class EditCommand implements Callable<Integer> {
         if (arguments.size() != 1) {
             throw Invocation.badArguments("edit needs one key");
         }
-        Replacement key = new Replacement(kvsh.connection(),
-                TypedBytes.of(kvsh.place().key(arguments.getFirst())));
+        ByteString name = TypedBytes.of(kvsh.place().key(arguments.getFirst()));
+        Replacement key = new Replacement(kvsh.connection(), name);
         RangeResponse now = key.read(0);
         ByteString before = now.getKvsCount() == 0
                 ? ByteString.EMPTY : now.getKvs(0).getValue();
+        Syntax syntax = Syntax.of(name, before);
         // Only the user can read temporary files of this method.
-        Path file = Files.createTempFile("kvsh-", ".txt");
+        Path file = Files.createTempFile("kvsh-", syntax.extension());
         Files.write(file, before.toByteArray());
         ByteString after = edited(file, before);
+        while (!after.equals(before) && syntax.afterEdit(name, after).check(after)
+                .filter(error -> wantsToEditAgain(error, file)).isPresent()) {
+            after = edited(file, before);
+        }
         if (after.equals(before)) {
             Files.delete(file);
             kvsh.out().println("not changed");
@@ -61,21 +71,58 @@ public final class EditCommand implements Callable<Integer> {
         return 0;
     }
 
-    /// Runs the editor. Most editors end the last line; that line feed is removed if the value had
-    /// none.
+    /// Warns of a mistake. Returns false if the text is to be saved anyway.
+    ///
+    /// @throws CommandFailure if the user quits
+    private boolean wantsToEditAgain(SyntaxError error, Path file) {
+        kvsh.err().println("Warning: " + error.sentence());
+        // The lines of a script or a pipe are not answers.
+        boolean canAsk = kvsh.interactive()
+                || kvsh.onTerminal() && System.console() != null && System.console().isTerminal();
+        if (!canAsk) {
+            return false;
+        }
+        String answer = kvsh.input().answer("Edit again, save anyway or quit? (EDIT/save/quit) ")
+                .orElse("quit");
+        return switch (answer.strip().toLowerCase(Locale.ROOT)) {
+            case "", "e", "edit" -> true;
+            case "s", "save" -> false;
+            default -> throw new CommandFailure(
+                    ExitCode.INTERRUPTED, "nothing was changed" + keptIn(file));
+        };
+    }
+
+    private static String keptIn(Path file) {
+        return "; your text is in " + file;
+    }
+
+    /// Runs the editor.
     private ByteString edited(Path file, ByteString before)
             throws IOException, InterruptedException {
         kvsh.out().flush();
         int status = UserProgram.of(List.of("/bin/sh", "-c", editor(System.getenv()) + " \"$1\"",
                 "sh", file.toString())).inheritIO().start().waitFor();
-        if (status != 0) {
-            Files.delete(file);
-            throw new CommandFailure(ExitCode.ERROR, "the editor exited with status " + status
-                    + "; nothing was changed. EDITOR names another one");
-        }
         ByteString after = ByteString.copyFrom(Files.readAllBytes(file));
-        return after.endsWith(LINE_FEED) && !before.endsWith(LINE_FEED)
-                ? after.substring(0, after.size() - 1) : after;
+        if (status != 0) {
+            boolean untouched = after.equals(before);
+            if (untouched) {
+                Files.delete(file);
+            }
+            throw new CommandFailure(ExitCode.ERROR,
+                    "the editor exited with status " + status + "; nothing was changed"
+                            + (untouched ? ". EDITOR names another one" : keptIn(file)));
+        }
+        return withoutAddedLineEnd(before, after);
+    }
+
+    /// Most editors end the last line, even if the value had no line end there.
+    private static ByteString withoutAddedLineEnd(ByteString before, ByteString after) {
+        if (!after.endsWith(LINE_FEED) || before.endsWith(LINE_FEED)) {
+            return after;
+        }
+        boolean addedReturn = after.endsWith(CARRIAGE_RETURN.concat(LINE_FEED))
+                && !before.endsWith(CARRIAGE_RETURN);
+        return after.substring(0, after.size() - (addedReturn ? 2 : 1));
     }
 
     private static String editor(Map<String, String> environment) {
@@ -84,7 +131,7 @@ public final class EditCommand implements Callable<Integer> {
     }
 
     private void save(Replacement key, ByteString value, RangeResponse now, Path file) {
-        String kept = "; your text is in " + file;
+        String kept = keptIn(file);
         TxnResponse answer;
         try {
             answer = key.put(value, now);

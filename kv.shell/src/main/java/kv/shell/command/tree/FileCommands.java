@@ -209,12 +209,7 @@ public final class FileCommands {
                 return 0;
             }
             try (InputStream file = Files.newInputStream(path)) {
-                ExportReader export = reader(file);
-                long count = 0;
-                while (export.next().isPresent()) {
-                    count++;
-                }
-                return count;
+                return reader(file).countRemainingKeys();
             }
         }
     }

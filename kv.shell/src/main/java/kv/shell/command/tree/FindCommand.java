@@ -3,10 +3,12 @@ package kv.shell.command.tree;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.client.access.ReadableKeys;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySearch;
+import kv.client.keys.SearchText;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.MomentArguments;
 import kv.shell.flags.ConsistencyOption;
@@ -34,6 +36,12 @@ final class FindCommand implements Callable<Integer> {
     @Option(names = "--values", description = "search the values too; reads all of them")
     private boolean values;
 
+    @Option(names = {"-i", "--ignore-case"}, description = "match upper and lower case alike")
+    private boolean ignoreCase;
+
+    @Option(names = {"-E", "--regex"}, description = "TEXT is a regular expression (RE2)")
+    private boolean isPattern;
+
     @Mixin
     private ConsistencyOption consistency = new ConsistencyOption();
 
@@ -48,12 +56,13 @@ final class FindCommand implements Callable<Integer> {
         if (names.isEmpty() || names.size() > 2) {
             throw Invocation.badArguments("find needs a text, and at most one prefix");
         }
+        Predicate<ByteString> matcher = matcher(names.getFirst());
         String prefix = names.size() == 1 ? kvsh.place().prefix() : kvsh.place().key(names.get(1));
         RangeRequest range = KeyRange.prefix(TypedBytes.of(prefix)).request().setKeysOnly(!values)
                 .setRevision(typed.revision(kvsh, 0)).build();
         try (var keys = new ConnectedKeys(kvsh.connection(), consistency.serializable())) {
             var readable = new ReadableKeys(keys, kvsh.connection()::readable);
-            var search = new KeySearch(readable, range, TypedBytes.of(names.get(0)), _ -> false);
+            var search = new KeySearch(readable, range, matcher, _ -> false);
             if (!print(search) && kvsh.interactive()) {
                 kvsh.err().println("No match in " + Counted.keys(search.searchedCount())
                         + (values ? "." : ": --values searches the values too."));
@@ -61,6 +70,14 @@ final class FindCommand implements Callable<Integer> {
             LevelOptions.noteNarrowing(kvsh, readable);
         }
         return 0;
+    }
+
+    private Predicate<ByteString> matcher(String text) {
+        try {
+            return SearchText.matcher(TypedBytes.of(text), ignoreCase, isPattern);
+        } catch (IllegalArgumentException e) {
+            throw Invocation.badArguments(e.getMessage());
+        }
     }
 
     /// Returns whether any key matches.

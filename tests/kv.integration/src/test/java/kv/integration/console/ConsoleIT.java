@@ -136,7 +136,7 @@ class ConsoleIT {
         tab.click("YAML");
         tab.shows("#value", "- 1");
         tab.click("Edit");
-        tab.fill("#edited", "mine");
+        tab.fillEditor("mine");
         api.put("/edit/a", "other");
         tab.click("Save");
         tab.shows("dialog", "This is not JSON");
@@ -144,7 +144,7 @@ class ConsoleIT {
         assertThat(at("#conflict .added")).hasText(new String[] {"+ other", "+ mine"});
         assertEquals("other", api.value("/edit/a").get("text").getAsString());
         tab.assertAdapts();
-        tab.fill("#edited", "mine, edited");
+        tab.fillEditor("mine, edited");
         tab.click("Make my change anyway");
         tab.click("Save anyway");
         tab.shows("#changes", "mine, edited");
@@ -173,7 +173,7 @@ class ConsoleIT {
         api.put("/merge/b", "");
         open("keys#/merge/a");
         tab.click("Edit");
-        tab.fill("#edited", at("#edited").inputValue().replace("1,", "7,"));
+        tab.fillEditor("[\n  7,\n  12345678901234567890,\n  3\n]");
         at("#names a[href$=b]").click();
         at("#drafts a").click();
         api.put("/merge/a", "[1,12345678901234567890,9]");
@@ -226,7 +226,7 @@ class ConsoleIT {
         assertFocusAfter("Tab", "New key");
         holdTimersUntilTheSave();
         at("#edit").press("Enter");
-        assertFocusAfter("x Tab Tab Enter", "Edit");
+        assertFocusAfter("x Escape Tab Enter", "Edit");
         tab.shows("#value", "xvalue");
     }
 
@@ -302,6 +302,7 @@ class ConsoleIT {
         tab.click("Actions for /row/a/");
         tab.click("Copy to another folder");
         tab.enter("dialog input", "/row/c/");
+        at("dialog:has(details) button.main").click();
         assertThat(at("#names [aria-expanded]:has-text('c/')")).isVisible();
         tab.click("Actions for /row/a/");
         tab.click("Delete its keys");
@@ -675,7 +676,7 @@ class ConsoleIT {
             tab.open(url.resolve("/keys"));
             tab.click("New key");
             tab.enter("dialog input", "greeting");
-            tab.fill("#edited", "hello");
+            tab.fillEditor("hello");
             tab.click("Save");
             tab.shows("#changes", "hello");
             assertEquals(1, tab.page().evaluate("""

@@ -127,7 +127,7 @@ class KeyBrowserIT {
         api.put("/edit/a", "theirs");
         tab.shows("#newer", "Your text stays");
         tab.page().keyboard().type("own ");
-        assertThat(at("#edited")).hasValue("my own old");
+        assertThat(at("#edited .ace_line")).hasText("my own old");
         tab.assertAdapts();
         tab.click("Save");
         tab.shows("#conflict", "theirs");
@@ -272,8 +272,8 @@ class KeyBrowserIT {
         at("#edit").click();
         at("#key").selectText();
         tab.page().keyboard().press("ControlOrMeta+c");
-        at("#edited").clear();
-        at("#edited").press("ControlOrMeta+v");
+        at("#edited textarea").press("ControlOrMeta+a");
+        at("#edited textarea").press("ControlOrMeta+v");
         tab.click("Save");
         tab.shows("#value", "/blank/a b");
         assertEquals("/blank/a b ", api.value("/blank/a b ").get("text").getAsString());

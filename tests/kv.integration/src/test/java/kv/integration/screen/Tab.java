@@ -63,6 +63,13 @@ public final class Tab {
         page.locator(selector).fill(text);
     }
 
+    /// Replaces the text in the editor of values.
+    public void fillEditor(String text) {
+        page.locator("#edited").click();
+        page.keyboard().press("ControlOrMeta+a");
+        page.keyboard().insertText(text);
+    }
+
     /// Fills a field and presses Enter.
     public void enter(String selector, String text) {
         fill(selector, text);

@@ -48,6 +48,23 @@ class KvshIT {
     }
 
     @Test
+    void editWarnsWithoutATerminalAndNamesTheFileByItsSyntax() throws Exception {
+        kvsh("[1,\r\n2]", "put", "edited");
+        String editor = "f() { echo ${1##*.}; printf '[1\\r\\n2]\\r\\n' >$1; }; f";
+        assertEquals(new CommandResult(0, "json\nOK\n",
+                        "Warning: This is not JSON at line 2: expected a comma or ].\n"),
+                at(endpoint()).withEnv("VISUAL", editor).withInput("quit\n").run("edit", "edited"));
+        assertEquals("[1\r\n2]", server.rpc().get("edited"));
+    }
+
+    @Test
+    void findsAPatternInAnyCase() throws Exception {
+        server.rpc().put("found/db", "Postgres.internal");
+        assertEquals("found/db\n", kvsh("", "find", "-iE", "^post.*l$", "--values").out());
+        assertEquals(128, kvsh("", "find", "-E", "(").exitCode());
+    }
+
+    @Test
     void readsTransactionsFromStandardInput() throws Exception {
         kvsh("", "put", "t", "1");
         assertEquals(new CommandResult(0, "SUCCESS\n\nOK\n\nu\n2\n", ""),

@@ -193,6 +193,27 @@ class TerminalIT {
     }
 
     @Test
+    void editAsksBeforeItSavesBrokenJson() throws IOException {
+        start("VISUAL='sed -i s/1/x/\\;t\\;s/x/2/'");
+        ask("put mended [1]; edit mended; get mended", "(EDIT/save/quit)");
+        enter("", "mended\n[2]");
+        ask("put broken [1]; edit broken; get broken", "(EDIT/save/quit)");
+        enter("save", "broken\n[x]");
+    }
+
+    @Test
+    void editAsASingleCommandKeepsTheTextAfterQuit() throws IOException {
+        start("VISUAL='f() { echo $1 >~/name; echo a: b: c >$1; }; f'"
+                + " sh -c 'exec \"$@\" edit new.yml' sh");
+        screen.awaitEnd("(EDIT/save/quit)");
+        screen.type("quit", "Enter");
+        screen.await("nothing was changed; your text is in");
+        Path kept = Path.of(Files.readString(home.resolve("name")).strip());
+        assertEquals("a: b: c\n", Files.readString(kept));
+        Files.delete(kept);
+    }
+
+    @Test
     void sigtermAtThePromptEndsTheShellAfterItsJobs() throws IOException {
         start("sh -c 'echo $$ >~/pid; exec \"$@\"' sh");
         screen.type("lock held &", "Enter");

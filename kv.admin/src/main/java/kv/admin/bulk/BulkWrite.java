@@ -1,0 +1,135 @@
+package kv.admin.bulk;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import kv.admin.frame.Blob;
+import kv.admin.frame.Call;
+import kv.admin.frame.Masks;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.UnfinishedChange;
+import kv.admin.frame.Visit;
+import kv.api.KvException;
+import kv.client.copy.CopyOptions;
+import kv.client.copy.Outcome;
+import kv.client.copy.Outcomes;
+import kv.client.keys.KeyOutcomeCounts;
+import kv.client.keys.KeyPrefix;
+import kv.client.keys.KeySpace;
+
+/// Runs or previews one copy, rename or import, and collects its result. The memory does not grow
+/// with the number of keys. Used by one thread.
+final class BulkWrite implements Outcomes, ObservedKeys.Observer {
+
+    /// Servers' default limit on the operations in one transaction.
+    static final int MAX_TXN_OPERATIONS = 128;
+    private static final int MAX_NAMED_KEYS = 100;
+
+    private final Visit visit;
+    private final Masks masks;
+    private final KeyOutcomeCounts<Outcome> counts = new KeyOutcomeCounts<>();
+    private final Map<Outcome, List<Blob>> namedKeys = new EnumMap<>(Outcome.class);
+    /// Null until a key has an outcome.
+    private ByteString commonPrefix;
+    private long firstReadRevision;
+    private long firstWriteRevision;
+    private long lastWriteRevision;
+    private long writeCount;
+
+    /// The keys with the same outcome.
+    ///
+    /// @param outcome `created`, `replaced`, `same`, `kept` or `expired`
+    /// @param first the names of the first of these keys
+    record OutcomeGroup(String outcome, long keys, List<Blob> first) {
+    }
+
+    /// What was done, or would be done.
+    ///
+    /// @param created the number of new keys
+    /// @param replaced the number of keys that were overwritten
+    /// @param same the number of keys that already had the value
+    /// @param kept the number of keys that had another value, and still have it
+    /// @param revision the revision at the start, for the parameter `replaceUpTo`
+    /// @param undo missing if nothing was written
+    record Copied(long created, long replaced, long same, long kept, List<OutcomeGroup> groups,
+            long revision, Optional<Undo> undo) {
+    }
+
+    BulkWrite(Visit visit, Masks masks) {
+        this.visit = visit;
+        this.masks = masks;
+    }
+
+    /// Declares a call with the parameters that this class reads. A preview counts as a change,
+    /// because it tests the user's rights with write requests.
+    static Call.Draft call(String path, String summary) {
+        return Call.change(path, summary)
+                .takes("preview", Type.BOOLEAN, "Whether to write nothing, and to report what"
+                        + " would happen if existing values were replaced.")
+                .takes("replaceUpTo", Type.INTEGER, "The revision of a preview. Values that have"
+                        + " not changed since are replaced. Without it, existing values stay.");
+    }
+
+    /// @param verb names the change in an error
+    /// @param next tells the user how to continue after an error
+    /// @param work must report its outcomes to this object
+    Copied run(String verb, String next, BiConsumer<KeySpace, CopyOptions> work) {
+        long replaceUpTo = isPreview() ? Long.MAX_VALUE : visit.values().number("replaceUpTo", 0);
+        try {
+            work.accept(new ObservedKeys(KeySpace.of(visit.cluster()), this),
+                    new CopyOptions(replaceUpTo, isPreview(), MAX_TXN_OPERATIONS));
+        } catch (KvException refusal) {
+            throw writeCount == 0 ? refusal : new UnfinishedChange(refusal, verb, counts,
+                    next + " To undo it, revert to revision " + (firstWriteRevision - 1)
+                            + " on the page History.");
+        } catch (Refusal refusal) {
+            throw writeCount == 0 ? refusal : new Refusal(refusal.status(),
+                    refusal.getMessage() + " " + UnfinishedChange.progress(verb, counts));
+        }
+        List<OutcomeGroup> groups = namedKeys.keySet().stream()
+                .map(outcome -> new OutcomeGroup(outcome.name().toLowerCase(Locale.ROOT),
+                        counts.count(outcome), namedKeys.get(outcome))).toList();
+        return new Copied(counts.count(Outcome.CREATED), counts.count(Outcome.REPLACED),
+                counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups, firstReadRevision,
+                writeCount == 0 ? Optional.empty() : Optional.of(undo()));
+    }
+
+    private Undo undo() {
+        long from = firstWriteRevision - 1;
+        return new Undo(Blob.of(commonPrefix), from, lastWriteRevision,
+                lastWriteRevision - from > writeCount);
+    }
+
+    private boolean isPreview() {
+        return visit.values().flag("preview");
+    }
+
+    @Override
+    public void add(Outcome outcome, ByteString key) {
+        // A preview must not tell that a masked value equals a known value.
+        Outcome shown = outcome == Outcome.SAME && isPreview() && masks.hide(key)
+                ? Outcome.REPLACED : outcome;
+        if (counts.add(shown) <= MAX_NAMED_KEYS) {
+            namedKeys.computeIfAbsent(shown, absent -> new ArrayList<>()).add(Blob.of(key));
+        }
+        commonPrefix = commonPrefix == null ? key : KeyPrefix.common(commonPrefix, key);
+    }
+
+    @Override
+    public void onResponse(long revision, boolean wrote) {
+        if (firstReadRevision == 0) {
+            firstReadRevision = revision;
+        }
+        if (wrote) {
+            firstWriteRevision = writeCount == 0 ? revision : firstWriteRevision;
+            lastWriteRevision = revision;
+            writeCount++;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package kv.admin.bulk;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import kv.admin.frame.Call;
+import kv.admin.frame.Masks;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.Visit;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.service.LeaseService;
+import kv.api.text.TextFileReader;
+import kv.client.copy.ExportReader;
+import kv.client.copy.Import;
+import kv.client.copy.Leases;
+import kv.client.leases.LeaseReader;
+
+/// The call that puts the keys of an uploaded file, like `kvsh import`. Stateless.
+public final class ImportCall {
+
+    /// The member holds the file in its memory. The page has the same limit, in `bulk.js`.
+    private static final int MAX_FILE_BYTES = 2 << 20;
+    /// A record is parsed into a tree, in which an element of 2 bytes takes about 80.
+    private static final int MAX_JSON_ELEMENTS = 200_000;
+
+    private ImportCall() {
+    }
+
+    /// The call `keys/import`.
+    public static Call of(Masks masks) {
+        return BulkWrite.call("keys/import", "Puts the keys of an export, or of `get -w json`.")
+                .needs("file", Type.VALUE, "The content of the file, at most 2 MiB.")
+                .takes("permanent", Type.BOOLEAN, "Whether to put all keys without a lease.")
+                .returns(BulkWrite.Copied.class, visit -> run(visit, masks));
+    }
+
+    private static BulkWrite.Copied run(Visit visit, Masks masks) {
+        ByteString file = visit.values().bytes("file");
+        checkSize(file);
+        var write = new BulkWrite(visit, masks);
+        return write.run("import", "To continue, import the file again.", (keys, options) -> {
+            try {
+                // A damaged file must change nothing.
+                reader(file).countRemainingKeys();
+                new Import(keys, new UserLeases(visit), options, visit.values().flag("permanent"),
+                        write).run(reader(file), false);
+            } catch (IOException e) {
+                throw Refusal.invalid("The file cannot be imported: " + e.getMessage()
+                        + ". See kvsh import --help for the formats and flags.");
+            }
+        });
+    }
+
+    private static void checkSize(ByteString file) {
+        if (file.size() > MAX_FILE_BYTES) {
+            throw new Refusal(413, "The file is larger than 2 MiB. Use kvsh import.");
+        }
+        long elementCount = IntStream.range(0, file.size())
+                .filter(i -> ",[{".indexOf(file.byteAt(i)) >= 0).count();
+        if (elementCount > MAX_JSON_ELEMENTS) {
+            throw new Refusal(413,
+                    "The file has more than 200,000 commas and opening brackets. Use kvsh import.");
+        }
+    }
+
+    private static ExportReader reader(ByteString file) throws IOException {
+        return new ExportReader(TextFileReader.of(file.newInput()));
+    }
+
+    private record UserLeases(Visit visit) implements Leases {
+
+        @Override
+        public long ttl(long id) {
+            return new LeaseReader(visit.cluster()).grantedSeconds(id);
+        }
+
+        @Override
+        public void grant(long id, long ttl) {
+            try {
+                visit.ask(LeaseService.class, LeaseService::leaseGrant,
+                        LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build());
+            } catch (KvException refusal) {
+                if (!refusal.code().equals(Optional.of(ErrorCode.LEASE_EXISTS))) {
+                    throw refusal;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+// The field in which a value is edited. This is the library Ace, without the inline styles and the
+// workers that the content security policy forbids.
+
+import "../libraries/ace.js";
+import "../libraries/ext-searchbox.js";
+import "../libraries/mode-json.js";
+import "../libraries/mode-yaml.js";
+import { at } from "../frame/dom.js";
+import { loadExactly } from "./lines.js";
+
+ace.config.set("useStrictCSP", true);
+const editor = ace.edit(at("edited"), {
+  enableKeyboardAccessibility: true, textInputAriaLabel: "Value", behavioursEnabled: false, enableMobileMenu: false,
+  showPrintMargin: false, showFoldWidgets: false, displayIndentGuides: false, dragEnabled: false, fontSize: "var(--code-size)"
+});
+// The colours are in code.css.
+editor.setTheme(/** @type {any} */ ({ cssClass: "ace-console" }));
+editor.renderer.setScrollMargin(6, 6, 0, 0);
+// These commands need files of Ace that the console does not have.
+for (const name of ["showSettingsMenu", "openCommandPalette", "gotoline", "modeSelect"]) editor.commands.removeCommand(name);
+editor.textInput.getElement().setAttribute("aria-describedby", "editor-keys objection");
+
+let currentText = () => "";
+let removeErrorMark = () => {};
+
+export const getText = () => currentText();
+
+/** Shows another text, with an empty history for undo. @param {string} text @param {() => void} onChange */
+export function openText(text, onChange) {
+  markError(undefined);
+  const previous = editor.session;
+  const session = new ace.EditSession("");
+  currentText = loadExactly(session.getDocument(), text);
+  session.setUndoManager(new ace.UndoManager());
+  session.setOptions({ useWorker: false, useSoftTabs: !/^\t/m.test(text), tabSize: text.match(/^ {2,8}(?=\S)/m)?.[0].length ?? 2 });
+  session.selection.moveTo(0, 0);
+  session.on("change", batched(onChange));
+  editor.setSession(session);
+  previous.destroy();
+  editor.resize(true);
+}
+
+/** One command, such as "replace all", may make thousands of changes. @param {() => void} action */
+function batched(action) {
+  let isDue = false;
+  return () => {
+    if (isDue) return;
+    isDue = true;
+    queueMicrotask(() => {
+      isDue = false;
+      action();
+    });
+  };
+}
+
+/** Replaces the text in a step that the user can undo. @param {string} text */
+export const replaceText = text => editor.setValue(text, -1);
+
+/** @param {string} syntax "JSON", "YAML" or "TEXT" */
+export const colourAs = syntax => editor.session.setMode("ace/mode/" + syntax.toLowerCase());
+
+/** @param {number | undefined} line from 1; undefined removes the mark */
+export function markError(line) {
+  removeErrorMark();
+  removeErrorMark = () => {};
+  if (line === undefined) return;
+  const { session } = editor;
+  const row = line - 1;
+  const marker = session.addMarker(new ace.Range(row, 0, row, 1), "error-line", "fullLine");
+  session.addGutterDecoration(row, "error-number");
+  removeErrorMark = () => {
+    session.removeMarker(marker);
+    session.removeGutterDecoration(row, "error-number");
+  };
+}
+
+/** @param {number} [line] from 1; without it, the cursor stays */
+export function focusText(line) {
+  if (line) editor.gotoLine(line, 0, false);
+  editor.focus();
+}
+
+at("find").addEventListener("click", () => editor.execCommand("replace"));

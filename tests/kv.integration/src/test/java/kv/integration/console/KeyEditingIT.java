@@ -1,0 +1,174 @@
+package kv.integration.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Locator;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kv.harness.ProcessMember;
+import kv.harness.RpcClient;
+import kv.integration.screen.Browser;
+import kv.integration.screen.Tab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The editor, the search and the changes of many keys, in a browser.
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(300)
+class KeyEditingIT {
+
+    @AutoClose
+    private Browser browser;
+    @AutoClose
+    private ProcessMember server;
+    private RpcClient keys;
+    private URI console;
+    private Tab tab;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        browser = new Browser();
+        server = ProcessMember.kvd(data).start("--listen-admin-urls", "http://127.0.0.1:0");
+        keys = server.rpc();
+        console = server.consoleUrl();
+        tab = browser.tab();
+    }
+
+    @AfterEach
+    void hadNoProblems() {
+        assertEquals(List.of(), tab.leave());
+    }
+
+    private Locator at(String selector) {
+        return tab.page().locator(selector);
+    }
+
+    private void press(String... names) {
+        List.of(names).forEach(tab.page().keyboard()::press);
+    }
+
+    private void open(String key, String value) {
+        keys.put(key, value);
+        tab.open(console.resolve("/keys#" + key));
+        tab.shows("#freshness", "Live");
+    }
+
+    private void edit(String key, String value) {
+        open(key, value);
+        tab.click("Edit");
+        assertThat(at("#edited textarea")).isFocused();
+    }
+
+    private void assertSaves(String key, String value) {
+        tab.click("Save");
+        tab.shows("#done", "Done at revision");
+        assertEquals(value, keys.get(key));
+    }
+
+    @Test
+    void keepsMixedLineEndsAndTheByteOrderMarkEvenAfterAnUndo() {
+        edit("mixed", "\uFEFFa\r\nb\nb\rb\r\nc\nd");
+        press("ControlOrMeta+a", "Delete", "ControlOrMeta+z", "ControlOrMeta+Home", "x", "Enter",
+                "ControlOrMeta+End", "y");
+        assertSaves("mixed", "\uFEFFx\r\na\r\nb\nb\rb\r\nc\ndy");
+    }
+
+    @Test
+    void editsAndMergesAMegabyte() {
+        String items = "- name: é and some more text\r\n".repeat(33_000);
+        edit("large", items);
+        press("#", "Enter");
+        keys.put("large", items + "- theirs");
+        tab.click("Save");
+        tab.click("Merge both in the editor");
+        tab.shows("#done", "both changes");
+        assertSaves("large", "#\r\n" + items + "- theirs");
+    }
+
+    @Test
+    void indentsMarksAMistakeAsksAndReplaces() {
+        edit("app", "db:\n  port: 1");
+        tab.shows("#edited .ace_numeric", "1");
+        press("ControlOrMeta+End", "Enter");
+        tab.page().keyboard().type("port: 2");
+        tab.shows("#edited .error-number", "3");
+        press("Escape", "Tab");
+        assertThat(at("#editor button.main")).isFocused();
+        tab.click("Save");
+        tab.shows("dialog", "line 3: the name \"port\" appears twice");
+        press("Escape");
+        tab.click("Find and replace");
+        tab.enter(".ace_search_form input", "port: 2");
+        tab.assertAdapts();
+        tab.enter(".ace_replace_form input", "pool: 2");
+        assertThat(at("#edited .error-number")).hasCount(0);
+        assertSaves("app", "db:\n  port: 1\n  pool: 2");
+    }
+
+    @Test
+    void renamesAFolderButKeepsWhatHasChangedSinceThePreview() {
+        List.of("/new/1", "/new/2", "/old/2").forEach(key -> keys.put(key, key));
+        open("/old/1", "moved");
+        tab.click("Actions for /old/");
+        tab.click("Rename the folder");
+        tab.enter("dialog input", "/new/");
+        assertThat(at("dialog li")).hasText(new String[] {"/new/1", "/new/2"});
+        tab.assertAdapts();
+        keys.put("/new/2", "newer");
+        at("[name=overwrite]").check();
+        tab.click("Rename");
+        tab.shows("#undo details[open]", "Not overwritten: 1 key/new/2");
+        assertEquals(List.of("moved", "newer", "/old/2"),
+                Stream.of("/new/1", "/new/2", "/old/2").map(keys::get).toList());
+        tab.shows("#facts", "There is no such key");
+    }
+
+    @Test
+    void renamesAKeyAndShowsIt() {
+        keys.put("one-more", "stays");
+        open("one", "1");
+        tab.click("Rename key");
+        tab.enter("dialog input", "two");
+        tab.click("Rename");
+        tab.shows("#key", "two");
+        assertEquals("stays", keys.get("one-more"));
+    }
+
+    @Test
+    void exportsDeletesAndImportsSelectedMatches() {
+        List.of("/pick/A1", "/pick/a2", "/pick/a3").forEach(key -> keys.put(key, "picked"));
+        open("/pick/ax", "");
+        at("#regex").check();
+        tab.enter("#text", "k/a\\d");
+        tab.shows("#names", "keys searched");
+        tab.click("Select");
+        tab.click("Select all listed");
+        at("#names a[href$=a3]").press("Space");
+        tab.shows("#selected", "2 keys");
+        tab.assertAdapts();
+        Path file = tab.page().waitForDownload(() -> tab.click("Export selected")).path();
+        tab.click("Delete selected");
+        tab.enter("dialog input", "2");
+        assertThat(at("#names a")).hasText(new String[] {"/pick/a3"});
+
+        tab.click("Import a file");
+        at("[name=file]").setInputFiles(file);
+        tab.click("Preview");
+        tab.click("Import");
+        tab.shows("#undo", "New: 2 keys");
+        assertEquals("picked", keys.get("/pick/A1"));
+        at("#undo a").click();
+        tab.shows("#sums", "2 deleted");
+    }
+}
