@@ -50,6 +50,19 @@ final class BackupComparison implements AutoCloseable {
         }
     }
 
+    /// A restore with the former token keeps the cluster ID, but begins terms and indexes again. So
+    /// a backup from before that restore can seem newer than the survivor.
+    ///
+    /// @throws RefusedStart if the backup ends below the revision that the survivor has committed
+    static void requireReached(BackupEnd end, long committedRevision) {
+        if (end.moment().revision() < committedRevision) {
+            throw RefusedStart.because("cannot recover", "the backup has the later log, but lacks"
+                    + " the survivor's revision " + committedRevision + ", so the backup may be"
+                    + " from before a restore. Next: leave out --with-backup to use the survivor's"
+                    + " data, or use kvd backup restore.");
+        }
+    }
+
     @Override
     public void close() throws IOException {
         if (target.isPresent()) {

@@ -158,12 +158,24 @@ public final class RecoverCommand implements Callable<Integer> {
             String engine = member.engineOr(survivor.provider(settings, providers).name());
             Optional<BackupEnd> newer = backup.newerThan(survivor.log());
             if (newer.isPresent()) {
+                BackupComparison.requireReached(newer.get(), committedRevision(survivor));
                 createMember(originOf(newer.get(), engine, target), cluster, target, engine);
                 return;
             }
             try (ReadOnlyEngine stored = survivor.engine(settings, providers)) {
                 createMember(originOf(stored, survivor.log()), cluster, target, engine);
             }
+        }
+    }
+
+    /// @return 0 if the data is unreadable, which must not keep the recovery from the backup
+    private long committedRevision(StoppedDirectory survivor) throws IOException {
+        try (ReadOnlyEngine stored = survivor.engine(settings, providers)) {
+            return Restore.revisionOf(
+                    StoppedMemberState.read(stored.engine(), survivor.log(), false).rows());
+        } catch (RuntimeException | BrokenStore unreadable) {
+            err.println("warning: cannot read the survivor's revision: " + unreadable.getMessage());
+            return 0;
         }
     }
 

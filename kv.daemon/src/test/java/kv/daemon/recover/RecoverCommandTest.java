@@ -193,6 +193,24 @@ class RecoverCommandTest {
                 "--from", target);
     }
 
+    @Test
+    void refusesABackupWithALaterLogThatLacksCommittedWrites() throws IOException {
+        URI backup = Files.createDirectory(temp.resolve("backup")).toUri();
+        Path leader = temp.resolve("leader");
+        continueWithBackup(leader, backup);
+        try (LocalServer server = new LocalServer(
+                LocalServer.flags(survivor, ENGINE).flag("force-new-cluster", true))) {
+            List.of("a", "b").forEach(key -> server.put(key, new byte[1]));
+        }
+        // The restart gives the backup a higher term, but no further write.
+        try (var _ = new LocalServer(
+                LocalServer.flags(leader, ENGINE).flag("backup-url", backup))) {
+            Polling.eventually(() -> assertRefuses(
+                    "lacks the survivor's revision 5", "--with-backup", backup, "--dry-run"));
+        }
+        assertRefuses("lacks the survivor's revision 5", "--with-backup", backup);
+    }
+
     /// Lets a copy of the survivor lead in a later term, and back up a further write.
     private List<String> continueWithBackup(Path leader, URI backup) throws IOException {
         try (Stream<Path> tree = Files.walk(survivor)) {
