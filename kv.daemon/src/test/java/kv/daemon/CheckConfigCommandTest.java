@@ -41,6 +41,7 @@ class CheckConfigCommandTest {
         storage-engine: misspelt                           | misspelt
         storage-option: misspelt=1                         | misspelt
         auth-token: jwt,sign-method=RS256,priv-key=absent  | --auth-token
+        log-outputs: [absent/kvd.log]                      | --log-outputs
         election-timeout: 1                                | election-timeout
         ''                                                 | standard input is empty
         """)
@@ -54,6 +55,12 @@ class CheckConfigCommandTest {
             check(ExitCode.STOPPED, "can use these settings", "", "--data-dir=" + temp);
             server.put("accepted", new byte[1]);
         }
+    }
+
+    @Test
+    void aRotatingLogNeedsNoDirectory() {
+        check(ExitCode.STOPPED, "can use these settings",
+                "{log-outputs: [" + temp + "/new/kvd.log], enable-log-rotation: true}", "--stdin");
     }
 
     @Test

@@ -12,6 +12,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.config.MemberConfig;
 import kv.member.config.ServerConfig;
+import kv.member.log.LogOutputs;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
@@ -32,6 +33,7 @@ public record SettingsDryRun(ServerConfig config, CheckResults findings, Path sc
     public static void run(List<String> arguments, Map<String, String> environment,
             boolean withCertificates, CheckResults findings) throws IOException {
         withSettings(arguments, environment, findings, settings -> {
+            settings.checkLogFiles();
             settings.checkPlugins(settings.openPlugins());
             if (withCertificates) {
                 findings.check("certificates", () -> settings.checkCertificates().close());
@@ -84,6 +86,19 @@ public record SettingsDryRun(ServerConfig config, CheckResults findings, Path sc
         findings.check("data", () ->
                 new DirectoryChoiceCheck(run.config().member()).run(run.ignoredDirectories()));
         return run.config();
+    }
+
+    private void checkLogFiles() {
+        for (Path file : LogOutputs.files(config.log().outputs())) {
+            Path written = Files.exists(file) ? file : file.toAbsolutePath().getParent();
+            while (config.log().rotation().isPresent() && Files.notExists(written)) {
+                written = written.getParent(); // a rotating log creates its directories
+            }
+            if (Files.isDirectory(file) || !Files.isWritable(written)) {
+                findings.refuse("log", "cannot write " + file + "; for --log-outputs, choose a file"
+                        + " in an existing directory that this user can write");
+            }
+        }
     }
 
     Optional<PluginCatalog> openPlugins() {
