@@ -111,7 +111,8 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         String flags = " --config-file " + shell.installed(survivor, "kvd.yml")
                 + (hasBackup ? " --with-backup" : "");
         procedure.beforeCopying(Instruction.of("Check the data of " + name + ". This step changes"
-                + " nothing." + (hasBackup ? BACKUP_NOTICE : ""), shell.dryRun(survivor,
+                + " nothing." + (hasBackup ? BACKUP_NOTICE : ""),
+                shell.requireUnfinished(survivor) + " && " + shell.dryRun(survivor,
                         "recover --from " + ShellCommands.quote(shell.data(survivor)) + flags)));
         procedure.beforeCopying(new Instruction("""
                 Shut off all other members. If a machine does not answer, cut its power or network.
@@ -123,7 +124,9 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         procedure.afterCopying(Instruction.of("Create a new cluster from the old data:",
                 shell.writeData(survivor, "recover --from " + shell.oldData(survivor) + flags)));
         procedure.afterCopying(procedure.irreversible(Instruction.of(
-                "Start " + name + ":", shell.startWithData(survivor, true)), NEW_CLUSTER_RUNS));
+                "Start " + name + ":", shell.finishRecovery(survivor)), NEW_CLUSTER_RUNS));
+        procedure.wayBack().beforeUndo(Instruction.of("If this command says that the recovery is"
+                + " finished, stop here:", shell.requireUnfinished(survivor)));
         procedure.wayBack().expectStoppedMembers();
         procedure.wayBack().add(Instruction.of("Put the old data and files of " + name + " back:",
                 shell.putDataBack(survivor) + " && " + shell.copyFolder(survivor)));

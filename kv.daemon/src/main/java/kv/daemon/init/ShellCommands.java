@@ -116,6 +116,21 @@ record ShellCommands(Path root, ClusterDescription cluster, Instant now) {
         return ssh(member, hasData(member) + " && " + configureAndStart(member, waits));
     }
 
+    /// Starts a recovered member, and then leaves a note in its old data for [#requireUnfinished].
+    String finishRecovery(MemberEntry member) {
+        return ssh(member, hasData(member) + " && " + configureAndStart(member, true)
+                + " && echo This recovery is finished. >" + finishedNote(member));
+    }
+
+    /// Fails, and prints the note, after [#finishRecovery]. Works also if the member is stopped.
+    String requireUnfinished(MemberEntry member) {
+        return ssh(member, "! cat " + finishedNote(member) + " 2>/dev/null");
+    }
+
+    private String finishedNote(MemberEntry member) {
+        return quote(aside(member, "old").resolve("recovered.txt"));
+    }
+
     /// Like [#startWithData], but does nothing without data.
     String startIfData(MemberEntry member) {
         return ssh(member,
@@ -171,10 +186,11 @@ record ShellCommands(Path root, ClusterDescription cluster, Instant now) {
                         quote(data(member)), oldData(member), createFolder(aside(member, "old"))));
     }
 
-    /// Reverses [#setDataAside], if that command has run. Keeps any new data under another name.
+    /// Reverses [#setDataAside], if that command has run. Keeps any new data under another name,
+    /// which has the shell's process ID, because the steps may be tried and called off again.
     String putDataBack(MemberEntry member) {
         return ssh(member, ("if [ -e %2$s ]; then systemctl disable --now kvd && { [ ! -e %1$s ] ||"
-                + " mv -T %1$s %3$s; } && mv -T %2$s %1$s; fi").formatted(
+                + " mv -T %1$s %3$s-$$; } && mv -T %2$s %1$s; fi").formatted(
                         quote(data(member)), oldData(member), quote(aside(member, "abandoned"))));
     }
 

@@ -76,14 +76,16 @@ record UndoCheck(
                 return Optional.of(member.name() + " has already run at " + url);
             }
         }
-        for (MemberEntry member : before.members()) {
-            String url = member.url(before.peerPort());
-            if (readmitted().stream().anyMatch(entry -> entry.owner().equals(member.name()))
-                    && listed.stream().noneMatch(entry -> entry.getPeerURLsList().contains(url))) {
-                return Optional.of("the cluster does not list " + member.name() + " any more");
-            }
-        }
-        return Optional.empty();
+        Set<String> revoked = readmitted().stream()
+                .filter(entry -> entry.role() == CertificateRole.PEER).map(Entry::owner)
+                .collect(Collectors.toSet());
+        List<MemberEntry> dropped =
+                before.members().stream().filter(one -> revoked.contains(one.name())).toList();
+        // A recovery drops its members all at once, and some of them may never have joined.
+        boolean stillListed = dropped.stream().anyMatch(one -> listed.stream()
+                .anyMatch(entry -> entry.getPeerURLsList().contains(one.url(before.peerPort()))));
+        return stillListed ? Optional.empty() : dropped.stream().findFirst()
+                .map(one -> "the cluster does not list " + one.name() + " any more");
     }
 
     private boolean isNewOrMoved(MemberEntry member) {
@@ -93,14 +95,15 @@ record UndoCheck(
     }
 
     /// The members whose missing answers could hide a use that makes an undo dangerous: the undo
-    /// would admit keys again, or lead to the start of a moved member's outdated data.
+    /// would admit keys again, drop a member that has joined, or lead to the start of a moved
+    /// member's outdated data.
     List<String> unconfirmed(List<Answer> answers) {
         List<Answer> known = answers.stream()
                 .filter(answer -> before.member(answer.member().name()).isPresent()).toList();
-        boolean unknownMove = known.stream().anyMatch(answer -> isNewOrMoved(answer.member()))
+        boolean unknownList = answers.stream().anyMatch(answer -> isNewOrMoved(answer.member()))
                 && answers.stream().allMatch(answer -> answer.access().isEmpty());
         return known.stream()
-                .filter(answer -> answer.trust().isEmpty() && (unknownMove || readmitsKeys()))
+                .filter(answer -> answer.trust().isEmpty() && (unknownList || readmitsKeys()))
                 .map(answer -> answer.member().name()).toList();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 final class WayBack {
 
     private final ShellCommands shell;
+    private final List<Instruction> beforeUndo = new ArrayList<>();
     private final List<Instruction> steps = new ArrayList<>();
     private Optional<String> changeName = Optional.empty();
     private boolean stopsMembers;
@@ -35,6 +36,10 @@ final class WayBack {
         stopsMembers = true;
     }
 
+    void beforeUndo(Instruction step) {
+        beforeUndo.add(step);
+    }
+
     void add(Instruction step) {
         steps.add(step);
     }
@@ -50,6 +55,7 @@ final class WayBack {
         changeName.ifPresent(name -> all.addFirst(Instruction.of(
                 "Undo the change of the folder. If the undo is refused, stop here:",
                 shell.init("undo " + name + (stopsMembers ? " " + UndoCheck.IGNORE_FLAG : "")))));
+        all.addAll(0, beforeUndo);
         if (all.isEmpty()) {
             return "";
         }

@@ -81,6 +81,7 @@ class InitUndoTest {
         revoke app                                       | app are no longer revoked
         authority trust, authority issue, authority drop | old CAs are trusted again
         remove m2, member m1=localhost                   | no answer from m1
+        remove m2, member m3=localhost                   | no answer from m1
         """)
     void aDangerousUndoNeedsAnswersOrConsent(String commands, String notice) {
         Stream.of(commands.split(", ")).forEach(command -> init.run(0, command));

@@ -100,6 +100,41 @@ class WayBackTest extends ProcedureFixture {
     }
 
     @Test
+    void aMemberThatNeverJoinedDoesNotBlockAnUndo() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            prepare(machines, "member m4=127.0.0.4");
+            for (String command : List.of("recover m1", "revoke root")) {
+                init.run(0, command);
+                init.run(0, "undo --ignore-unreachable");
+            }
+        }
+    }
+
+    @Test
+    void aFinishedRecoveryIsNeitherRepeatedNorCalledOff() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            machines.follow(prepare(machines, "recover m2"));
+            String printed = begin(machines, "recover m2");
+            runUntilFailure(machines, printed);
+            assertEquals(Set.of("127.0.0.2"), machines.runningHosts());
+            assertTrue(machines.run("MACHINE=127.0.0.2 systemctl disable"));
+            assertFalse(machines.run(wayBack(printed).getFirst()));
+        }
+    }
+
+    @Test
+    void theSameStepsCanBeCalledOffTwice() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            String printed = prepare(machines, "save, restore");
+            for (int attempt = 0; attempt < 2; attempt++) {
+                followUpTo(machines, printed, 6);
+                goBack(machines, printed);
+            }
+            assertTrue(machines.run("set -- data/m1.abandoned*/member && [ $# = 2 ]"));
+        }
+    }
+
+    @Test
     void aWrongSourceOrSettingFailsBeforeAMemberStops() throws IOException {
         try (LocalMachines machines = newMachines()) {
             prepareWithKey(machines, "back up");
@@ -225,10 +260,14 @@ class WayBackTest extends ProcedureFixture {
         throw new AssertionError("no command fails:\n" + printed);
     }
 
+    private static List<String> wayBack(String printed) {
+        return printed.substring(printed.indexOf("To go back")).lines()
+                .filter(line -> line.startsWith("    ") && !line.contains("init check")).toList();
+    }
+
     /// The passing check also proves that authentication is on.
     private void goBack(LocalMachines machines, String printed) throws IOException {
-        runAll(machines, printed.substring(printed.indexOf("To go back")).lines()
-                .filter(line -> line.startsWith("    ") && !line.contains("init check")).toList());
+        runAll(machines, wayBack(printed));
         if (printed.matches("(?s).*\\.pem root@.*")) {
             // Or the check could pass only because the members have not loaded the new files yet.
             LockSupport.parkNanos(Undo.RELOAD_TIME.toNanos());
