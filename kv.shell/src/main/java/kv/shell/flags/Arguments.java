@@ -18,9 +18,10 @@ public final class Arguments {
     }
 
     /// Configures a parser and the subcommands that it has. `@name` is text, and not replaced by a
-    /// file. Of a repeated flag, the last value counts.
+    /// file. Of a repeated flag, the last value counts. A value may be the name of a command.
     public static CommandLine configure(CommandLine line) {
-        return line.setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
+        return line.setExpandAtFiles(false).setOverwrittenOptionsAllowed(true)
+                .setAllowSubcommandsAsOptionParameters(true);
     }
 
     /// Moves the names of the command before its flags. As in etcdctl, a command's own flags may

@@ -2,6 +2,7 @@ package kv.shell.flags;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -30,5 +31,13 @@ class CommandFirstTest {
                 .addSubcommand("lease",
                         CommandSpec.create().addSubcommand("list", CommandSpec.create())));
         assertEquals(ordered, String.join(" ", Arguments.commandFirst(line, given.split(" "))));
+    }
+
+    @Test
+    void aValueMayBeTheNameOfACommand() {
+        CommandLine line = Arguments.parser(CommandSpec.create()
+                .addOption(OptionSpec.builder("-c").type(String.class).build())
+                .addSubcommand("status", CommandSpec.create()));
+        assertEquals("status", line.parseArgs("-c", "status").matchedOptionValue("-c", ""));
     }
 }
