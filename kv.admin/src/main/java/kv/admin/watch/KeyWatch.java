@@ -19,6 +19,7 @@ import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.ClientCall;
 import kv.api.service.WatchService;
+import kv.client.call.Cancellations;
 import kv.client.call.PulledStream;
 import kv.client.keys.KeyRange;
 
@@ -74,8 +75,7 @@ final class KeyWatch implements Live {
         if (!responses.await(limit)) {
             return Optional.empty();
         }
-        WatchResponse response = responses.take().orElseThrow(
-                () -> new KvException(StatusCode.UNAVAILABLE, "the watch has ended"));
+        WatchResponse response = take();
         if (response.getCompactRevision() > 0) {
             throw new KvException(ErrorCode.COMPACTED);
         }
@@ -85,6 +85,19 @@ final class KeyWatch implements Live {
         List<Event> events = response.getEventsList().stream().filter(this::matches).toList();
         return Optional.of(new Changes(received(response), events.size(), events.stream()
                 .skip(Math.max(0, events.size() - MAX_CHANGES)).map(this::change).toList()));
+    }
+
+    /// After `UNAVAILABLE`, the page watches again from its last revision.
+    private WatchResponse take() throws InterruptedException {
+        try {
+            return responses.take().orElseThrow(KeyWatch::ended);
+        } catch (KvException failure) {
+            throw Cancellations.isCancellation(failure) ? ended() : failure;
+        }
+    }
+
+    private static KvException ended() {
+        return new KvException(StatusCode.UNAVAILABLE, "the watch has ended");
     }
 
     private static KvException refusal(String reason) {

@@ -20,6 +20,7 @@ import kv.api.service.ClientCall;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
+import kv.client.call.Cancellations;
 
 /// Watchers that survive the loss of their server. When the stream ends, the session opens it again
 /// at any endpoint that responds, and each watcher continues after the last revision it has
@@ -191,13 +192,8 @@ public final class WatchSession implements AutoCloseable {
     /// endpoint is reported immediately.
     private synchronized boolean resumesAfter(KvException failure) {
         return served && !call.cancelled() && !end.isDone()
-                && (OutageRetry.isTransient(connection, failure) || isCancellation(failure));
-    }
-
-    /// etcd's gRPC proxy cancels the stream of a slow reader. Older versions give only the text.
-    private static boolean isCancellation(KvException failure) {
-        return failure.status() == StatusCode.CANCELED
-                || failure.getMessage().endsWith("context canceled");
+                && (OutageRetry.isTransient(connection, failure)
+                        || Cancellations.isCancellation(failure));
     }
 
     private synchronized void resumeLater() {
