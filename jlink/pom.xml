@@ -109,6 +109,12 @@
       <artifactId>netty-tcnative-classes</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Only for the bill of materials: kv.admin contains the files that are used. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>ace-builds</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -145,7 +151,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>rocksdbjni,bcprov-jdk18on</excludeArtifactIds>
+              <excludeArtifactIds>rocksdbjni,bcprov-jdk18on,ace-builds</excludeArtifactIds>
               <excludeGroupIds>${aws.groups}</excludeGroupIds>
               <outputDirectory>${mods}</outputDirectory>
             </configuration>
