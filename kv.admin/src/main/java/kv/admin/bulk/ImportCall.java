@@ -3,7 +3,6 @@ package kv.admin.bulk;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import kv.admin.frame.Call;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Parameter.Type;
@@ -18,6 +17,7 @@ import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
 import kv.client.copy.Leases;
 import kv.client.leases.LeaseReader;
+import kv.client.values.PartCount;
 
 /// The call that puts the keys of an uploaded file, like `kvsh import`. Stateless.
 public final class ImportCall {
@@ -59,9 +59,7 @@ public final class ImportCall {
         if (file.size() > MAX_FILE_BYTES) {
             throw new Refusal(413, "The file is larger than 2 MiB. Use kvsh import.");
         }
-        long elementCount = IntStream.range(0, file.size())
-                .filter(i -> ",[{".indexOf(file.byteAt(i)) >= 0).count();
-        if (elementCount > MAX_JSON_ELEMENTS) {
+        if (PartCount.ofJsonElements(file) > MAX_JSON_ELEMENTS) {
             throw new Refusal(413,
                     "The file has more than 200,000 commas and opening brackets. Use kvsh import.");
         }

@@ -6,7 +6,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.stream.JsonToken;
 import com.google.protobuf.ByteString;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
@@ -54,11 +56,12 @@ public final class Values {
     ///     wrong type
     public static Values ofBody(List<Parameter> declared, String body) {
         try {
-            JsonElement json = JsonParser.parseString(body.isBlank() ? "{}" : body);
-            if (json.isJsonObject()) {
+            var reader = new BoundedJsonReader(body.isBlank() ? "{}" : body);
+            JsonElement json = JsonParser.parseReader(reader);
+            if (reader.peek() == JsonToken.END_DOCUMENT && json.isJsonObject()) {
                 return new Values(declared, json.getAsJsonObject());
             }
-        } catch (JsonParseException e) {
+        } catch (JsonParseException | IOException e) {
             throw Refusal.invalid("The request is not valid JSON.");
         }
         throw Refusal.invalid("The request must be a JSON object.");

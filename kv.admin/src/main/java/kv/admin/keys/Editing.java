@@ -2,6 +2,7 @@ package kv.admin.keys;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
@@ -10,10 +11,13 @@ import kv.admin.frame.Visit;
 import kv.client.diff.ThreeWayMerge;
 import kv.client.syntax.Syntax;
 import kv.client.syntax.SyntaxError;
+import kv.client.values.PartCount;
 
 /// The API calls for the console's value editor: merging texts and checking syntax. They neither
 /// read nor change keys. Stateless.
 final class Editing {
+
+    private static final int MAX_MERGED_LINES = 350_000;
 
     private Editing() {
     }
@@ -50,7 +54,7 @@ final class Editing {
         }
         ByteString value = values.bytes("value");
         Syntax syntax = before.afterEdit(values.bytes("key"), value);
-        Optional<SyntaxError> error = syntax.check(value);
+        Optional<SyntaxError> error = ValueWork.alone(() -> syntax.check(value));
         return new SyntaxReport(
                 syntax.name(), error.map(SyntaxError::sentence), error.map(SyntaxError::line));
     }
@@ -60,11 +64,18 @@ final class Editing {
                 .needs("base", Type.VALUE, "The text that both have changed.")
                 .needs("yours", Type.VALUE, "One changed text.")
                 .needs("theirs", Type.VALUE, "The other one.")
-                .returns(Merged.class, visit -> {
-                    ThreeWayMerge merge = ThreeWayMerge.of(
-                            text(visit, "base"), text(visit, "yours"), text(visit, "theirs"));
-                    return new Merged(merge.text(), merge.conflictCount());
-                });
+                .returns(Merged.class, visit -> ValueWork.alone(() -> merge(visit)));
+    }
+
+    private static Merged merge(Visit visit) {
+        if (Stream.of("base", "yours", "theirs").map(visit.values()::bytes)
+                .mapToLong(PartCount::ofLines).sum() > MAX_MERGED_LINES) {
+            throw new Refusal(413, "The three versions have more than 350,000 lines together."
+                    + " Copy your change, cancel, and edit the current value.");
+        }
+        ThreeWayMerge merge = ThreeWayMerge.of(
+                text(visit, "base"), text(visit, "yours"), text(visit, "theirs"));
+        return new Merged(merge.text(), merge.conflictCount());
     }
 
     static Call checkYaml() {

@@ -36,7 +36,8 @@ record Value(Optional<String> text, Optional<String> base64, int bytes, boolean 
     static Value of(KeyValue pair) {
         Blob blob = Blob.of(pair.getValue(), MAX_BYTES);
         // The whole value is decoded, because a part of it is neither JSON nor protobuf.
-        Map<String, String> forms = new LinkedHashMap<>(ValueForms.of(pair.getValue()));
+        Map<String, String> forms =
+                new LinkedHashMap<>(ValueWork.alone(() -> ValueForms.of(pair.getValue())));
         forms.replaceAll((key, text) -> text.length() <= MAX_BYTES ? text
                 : text.substring(0, MAX_BYTES) + "\n… cut; kvsh get shows the whole value");
         return of(pair, blob, false, forms);

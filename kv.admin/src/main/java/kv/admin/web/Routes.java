@@ -2,6 +2,7 @@ package kv.admin.web;
 
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public final class Routes implements AutoCloseable {
     private final PageFrame frame;
     private final List<Endpoint> endpoints = new ArrayList<>();
     private final EventStreams streams = new EventStreams();
+    /// The wait is shorter than the 30 seconds after which Jetty ends an idle connection.
+    private final LargeRequests largeRequests = new LargeRequests(Duration.ofSeconds(20));
 
     /// @param areas all pages, in the order of the navigation
     public Routes(ConsoleOptions options, Port port, List<Area> areas) {
@@ -54,7 +57,7 @@ public final class Routes implements AutoCloseable {
         for (Endpoint endpoint : endpoints) {
             String path = API + endpoint.signature().path();
             if (endpoint.signature().hasBody()) {
-                config.routes.post(path, endpoint);
+                config.routes.post(path, context -> largeRequests.handle(context, endpoint));
             } else {
                 config.routes.get(path, endpoint);
             }

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.pb.mvccpb.Event;
@@ -22,28 +24,39 @@ import kv.client.keys.KeySpace;
 /// @param omitted whether the server has older changes than these
 public record KeyHistory(List<Change> changes, long compacted, boolean omitted) {
 
+    private static final long MAX_BYTES = 4L << 20;
+
     /// Reads the whole history of a key. The caller blocks.
     ///
     /// @param call creates the context of a call, with a timeout and the user's token
-    /// @param most the maximum number of changes
+    /// @param most the maximum number of changes. Large values end the list earlier
     /// @throws KvException if the server refuses or the timeout has passed
     public static KeyHistory read(
             Services services, Supplier<ClientCall> call, ByteString key, int most) {
-        return read(new Caller(services, call), key, RevisionPeriod.ALL, most);
+        return read(new Caller(services, call), key, RevisionPeriod.ALL, most, MAX_BYTES);
     }
 
     /// Reads the history of a key in a period.
     public static KeyHistory read(Caller caller, ByteString key, RevisionPeriod period, int most) {
+        return read(caller, key, period, most, Long.MAX_VALUE);
+    }
+
+    private static KeyHistory read(
+            Caller caller, ByteString key, RevisionPeriod period, int most, long maxBytes) {
         Deque<Change> changes = new ArrayDeque<>();
+        var bytes = new AtomicLong();
+        var dropped = new AtomicBoolean();
         long compacted = new PastEvents(caller, KeyRange.key(key), period.to())
                 .read(period.from() + 1, false, event -> {
                     changes.add(change(event.getKv(), event.getType() == Event.EventType.DELETE));
-                    if (changes.size() - 1 > most) {
-                        changes.remove();
+                    bytes.addAndGet(changes.getLast().value().size());
+                    while (changes.size() > most || changes.size() > 1 && bytes.get() > maxBytes) {
+                        bytes.addAndGet(-changes.remove().value().size());
+                        dropped.set(true);
                     }
                 });
         long start = Math.max(period.from(), compacted);
-        if (start > 0) {
+        if (start > 0 && !dropped.get()) {
             KeyVersions.at(KeySpace.of(caller), key, start).stream()
                     .flatMap(found -> found.getKvsList().stream())
                     .filter(kept -> changes.isEmpty()
@@ -51,7 +64,8 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
                     .forEach(kept -> changes.addFirst(change(kept, false)));
         }
         int omitted = Math.max(0, changes.size() - most);
-        return new KeyHistory(changes.stream().skip(omitted).toList(), compacted, omitted > 0);
+        return new KeyHistory(
+                changes.stream().skip(omitted).toList(), compacted, dropped.get() || omitted > 0);
     }
 
     private static Change change(KeyValue state, boolean deleted) {

@@ -30,6 +30,8 @@ public final class YamlCheck {
 
     private final Deque<OpenCollection> open = new ArrayDeque<>();
     private final Set<Anchor> anchors = new HashSet<>();
+    /// The names of a large mapping take ten times the memory of its text.
+    private final boolean checksNames;
     private Optional<SyntaxError> firstError = Optional.empty();
     private boolean hasCollection;
     private int line = 1;
@@ -45,17 +47,18 @@ public final class YamlCheck {
         }
     }
 
-    private YamlCheck() {
+    private YamlCheck(boolean checksNames) {
+        this.checksNames = checksNames;
     }
 
     /// Whether a text can be parsed, and has a mapping or a list. Any single word is YAML too.
     public static boolean isStructured(String text) {
-        var check = new YamlCheck();
+        var check = new YamlCheck(false);
         return check.parse(text) && check.hasCollection;
     }
 
     static Optional<SyntaxError> firstError(String text) {
-        var check = new YamlCheck();
+        var check = new YamlCheck(true);
         check.parse(text);
         return check.firstError;
     }
@@ -87,7 +90,7 @@ public final class YamlCheck {
 
     private void onEvent(Event event) {
         moveTo(event.getStartMark());
-        if (event instanceof NodeEvent node) {
+        if (checksNames && event instanceof NodeEvent node) {
             checkAnchor(node);
             checkName(node);
         }

@@ -26,6 +26,7 @@ public final class ValueForms {
     private static final int BYTES_PER_LINE = 16;
     private static final int MAX_HEX_BYTES = 16 << 10;
     private static final int MAX_PARSED_BYTES = 1 << 20;
+    private static final int MAX_PARSED_ELEMENTS = 50_000;
 
     private static final int MAX_DIGITS = 1_000;
     /// A line that begins with a name and a colon, or with a dash.
@@ -49,6 +50,9 @@ public final class ValueForms {
                     forms.put("With managedFields", object.yaml(true));
                 }
             });
+        }
+        if (value.size() <= MAX_PARSED_BYTES
+                && PartCount.ofJsonElements(value) <= MAX_PARSED_ELEMENTS) {
             parsed(value).ifPresent(object -> {
                 forms.put("JSON", GSON.toJson(object));
                 forms.put("YAML", YamlText.of(plain(object)));

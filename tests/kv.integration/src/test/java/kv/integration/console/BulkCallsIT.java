@@ -11,6 +11,10 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -124,5 +128,60 @@ class BulkCallsIT {
         }
         assertResponse(200, "'value':'x'",
                 api.post("keys/export-selection", "{'selection':[{'key':'/a/1'}]}"));
+    }
+
+    @Test
+    void aSmallMemberSurvivesLargeEditsAtTheSameTime() throws Exception {
+        start("--memory-limit", "256MiB");
+        assertAllRespond("YAML",
+                () -> api.post("keys/check", "{'key':'a.yaml','value':'" + yaml(190_000) + "'}"));
+        // All but one of these are conflicts, whose responses compare the values.
+        assertAllRespond("'done'", () -> api.post(
+                "keys/save", "{'key':'a','modified':0,'value':'" + yaml(95_000) + "'}"));
+        long revision = api.put("a", yaml(95_001));
+        assertAllRespond("k95000",
+                () -> api.get("keys/compare?key=a&from=" + (revision - 1) + "&to=" + revision));
+        assertResponse(200, "Too many lines", api.get("keys/compare?key=a&from=1&to=" + revision));
+    }
+
+    @Test
+    void aSmallMemberSurvivesValuesOfManyShortParts() throws IOException {
+        start("--memory-limit", "256MiB");
+        long from = api.put("a", "[" + "1,".repeat(500_000) + "1]");
+        assertResponse(200, "'Text'", api.get("keys/value?key=a"));
+        long to = api.put("a", "[" + "1,".repeat(500_000) + "2]");
+        assertResponse(200, "Too many lines",
+                api.get("keys/compare?key=a&from=" + from + "&to=" + to));
+        assertResponse(413, "350,000 lines", api.post("keys/merge",
+                "{'base':'%s','yours':'a%<s','theirs':'%<sb'}".formatted("1\\n".repeat(440_000))));
+        assertResponse(413, "100,000 JSON elements", api.post("keys/export-selection",
+                "{'selection':[" + "1,".repeat(2_000_000) + "1]}"));
+    }
+
+    @Test
+    void largeValuesShortenTheHistoryOfAKey() throws IOException {
+        start();
+        for (int i = 0; i < 5; i++) {
+            server.rpc().put("a", "x".repeat(1 << 20));
+        }
+        HttpResponse<String> history = api.get("keys/history?key=a");
+        assertResponse(200, "'omitted':true", history);
+        assertResponse(200, "'changes':[{'revision':7", history);
+    }
+
+    private static String yaml(int lineCount) {
+        return IntStream.range(0, lineCount).mapToObj(i -> "k" + i + ": 1\\n")
+                .collect(Collectors.joining("", "# €\\n", ""));
+    }
+
+    private static void assertAllRespond(String text, Callable<HttpResponse<String>> call)
+            throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var response : threads.invokeAll(Collections.nCopies(8, call))) {
+                // On a slow machine, the last requests may wait too long.
+                boolean wasBusy = response.get().statusCode() == 503;
+                assertResponse(200, text, wasBusy ? call.call() : response.get());
+            }
+        }
     }
 }
