@@ -44,9 +44,9 @@ final class ClusterComparison {
         List<Member> serving = answers.stream().filter(answer -> answer.access().isPresent())
                 .findFirst().flatMap(Answer::list).map(MemberListResponse::getMembersList)
                 .orElse(List.of());
-        if (comparison.lacksMajorityOf(serving)) {
+        if (comparison.wouldRemoveQuorum(serving)) {
             return List.of(Instruction.of("""
-                    The cluster has a quorum, but the folder lacks most of its voters, as after
+                    The cluster has a quorum, but the folder lacks voters that it needs, as after
                     kvd init recover. A cluster with a quorum needs no recovery: take the way back
                     ("Go back" in docs/reference/init.md). After kvd init remove or --replaces,
                     finish the printed steps of each command."""));
@@ -80,11 +80,13 @@ final class ClusterComparison {
                         one.failure().toLowerCase(Locale.ROOT).contains("connection refused"));
     }
 
-    private boolean lacksMajorityOf(List<Member> listed) {
+    private boolean wouldRemoveQuorum(List<Member> listed) throws IOException {
         List<Member> voters = listed.stream().filter(entry -> !entry.getIsLearner()).toList();
         long unknown = voters.stream().filter(entry -> cluster.members().stream()
                 .noneMatch(member -> describes(entry, member, listed))).count();
-        return unknown > voters.size() / 2;
+        // One of two voters is no majority, but a recovery is no order to remove that voter.
+        return unknown > voters.size() / 2 || unknown > 0 && LastChange.read(shell.root(), cluster)
+                .filter(change -> change.name().equals("recover")).isPresent();
     }
 
     /// A member that is part of a quorum gets no command that could be pasted without a thought.

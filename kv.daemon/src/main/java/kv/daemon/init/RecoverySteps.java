@@ -31,7 +31,8 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
                     + ShellCommands.quote(cluster.peers()) + " --initial-cluster-token " + token;
             checks.add(shell.dryRun(member, restore));
             restores.add(shell.writeData(member, restore));
-            starts.add(shell.startWithData(member, member.equals(voters.getLast())));
+            starts.add(member.equals(voters.getLast())
+                    ? shell.finishRecovery(member) : shell.startWithData(member, false));
             procedure.install(member); // the machine may be new
         }
         source.snapshot().ifPresent(this::copySnapshot);
@@ -47,6 +48,7 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
                 a --to-time, --to-revision or --to-index flag.""", restores));
         procedure.afterCopying(procedure.irreversible(new Instruction(
                 "When all voters are restored, start them:", starts), NEW_CLUSTER_RUNS));
+        guardWayBack(voters.getLast());
         procedure.wayBack().add(new Instruction("Put the old data back:",
                 cluster.members().stream().map(shell::putDataBack).toList()));
         addResuming(cluster.members());
@@ -99,6 +101,11 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
                         .map(one -> shell.copyToNewFolder(file, one, snapshotCopy(one))).toList()));
     }
 
+    private void guardWayBack(MemberEntry lastStarted) {
+        procedure.wayBack().beforeUndo(Instruction.of("If this command says that the recovery is"
+                + " finished, stop here:", shell.requireUnfinished(lastStarted)));
+    }
+
     private void addResuming(List<MemberEntry> members) {
         procedure.wayBack().add(new Instruction("Start the stopped members. A member without data"
                 + " is not started:", members.stream().map(shell::resume).toList()));
@@ -125,8 +132,7 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
                 shell.writeData(survivor, "recover --from " + shell.oldData(survivor) + flags)));
         procedure.afterCopying(procedure.irreversible(Instruction.of(
                 "Start " + name + ":", shell.finishRecovery(survivor)), NEW_CLUSTER_RUNS));
-        procedure.wayBack().beforeUndo(Instruction.of("If this command says that the recovery is"
-                + " finished, stop here:", shell.requireUnfinished(survivor)));
+        guardWayBack(survivor);
         procedure.wayBack().expectStoppedMembers();
         procedure.wayBack().add(Instruction.of("Put the old data and files of " + name + " back:",
                 shell.putDataBack(survivor) + " && " + shell.copyFolder(survivor)));

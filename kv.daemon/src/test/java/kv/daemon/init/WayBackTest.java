@@ -201,6 +201,25 @@ class WayBackTest extends ProcedureFixture {
     }
 
     @Test
+    void theCheckRemovesNeitherOfTwoVotersAfterARecoveryWasOnlyTyped() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            prepare(machines, "remove m3, recover m2");
+            awaitCheck(1, "needs no recovery");
+        }
+    }
+
+    @Test
+    void theWayBackOfAFinishedRestoreStopsAtOnce() throws IOException {
+        try (LocalMachines machines = newMachines()) {
+            String printed = prepare(machines, "save, restore");
+            machines.follow(printed);
+            assertFalse(machines.run(printed.substring(printed.indexOf("To go back")).lines()
+                    .filter(line -> line.startsWith("    ")).findFirst().orElseThrow()));
+            awaitCheck(0, "matches");
+        }
+    }
+
+    @Test
     void aFailoverKeepsTheWritesThatOnlyTheBackupHas() throws IOException {
         try (LocalMachines machines = newMachines()) {
             prepareWithKey(machines, "back up, member r=127.0.0.4 --replica");
