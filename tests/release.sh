@@ -152,6 +152,8 @@ fails_with 'already published' "$release" push built files
 
 say "the release page"
 (cd page && sha256sum --check SHA256SUMS)
+# The image has only some files of this library, and no jar.
+grep -q ace-builds page/*.cdx.json
 diff <(cut -d ' ' -f 3 page/SHA256SUMS | sort) <(printf '%s\n' IMAGE-DIGESTS \
     "kvd-$version"-{maven.zip,linux-{amd64,arm64}.{tar.gz,cdx.json}} \
     "kvd_$version"_{amd64,arm64}.deb "kvd-chart-$(sed -n 's/^version: //p' $chart_file).tgz" | sort)
