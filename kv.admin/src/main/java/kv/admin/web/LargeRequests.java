@@ -10,18 +10,22 @@ import kv.admin.frame.Refusal;
 
 /// Runs one request with a large body at a time. Such a request takes many times its size from the
 /// member's heap. The bodies of the waiting requests stay unread. Thread-safe.
+///
+/// Requests without a login have their own queue, so that a stranger's slow upload delays no user.
 final class LargeRequests {
 
     private static final int MAX_SMALL_BYTES = 32 << 10;
 
-    private final Semaphore turn = new Semaphore(1, true);
+    private final Semaphore usersTurn = new Semaphore(1, true);
+    private final Semaphore guestsTurn = new Semaphore(1, true);
     private final Duration maxWait;
 
     LargeRequests(Duration maxWait) {
         this.maxWait = maxWait;
     }
 
-    void handle(Context context, Handler handler) throws Exception {
+    void handle(Context context, boolean loggedIn, Handler handler) throws Exception {
+        Semaphore turn = loggedIn ? usersTurn : guestsTurn;
         boolean isSmall = context.req().getContentLengthLong() <= MAX_SMALL_BYTES
                 && context.header("Transfer-Encoding") == null;
         if (isSmall) {

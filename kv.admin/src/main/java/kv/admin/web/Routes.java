@@ -57,7 +57,8 @@ public final class Routes implements AutoCloseable {
         for (Endpoint endpoint : endpoints) {
             String path = API + endpoint.signature().path();
             if (endpoint.signature().hasBody()) {
-                config.routes.post(path, context -> largeRequests.handle(context, endpoint));
+                config.routes.post(path, context ->
+                        largeRequests.handle(context, !users.name(context).isEmpty(), endpoint));
             } else {
                 config.routes.get(path, endpoint);
             }

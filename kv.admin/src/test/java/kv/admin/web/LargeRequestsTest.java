@@ -22,7 +22,8 @@ class LargeRequestsTest {
     private final Semaphore mayEnd = new Semaphore(0);
     @AutoClose("stop")
     private final Javalin server = Javalin.create(config -> config.routes
-            .post("/{name}", context -> requests.handle(context, this::respond)))
+            .post("/{name}", context ->
+                    requests.handle(context, context.path().equals("/user"), this::respond)))
             .start("127.0.0.1", 0);
 
     private void respond(Context context) throws InterruptedException {
@@ -45,13 +46,14 @@ class LargeRequestsTest {
     }
 
     @Test
-    void onlySmallRequestsPassALargeOne() throws Exception {
+    void onlySmallRequestsAndUsersPassALargeRequestOfAGuest() throws Exception {
         var slow = new FutureTask<>(() -> post("/slow", 900_000, false));
         Thread.startVirtualThread(slow);
         entered.acquire();
         assertEquals(503, post("/a", 900_000, false));
         assertEquals(503, post("/a", 900_000, true));
         assertEquals(200, post("/a", 100, false));
+        assertEquals(200, post("/user", 900_000, false));
         mayEnd.release();
         assertEquals(200, slow.get());
         assertEquals(200, post("/a", 900_000, false));
