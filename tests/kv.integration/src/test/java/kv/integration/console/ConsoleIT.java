@@ -307,7 +307,7 @@ class ConsoleIT {
         tab.click("Actions for /row/a/");
         tab.click("Delete its keys");
         confirm("begin with /row/a/", "1");
-        tab.shows("#undo", "Undo it");
+        tab.shows("#undo", "were deleted"); // the copy has offered an undo too
         assertTrue(api.value("/row/a/1").isEmpty());
         assertEquals("one", api.value("/row/c/1").get("text").getAsString());
     }
