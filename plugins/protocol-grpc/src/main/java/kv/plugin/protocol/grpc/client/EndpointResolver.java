@@ -46,7 +46,12 @@ final class EndpointResolver extends NameResolverProvider {
         NettyChannelBuilder channel = NettyChannelBuilder.forTarget(SCHEME + ":///members")
                 .nameResolverFactory(new EndpointResolver(endpoint, loops))
                 .eventLoopGroup(loops.group());
-        ChannelFactory<Channel> channels = () -> endpoint.transport().newChannel(loops);
+        var finalDial = new FinalDial();
+        ChannelFactory<Channel> channels = () -> {
+            Channel socket = endpoint.transport().newChannel(loops);
+            socket.pipeline().addLast(finalDial);
+            return socket;
+        };
         // gRPC sets SO_KEEPALIVE, which only TCP has, and the TCP transport sets it anyway.
         return channel.withOption(ChannelOption.SO_KEEPALIVE, null)
                 .channelFactory(channels, addressType(endpoint));
@@ -120,7 +125,8 @@ final class EndpointResolver extends NameResolverProvider {
         private List<SocketAddress> lookUp() throws IOException {
             Optional<Url> proxy = HttpProxies.SYSTEM.forGrpc(endpoint.url());
             if (proxy.isEmpty()) {
-                return endpoint.transport().addresses(endpoint.url().toUri(), loops);
+                return FinalDial.withPlaceholder(
+                        endpoint.transport().addresses(endpoint.url().toUri(), loops));
             }
             HostPort next = HttpProxies.address(proxy.get());
             return Resolver.SYSTEM.addresses(next.host()).stream()
