@@ -53,7 +53,8 @@ RUN set -e; \
     if [ -f mvnw ]; then \
         mkdir -p kv.api/src/main/protobuf; \
         echo 'syntax = "proto3";' >kv.api/src/main/protobuf/empty.proto; \
-        MAVEN_ARGS="-B -q -Dmaven.main.skip -Dexec.skip -Dmoditect.skip $MAVEN_ARGS" sh ./mvnw; \
+        MAVEN_ARGS="-B -q -Dmaven.main.skip -Dexec.skip -Dimage.untrained -Dmoditect.skip $MAVEN_ARGS" \
+            sh ./mvnw; \
         rm -r kv.api/src; \
         find . -name target -prune -exec rm -r {} +; \
     fi
