@@ -52,11 +52,14 @@ class EtcdProxyIT {
     }
 
     /// Nobody listens at the advertised address, as when an operator has left out that flag.
+    /// But the proxies of 3.5 and 3.6 exit after five seconds unless they reach that address.
     private void startProxy() throws IOException {
+        String advertised = List.of("3.5", "3.6").contains(member.program().minorVersion())
+                ? endpoint : ports.reserveUrl().getAuthority();
         proxy = ExternalCommand.of(member.program().path()).start("grpc-proxy", "start",
                 "--data-dir", folder.resolve("proxy"), "--listen-addr", endpoint,
                 "--endpoints", member.clientUrl().getAuthority(),
-                "--advertise-client-url", ports.reserveUrl().getAuthority());
+                "--advertise-client-url", advertised);
         proxy.await("the proxy serves", () -> run("get k").exitCode() == 0);
     }
 
