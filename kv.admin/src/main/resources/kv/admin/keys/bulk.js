@@ -24,9 +24,15 @@ async function toNewName(verb, name, single) {
   const to = element("input", { name: "to", value: name.text ?? "", autocomplete: "off", spellcheck: "false", autofocus: "" });
   if (!await askUser(verb + " " + shown(name), [element("label", {}, single ? "New name" : "The new names begin with", to)],
     { accept: "Preview", ready: () => to.value !== "" && to.value !== name.text })) return;
-  const result = await previewAndRun(verb, shown(name) + " to " + to.value,
-    { ...parameter("prefix", name), to: to.value, single }, verb === "Rename" ? name : undefined);
-  if (single && result?.undo) announce({ text: to.value });
+  await transfer(verb, name, { text: to.value }, single);
+}
+
+/** @param {"Copy" | "Rename"} verb @param {Blob} from @param {Blob} to @param {boolean} single @returns {Promise<void>} */
+async function transfer(verb, from, to, single) {
+  const rename = verb === "Rename" ? { oldName: from, renameBack: () => transfer(verb, to, from, single) } : undefined;
+  const result = await previewAndRun(verb, shown(from) + " to " + shown(to),
+    { ...parameter("prefix", from), ...parameter("to", to), single }, rename);
+  if (single && result?.undo) announce(to);
 }
 
 export async function importFile() {
@@ -43,10 +49,10 @@ export async function importFile() {
 
 /**
  * @param {"Copy" | "Rename" | "Import"} verb also names the call
- * @param {string} subject @param {object} parameters @param {Blob} [oldName] only for a rename
+ * @param {string} subject @param {object} parameters @param {import("./outcome.js").Rename} [rename]
  * @returns {Promise<import("./outcome.js").Result | undefined>} undefined if the user cancels
  */
-async function previewAndRun(verb, subject, parameters, oldName) {
+async function previewAndRun(verb, subject, parameters, rename) {
   const title = verb + " " + subject;
   const call = (/** @type {string} */ state, /** @type {object} */ more) => {
     showNotice(title + ": " + state + " …");
@@ -58,6 +64,6 @@ async function previewAndRun(verb, subject, parameters, oldName) {
   if (!choice) return undefined;
   // A change that fails halfway has written keys too.
   const result = await call("working", choice).finally(() => window.dispatchEvent(new Event("folder")));
-  showResult(title, result, oldName);
+  showResult(title, result, rename);
   return result;
 }

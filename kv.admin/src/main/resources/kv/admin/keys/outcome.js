@@ -2,7 +2,7 @@
 
 import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
-import { at, element, fill } from "../frame/dom.js";
+import { at, button, element, fill } from "../frame/dom.js";
 import { count, number } from "../frame/format.js";
 import { fragment, shown } from "../frame/key.js";
 
@@ -10,6 +10,7 @@ import { fragment, shown } from "../frame/key.js";
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
 /** @typedef {{prefix: Blob, from: number, to: number, othersWrote?: boolean}} Undo */
 /** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, undo?: Undo}} Result */
+/** @typedef {{oldName: Blob, renameBack: () => Promise<void>}} Rename */
 
 /** @type {Record<string, string>} */
 const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended" };
@@ -47,19 +48,24 @@ export function showNotice(...content) {
   at("undo").scrollIntoView({ block: "nearest" });
 }
 
-/** @param {string} title @param {Result} result @param {Blob} [oldName] only after a rename */
-export function showResult(title, { groups, kept, undo }, oldName) {
+/** @param {string} title @param {Result} result @param {Rename} [rename] */
+export function showResult(title, { groups, kept, undo }, rename) {
   showNotice(element("strong", {}, markBlanks(title + (kept > 0 ? ": done, except for " + count(kept, "key") + "." : ": done."))),
     ...groups.map(group => listOf(group, DONE, group.outcome === "kept")),
-    ...oldName && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
-    ...undo ? [undoSteps(undo, oldName)] : []);
+    ...rename && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
+    ...undo && rename ? [renameBackStep(rename)] : [],
+    ...undo ? [undoSteps(undo, rename?.oldName)] : []);
 }
+
+/** @param {Rename} rename */
+const renameBackStep = ({ renameBack }) => element("p", {}, button("Rename back", renameBack),
+  " keeps what other clients have written, but does not restore overwritten values.");
 
 /** @param {Undo} undo @param {Blob} [oldName] */
 function undoSteps(undo, oldName) {
   const links = oldName ? [undoLink("restore the old names", { ...undo, prefix: oldName }), undoLink("revert the new names", undo)] : [];
   // This page must stay open for the second step.
   for (const link of links) link.target = "_blank";
-  return element("p", {}, ...oldName ? ["To undo it, ", links[0], ", then ", links[1]] : [undoLink("Undo it", undo)], ".",
+  return element("p", {}, ...oldName ? ["To return to the earlier values, ", links[0], ", then ", links[1]] : [undoLink("Undo it", undo)], ".",
     undo.othersWrote ? " Other clients wrote at the same time. An undo also reverts what they wrote under the same prefix, so check its preview." : "");
 }

@@ -135,6 +135,24 @@ class KeyEditingIT {
     }
 
     @Test
+    void renamingBackKeepsTheWritesOfOtherClients() {
+        keys.put("/there/2", "before");
+        open("/there/1", "before");
+        tab.click("Actions for /there/");
+        tab.click("Rename the folder");
+        tab.enter("dialog input", "/back/");
+        tab.click("Rename");
+        tab.shows("#undo", "New: 2 keys");
+        keys.put("/back/1", "written to the new name");
+        keys.put("/there/2", "written to the old name");
+        tab.click("Rename back");
+        tab.click("Rename");
+        tab.shows("#undo", "Rename /back/ to /there/: done, except for 1 key");
+        assertEquals(List.of("written to the new name", "written to the old name"),
+                Stream.of("/there/1", "/there/2").map(keys::get).toList());
+    }
+
+    @Test
     void renamesAKeyAndShowsIt() {
         keys.put("one-more", "stays");
         open("one", "1");
