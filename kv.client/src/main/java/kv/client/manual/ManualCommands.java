@@ -49,12 +49,17 @@ public final class ManualCommands {
         }
     }
 
-    /// The command `manual FOLDER`, which writes the man page and the completions for all shells
-    /// into a folder with the structure of `/usr/share`. Used by the build.
+    /// The command `manual FOLDER`, which writes the man page, the manual's page of commands and
+    /// the completions for all shells into a folder with the structure of `/usr/share`. Used by
+    /// the build.
     @Command(name = "manual", hidden = true, description = "Writes man page and completions.")
     public static final class Manual implements Callable<Integer> {
 
+        /// The place of the manual's reference in the folder.
+        public static final String REFERENCE = "doc/kvd/docs/reference/";
+
         private final String introduction;
+        private final String pageIntroduction;
         private final Map<String, String> others;
 
         @Spec
@@ -64,9 +69,11 @@ public final class ManualCommands {
         private Path folder;
 
         /// @param introduction the first sections of the man page, in the format of `--help`
+        /// @param pageIntroduction the first paragraphs of the page of commands, in Markdown
         /// @param others the content of other files, by their names in the folder
-        public Manual(String introduction, Map<String, String> others) {
+        public Manual(String introduction, String pageIntroduction, Map<String, String> others) {
             this.introduction = introduction;
+            this.pageIntroduction = pageIntroduction;
             this.others = others;
         }
 
@@ -76,6 +83,8 @@ public final class ManualCommands {
             String text = introduction + CommandText.of(program);
             write("man/man1/" + program.name() + ".1",
                     ManPage.of(program.name(), Words.summary(program), text));
+            write(REFERENCE + program.name() + "-commands.md",
+                    CommandsPage.of(program, pageIntroduction));
             for (Shell shell : Shell.values()) {
                 write(shell.file(program), shell.completions(program));
             }

@@ -46,6 +46,20 @@ record Words(String path, CommandSpec spec) {
         return commands;
     }
 
+    /// Whether the path ends with another name of the command than its main name.
+    boolean isAlias() {
+        return List.of(spec.aliases()).contains(path.substring(path.lastIndexOf(' ') + 1));
+    }
+
+    /// The program, the command and its arguments, such as `kvsh put KEY VALUE`.
+    String usage() {
+        String arguments = spec.positionalParameters().stream()
+                .filter(argument -> !argument.hidden())
+                .map(ArgSpec::paramLabel).collect(Collectors.joining(" "));
+        return String.join(" ", spec.root().name(), path,
+                commands().isEmpty() ? arguments : "COMMAND").strip();
+    }
+
     /// The options of the command, without those that all commands of the program have.
     List<OptionSpec> options() {
         Set<String> shared = names(shared()).collect(Collectors.toSet());
@@ -73,6 +87,12 @@ record Words(String path, CommandSpec spec) {
     /// The description of an option, with its default.
     static String help(ArgSpec argument) {
         return Arrays.stream(argument.description()).collect(Collectors.joining(" "));
+    }
+
+    /// The names of an option and the label of its value, such as `-w, --write-out FORMAT`.
+    static String label(OptionSpec option) {
+        return String.join(", ", option.names())
+                + (hasValue(option) ? " " + option.paramLabel() : "");
     }
 
     static boolean hasValue(OptionSpec option) {

@@ -33,6 +33,12 @@ public final class ProgramModel {
             "tls-min-version", List.of("TLS1.2", "TLS1.3"),
             "tls-provider", List.of("auto", "boringssl", "java"));
 
+    private static final String COMMANDS_PAGE = """
+            This page lists the commands of `kvd` with their options. It is generated from the \
+            source of `kvd COMMAND --help`.
+            Without a command, `kvd` starts a server with [the server's flags](flags.md).
+            """;
+
     private ProgramModel() {
     }
 
@@ -56,8 +62,9 @@ public final class ProgramModel {
         programs.forEach(program -> kvd.addSubcommand(program.name(), program(program)));
         return new CommandLine(kvd)
                 .addSubcommand(new ManualCommands.Completion(out))
-                .addSubcommand(new ManualCommands.Manual(
-                        help(), Map.of("doc/kvd/kvd.conf.yml", SampleConfig.text())));
+                .addSubcommand(new ManualCommands.Manual(help(), COMMANDS_PAGE, Map.of(
+                        "doc/kvd/kvd.conf.yml", SampleConfig.text(),
+                        ManualCommands.Manual.REFERENCE + "flags.md", FlagsPage.text())));
     }
 
     private static String help() {

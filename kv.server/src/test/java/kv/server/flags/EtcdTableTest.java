@@ -97,8 +97,8 @@ class EtcdTableTest {
         String text = """
                 # Flags and metrics of etcd 3.7
 
-                Written by `EtcdTableTest`. kvd's own flags are in \
-                [Configuration](../configuration.md).
+                Written by `EtcdTableTest`. [Flags of the server](flags.md) lists all flags, \
+                including kvd's own.
 
                 Search this page for a name. "Same" means that a test shows the effect of the flag \
                 or the value of the metric.

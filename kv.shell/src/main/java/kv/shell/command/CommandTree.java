@@ -79,6 +79,13 @@ public final class CommandTree {
                 The commands of interactive shells, without passwords.
             """;
 
+    private static final String COMMANDS_PAGE = """
+            This page lists the commands of `kvsh` with their options. It is generated from the \
+            source of `kvsh --help`.
+            The page [kvsh](kvsh.md) describes the interactive shell, scripts, exit codes and \
+            output formats.
+            """;
+
     private CommandTree() {
     }
 
@@ -98,7 +105,7 @@ public final class CommandTree {
         Kvsh kvsh = new Kvsh(connection, streams, place);
         return tree(kvsh, defaults, Stream.concat(commands(kvsh, defaults), Stream.of(
                 new ManualCommands.Completion(streams.out()),
-                new ManualCommands.Manual(MANUAL, Map.of()))));
+                new ManualCommands.Manual(MANUAL, COMMANDS_PAGE, Map.of()))));
     }
 
     /// Creates only the commands that these arguments name: picocli takes longer to read the flags

@@ -11,11 +11,12 @@ import java.util.List;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests the man pages and completions of the image.
+/// Tests the man pages and completions of the image, and the generated pages of the manual.
 class ManualIT {
 
     private static final Path SHARE = LinkedImage.BUILT.resolve("share");
@@ -54,6 +55,20 @@ class ManualIT {
         String out = ExternalCommand.of("bash", "-c", COMPLETE, "bash").run(
                 SHARE.resolve("bash-completion/completions/" + words.getFirst()), words).output();
         assertEquals(expected == null ? "" : expected, out.strip());
+    }
+
+    /// `-Dkvd.rewrite=true` writes the pages.
+    @ParameterizedTest
+    @CsvSource({"kvd, flags.md", "kvd, kvd-commands.md", "kvsh, kvsh-commands.md"})
+    void theGeneratedPagesAreCurrent(String program, String name, @TempDir Path folder)
+            throws IOException {
+        ExternalCommand.of(LinkedImage.BUILT.resolve("bin/" + program)).succeed("manual", folder);
+        String generated = Files.readString(folder.resolve("doc/kvd/docs/reference/" + name));
+        Path page = Path.of(System.getProperty("kvd.root"), "docs/reference", name);
+        if (Boolean.getBoolean("kvd.rewrite")) {
+            Files.writeString(page, generated);
+        }
+        assertEquals(generated, Files.readString(page), "run this test with -Dkvd.rewrite=true");
     }
 
     @ParameterizedTest
