@@ -8,6 +8,10 @@ updates:
     directory: /tests/scripts
     schedule:
       interval: weekly
+  - package-ecosystem: pip
+    directory: /docs-site
+    schedule:
+      interval: monthly
   - package-ecosystem: github-actions
     directory: /
     schedule:

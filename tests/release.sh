@@ -2,8 +2,8 @@
 # Publishes a release with .ci/release to a registry on loopback, and reads it back as a user does.
 # Ends with "ok". The argument is the folder of packages from a build with -Ppackages.
 #
-# Two things are stand-ins: gh, which writes the release page to a folder, and the build for the
-# other processor, which is a renamed copy.
+# Three things are stand-ins: gh, which writes the release page to a folder, the build for the
+# other processor, which is a renamed copy, and the website, which is one page.
 #
 # Needs root, buildah, docker-registry, helm, curl, jq, openssl, and debootstrap with a mirror.
 set -euE -o pipefail
@@ -131,6 +131,11 @@ copy_packages
 "$release" build packages built
 
 say "an incomplete or damaged build publishes nothing"
+fails_with 'run the step manual' "$release" collect built files
+fails_with docs-site/build "$release" manual site built
+mkdir site
+echo manual >site/index.html
+"$release" manual site built
 fails_with "repeat the build for $other" "$release" collect built files
 imitate_other_processor
 truncate --size=+1 "built/$other"/*.deb
@@ -155,8 +160,9 @@ say "the release page"
 # The image has only some files of this library, and no jar.
 grep -q ace-builds page/*.cdx.json
 diff <(cut -d ' ' -f 3 page/SHA256SUMS | sort) <(printf '%s\n' IMAGE-DIGESTS \
-    "kvd-$version"-{maven.zip,linux-{amd64,arm64}.{tar.gz,cdx.json}} \
+    "kvd-$version"-{maven.zip,manual.tar.gz,linux-{amd64,arm64}.{tar.gz,cdx.json}} \
     "kvd_$version"_{amd64,arm64}.deb "kvd-chart-$(sed -n 's/^version: //p' $chart_file).tgz" | sort)
+[ "$(tar -xOzf "page/kvd-$version-manual.tar.gz" "kvd-$version-manual/index.html")" = manual ]
 grep -F "Owner/Fork/blob/v$version/docs/a.md#b), [site](https://example.org)" page/notes.md
 [[ $(<page/notes.md) != *'earlier change'* ]]
 # The store has no authentication, so the page has the guide's command, which binds to loopback.

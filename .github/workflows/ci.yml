@@ -42,6 +42,22 @@ jobs:
       - run: git config --global --add safe.directory "$PWD"
       - run: .ci/run
 
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - run: docs-site/build
+      - run: .ci/release manual target/site target/built
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: built-manual
+          path: target/built
+          if-no-files-found: error
+          compression-level: 0
+          overwrite: true
+          retention-days: 7
+
   # A release has no package for macOS, and does not wait for this job.
   macos:
     runs-on: macos-15
@@ -167,7 +183,7 @@ jobs:
 
   publish:
     if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
-    needs: [test, long, packages]
+    needs: [test, site, long, packages]
     concurrency: publish-${{ github.ref }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -198,3 +214,27 @@ jobs:
         with:
           subject-checksums: target/subjects
       - run: .ci/release announce target/files
+
+  # Publishes the manual of a release on GitHub Pages, if the owner has set the variable.
+  pages:
+    if: vars.PUBLISH_SITE == 'true'
+    needs: publish
+    concurrency: pages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      id-token: write
+      pages: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          name: built-manual
+      - run: mkdir site && tar -C site --strip-components=1 -xzf kvd-*-manual.tar.gz
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: site
+      - id: deploy
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

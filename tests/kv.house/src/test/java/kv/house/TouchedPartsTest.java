@@ -32,7 +32,8 @@ class TouchedPartsTest {
     @Test
     void theFirstMatchingRowCounts() throws IOException {
         assertEquals(List.of(), touchedBy());
-        assertEquals(List.of(), touchedBy("docs/internals/testing.md"));
+        assertEquals(List.of(), touchedBy(".github/dependabot.yml"));
+        assertEquals(List.of("site"), touchedBy("docs/internals/testing.md"));
         assertTrue(touchedBy("docs/java.md").contains("java"));
     }
 
