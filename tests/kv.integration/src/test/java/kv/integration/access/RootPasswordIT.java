@@ -17,7 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
+import kv.harness.PemCertificate;
 import kv.harness.ProcessMember;
+import kv.harness.ReservedPorts;
 import kv.integration.console.ConsoleClient;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +92,34 @@ class RootPasswordIT {
                     "--join=" + member.clientUrl(), "--join-user=root", "--name=joiner",
                     "--join-password-file=" + file).output();
             assertTrue(join.contains("password ends with a line break"), join);
+        }
+    }
+
+    /// Follows the last case of "Reset the root password" in docs/recovery.md.
+    @Test
+    @Tag("long")
+    void aTemporaryCertificateResetsAForgottenPassword() throws Exception {
+        Path file = Files.writeString(folder.resolve("password"), PASSWORD + "\n");
+        var ca = PemCertificate.authority(folder.resolve("ca.pem"), PemCertificate.Algorithm.EC);
+        PemCertificate own = ca.issue("member.pem", "/CN=member", "IP:127.0.0.1");
+        PemCertificate root = ca.issue("root.pem", "/CN=root", "IP:127.0.0.1");
+        try (var ports = new ReservedPorts();
+                ProcessMember member = ProcessMember.kvd(folder.resolve("data"))) {
+            member.start("--root-password-file", file).stop();
+            String url = "https://" + ports.reserveUrl().getAuthority();
+            member.start("--listen-client-urls", member.clientUrl() + "," + url,
+                    "--cert-file", own.file(), "--key-file", own.keyFile(),
+                    "--trusted-ca-file", ca.file(), "--client-cert-auth");
+            LinkedImage.BUILT.kvsh().withInput("new\nnew\n").succeed("--endpoints", url,
+                    "--cacert", ca.file(), "--cert", root.file(), "--key", root.keyFile(),
+                    "user", "passwd", "root");
+            member.stop();
+
+            member.start("--root-password-file", file);
+            ExternalCommand list = LinkedImage.BUILT.kvsh()
+                    .with("--endpoints", member.clientUrl(), "user", "list");
+            assertEquals("root", list.succeed("--user=root:new").strip());
+            assertEquals(2, list.run("--user=root:" + PASSWORD).exitCode());
         }
     }
 
