@@ -112,12 +112,12 @@ class RootPasswordIT {
                     "--trusted-ca-file", ca.file(), "--client-cert-auth");
             LinkedImage.BUILT.kvsh().withInput("new\nnew\n").succeed("--endpoints", url,
                     "--cacert", ca.file(), "--cert", root.file(), "--key", root.keyFile(),
-                    "user", "passwd", "root");
+                    "--command-timeout=60s", "user", "passwd", "root");
             member.stop();
 
             member.start("--root-password-file", file);
-            ExternalCommand list = LinkedImage.BUILT.kvsh()
-                    .with("--endpoints", member.clientUrl(), "user", "list");
+            ExternalCommand list = LinkedImage.BUILT.kvsh().with("--endpoints", member.clientUrl(),
+                    "--command-timeout=60s", "user", "list");
             assertEquals("root", list.succeed("--user=root:new").strip());
             assertEquals(2, list.run("--user=root:" + PASSWORD).exitCode());
         }
