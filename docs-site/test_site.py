@@ -18,6 +18,7 @@ SITE = ROOT / "target/site"
 QUESTIONS = {
     "certificate expired": "recovery.html",
     "how do I add a member": "clusters.html",
+    "how do I add a node": "clusters.html",
     "database space exceeded": "recovery.html",
     "--admin-read-only": "reference/flags.html",
     "--quota-backend-bytes": "reference/flags.html",

@@ -8,8 +8,13 @@
 /** Runs in the worker, before the theme's code. It must not use anything outside itself. */
 function adaptSearch() {
   const FILLERS = new Set(("a an and are be can do does for from has have how i if in is it me much "
-    + "my need of on or s should that the there this to was we were what when where which why with")
-    .split(" "));
+    + "my need of on or s should still that the there this to was we were what when where which why "
+    + "with without").split(" "));
+  /** Words that operators use, and the manual's word for the same thing. */
+  const SYNONYMS = new Map(Object.entries({
+    node: "member", nodes: "member", cert: "certificate", certs: "certificate", dead: "lost",
+    config: "configuration", auth: "authentication", k8s: "kubernetes", ui: "console",
+  }));
   /** @type {any} the theme's search library */
   let lunr;
   /** @type {Map<string, string[]>} the stems of each section's title and text, in their order */
@@ -58,7 +63,9 @@ function adaptSearch() {
 
   addEventListener("message", ({ data: message }) => {
     if (typeof message.data === "string") {
-      stems = stemsOf(message.data);
+      // A word inside a flag, such as --cert-file, stays as it is.
+      stems = stemsOf(message.data.replace(/(?<!\S)\w+(?![\w-])/g,
+        (/** @type {string} */ word) => SYNONYMS.get(word.toLowerCase()) ?? word));
       // Only words go on to the theme, which would read the hyphens of a flag as "without".
       message.data = stems.join(" ");
     } else {
