@@ -2,7 +2,6 @@ package kv.daemon.manual;
 
 import kv.client.manual.MarkdownText;
 import kv.server.flags.table.Flag;
-import kv.server.flags.table.Flag.Treatment;
 import kv.server.flags.table.FlagTable;
 
 /// Writes the manual's page with all flags of the server, in Markdown.
@@ -36,9 +35,7 @@ final class FlagsPage {
     }
 
     private static String row(Flag flag) {
-        String remark = flag.treatment() == Treatment.WITHOUT_EFFECT
-                ? " No effect: " + flag.difference() + "." : "";
         return "| `--%s` | %s | %s |\n".formatted(flag.name(), MarkdownText.code(flag.standard()),
-                MarkdownText.of(flag.help() + remark));
+                MarkdownText.of(flag.description()));
     }
 }

@@ -135,14 +135,7 @@ final class HelpText {
         for (Flag flag : flags) {
             String standard = flag.name().equals("data-dir") ? "${name}.etcd" : flag.standard();
             text.append("  --").append(flag.name()).append(" '").append(standard).append("'\n");
-            text.append("    ").append(flag.help()).append(remark(flag)).append('\n');
+            text.append("    ").append(flag.description()).append('\n');
         }
-    }
-
-    private static String remark(Flag flag) {
-        return switch (flag.treatment()) {
-            case SERVED, FORMER, LEGACY -> "";
-            case WITHOUT_EFFECT -> " No effect: " + flag.difference() + ".";
-        };
     }
 }

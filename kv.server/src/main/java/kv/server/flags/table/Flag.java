@@ -59,6 +59,14 @@ public record Flag(
         return new Flag(name, type, standard, help, treatment, List.of(choices), difference);
     }
 
+    /// The help, followed by the reason if the flag has no effect.
+    public String description() {
+        return switch (treatment) {
+            case SERVED, FORMER, LEGACY -> help;
+            case WITHOUT_EFFECT -> help + " No effect: " + difference + ".";
+        };
+    }
+
     /// The name of the flag's environment variable, such as `ETCD_DATA_DIR`.
     public String variable() {
         return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
