@@ -29,11 +29,16 @@ async function toNewName(verb, name, single) {
 
 /** @param {"Copy" | "Rename"} verb @param {Blob} from @param {Blob} to @param {boolean} single @returns {Promise<void>} */
 async function transfer(verb, from, to, single) {
-  const rename = verb === "Rename" ? { oldName: from, renameBack: () => transfer(verb, to, from, single) } : undefined;
+  // A folder that has moved up into its parent cannot move back, because a tree cannot move into itself.
+  const renameBack = single || !bytesOf(from).startsWith(bytesOf(to)) ? () => transfer(verb, to, from, single) : undefined;
+  const rename = verb === "Rename" ? { oldName: from, renameBack } : undefined;
   const result = await previewAndRun(verb, shown(from) + " to " + shown(to),
     { ...parameter("prefix", from), ...parameter("to", to), single }, rename);
   if (single && result?.undo) announce(to);
 }
+
+/** The name as a string with one character for each byte. @param {Blob} name */
+const bytesOf = name => atob(name.base64 ?? toBase64(new TextEncoder().encode(name.text)));
 
 export async function importFile() {
   const chooser = element("input", { type: "file", name: "file" });

@@ -10,7 +10,7 @@ import { fragment, shown } from "../frame/key.js";
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
 /** @typedef {{prefix: Blob, from: number, to: number, othersWrote?: boolean}} Undo */
 /** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, undo?: Undo}} Result */
-/** @typedef {{oldName: Blob, renameBack: () => Promise<void>}} Rename */
+/** @typedef {{oldName: Blob, renameBack?: () => Promise<void>}} Rename */
 
 /** @type {Record<string, string>} */
 const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended" };
@@ -53,12 +53,12 @@ export function showResult(title, { groups, kept, undo }, rename) {
   showNotice(element("strong", {}, markBlanks(title + (kept > 0 ? ": done, except for " + count(kept, "key") + "." : ": done."))),
     ...groups.map(group => listOf(group, DONE, group.outcome === "kept")),
     ...rename && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
-    ...undo && rename ? [renameBackStep(rename)] : [],
+    ...undo && rename?.renameBack ? [renameBackStep(rename.renameBack)] : [],
     ...undo ? [undoSteps(undo, rename?.oldName)] : []);
 }
 
-/** @param {Rename} rename */
-const renameBackStep = ({ renameBack }) => element("p", {}, button("Rename back", renameBack),
+/** @param {() => Promise<void>} renameBack */
+const renameBackStep = renameBack => element("p", {}, button("Rename back", renameBack),
   " keeps what other clients have written, but does not restore overwritten values.");
 
 /** @param {Undo} undo @param {Blob} [oldName] */

@@ -153,6 +153,17 @@ class KeyEditingIT {
     }
 
     @Test
+    void offersNoRenamingBackAfterAMoveIntoTheParent() {
+        open("/parent/child/1", "moved");
+        tab.click("Actions for /parent/child/");
+        tab.click("Rename the folder");
+        tab.enter("dialog input", "/parent/");
+        tab.click("Rename");
+        tab.shows("#undo", "restore the old names");
+        assertThat(at("#undo")).not().containsText("Rename back");
+    }
+
+    @Test
     void renamesAKeyAndShowsIt() {
         keys.put("one-more", "stays");
         open("one", "1");
