@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.report.LimitsReport;
@@ -51,6 +52,9 @@ final class ClusterComparison {
                     ("Go back" in docs/reference/init.md). After kvd init remove or --replaces,
                     finish the printed steps of each command."""));
         }
+        if (present.stream().anyMatch(Answer::hasExpiredCertificate)) {
+            return adviseRenewal(present);
+        }
         if (mayBeShutOut(present)) {
             present.forEach(answer -> comparison.add(answer.describeSilence()));
             comparison.add("""
@@ -70,6 +74,15 @@ final class ClusterComparison {
         }
         comparison.compareLimits(present);
         return comparison.problems;
+    }
+
+    /// Such a member runs. The advice for a silent member would restart it, and so end the
+    /// connections that keep it in the cluster.
+    private static List<Instruction> adviseRenewal(List<Answer> answers) {
+        String failures = answers.stream().filter(Answer::hasExpiredCertificate)
+                .map(Answer::describeSilence).collect(Collectors.joining("\n"));
+        return List.of(Instruction.of(failures + "\nDo not restart any member. If this folder is"
+                + " the newest copy, follow\n\"A certificate has expired\" in docs/recovery.md."));
     }
 
     /// Whether members may be running that refuse the folder's key, as after `revoke root` in

@@ -43,6 +43,10 @@ record ClusterProbe(ClientProvider clients, Path root, int clientPort) {
             return trust.isPresent() || list.isPresent();
         }
 
+        boolean hasExpiredCertificate() {
+            return failure.contains("expired since");
+        }
+
         String describeSilence() {
             return member.name() + " does not answer: " + failure;
         }
