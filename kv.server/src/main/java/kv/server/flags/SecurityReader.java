@@ -56,13 +56,15 @@ final class SecurityReader {
         }
     }
 
-    /// The console has the settings of the client ports, unless it has its own certificate.
+    /// The console has the settings of the client ports, unless it has its own certificate or CA.
     private PortSecurity console(PortSecurity client, TlsProtocols protocols) {
-        if (file("admin-cert-file").isEmpty() && file("admin-key-file").isEmpty()
-                && file("admin-trusted-ca-file").isEmpty()) {
+        boolean ownCertificate =
+                file("admin-cert-file").isPresent() || file("admin-key-file").isPresent();
+        if (!ownCertificate && file("admin-trusted-ca-file").isEmpty()) {
             return client;
         }
-        TlsSettings own = new TlsSettings(file("admin-cert-file"), file("admin-key-file"),
+        String prefix = ownCertificate ? "admin-" : "";
+        TlsSettings own = new TlsSettings(file(prefix + "cert-file"), file(prefix + "key-file"),
                 file("admin-trusted-ca-file"), Optional.empty(), Set.of(), Set.of(), false,
                 protocols);
         return new PortSecurity(own, own, own.authorities().isPresent(), false, false);

@@ -87,6 +87,17 @@ class FlagsTest {
         }
     }
 
+    @Test
+    void consoleWithOnlyItsOwnCaHasTheCertificateOfTheClientPort() {
+        var security = config("--cert-file=m.pem", "--key-file=m.key", "--trusted-ca-file=ca.pem",
+                "--admin-trusted-ca-file=browsers.pem").security();
+        var console = security.console().server();
+        assertEquals(security.client().server().certificate(), console.certificate());
+        assertEquals(security.client().server().key(), console.key());
+        assertEquals(Path.of("browsers.pem"), console.authorities().orElseThrow().path());
+        assertTrue(security.console().asksCallers());
+    }
+
     /// The tests of other modules show what these settings do.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
