@@ -1,8 +1,8 @@
 package kv.api.spi.storage;
 
 /// Thrown if a storage engine's files are corrupt: a checksum or a format is wrong, or a file is
-/// missing. Only for this exception does the server advise replacing the member, so do not throw it
-/// for a wrong setting, or for a lack of file descriptors, memory, disk space or permissions.
+/// missing. The server then advises replacing the member, so do not throw this exception for a
+/// wrong setting, or for a lack of file descriptors, memory, disk space or permissions.
 public class DamagedStorage extends StorageException {
 
     private static final long serialVersionUID = 1L;
