@@ -29,6 +29,7 @@ from pygments.util import ClassNotFound
 ROOT = Path(__file__).parent.parent
 INDEX = "docs/README.md"
 FLAGS = "docs/reference/flags.md"
+SEARCH_TERMS = ROOT / "docs-site/search-terms.txt"
 PROJECT_PAGES = {
     "Changelog": "CHANGELOG.md",
     "Security policy": "SECURITY.md",
@@ -227,12 +228,28 @@ def check_links(site: Path) -> None:
                 log.warning("%s: %s: %s", page.relative_to(site), problem, address)
 
 
+def add_search_terms(sections: list[dict[str, str]]) -> None:
+    """Lets the search find a section by words that the section itself does not use."""
+    by_location = {section["location"]: section for section in sections}
+    for line in SEARCH_TERMS.read_text("utf-8").splitlines():
+        if line and not line.startswith("#"):
+            link, terms = line.split(": ", 1)
+            location = link.replace("README.md", "index.md").replace(".md", ".html")
+            if location in by_location:
+                by_location[location]["terms"] = escape(terms, quote=False)
+            else:
+                log.warning("%s: no such section: %s", SEARCH_TERMS.name, link)
+
+
 def on_post_build(config: MkDocsConfig) -> None:
     site = Path(config.site_dir).resolve()
+    index_file = site / "search/search_index.json"
+    index = json.loads(index_file.read_text("utf-8"))
+    add_search_terms(index["docs"])
+    index_file.write_text(json.dumps(index), "utf-8")
     # Under file://, a page can load scripts but no other data. The theme's plugin "offline" would
     # take a script from another host for that.
-    index = (site / "search/search_index.json").read_text("utf-8")
-    (site / "search/search_index.js").write_text(f"var __index = {index}", "utf-8")
+    (site / "search/search_index.js").write_text(f"var __index = {json.dumps(index)}", "utf-8")
     (worker,) = site.glob("assets/javascripts/workers/search.*.min.js")
     source = json.dumps(worker.read_text("utf-8"))
     (site / "search/worker.js").write_text(f"var themeSearchWorker = {source}", "utf-8")

@@ -37,3 +37,4 @@ plugins:
       pipeline: [stemmer]
       fields:
         title: {boost: 1.5}
+        terms: {boost: 2} # from search-terms.txt

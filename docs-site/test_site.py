@@ -8,6 +8,7 @@ import threading
 import unittest
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from urllib.parse import urljoin
 
 from playwright.sync_api import expect, sync_playwright
 
@@ -28,6 +29,8 @@ QUESTIONS = {
     "migrate from etcd": "moving.html",
     "how much memory do I need": "memory.html",
     "KvdNoLeader": "alerts.html",
+    "leader keeps changing": "alerts.html",
+    "does etcdctl work": "../index.html",
     "kubead": "reference/kubeadm.html",
 }
 
@@ -46,6 +49,8 @@ class BuildTest(unittest.TestCase):
                 "\n[a](no-page.md) [b](backup.md#no-heading) [c](../kv.api/NoFile.java)\n"
                 '<img src="no-picture.webp"> <img src="https://example.org/a.png">\n'
             )
+        with (copy / "docs-site/search-terms.txt").open("a") as terms:
+            terms.write("docs/backup.md#no-section: words\n")
         command = [str(copy / "docs-site/build"), "--site-dir", str(copy / "out")]
         build = subprocess.run(command, capture_output=True, text=True)
         self.assertNotEqual(0, build.returncode)
@@ -56,6 +61,7 @@ class BuildTest(unittest.TestCase):
             "broken link: no-picture.webp",
             "loads from another host: https://example.org/a.png",
             "docs/unlisted.md",
+            "no such section: docs/backup.md#no-section",
         ):
             self.assertIn(message, build.stderr)
 
@@ -98,7 +104,7 @@ class BrowserTest(unittest.TestCase):
                 field.fill(question)
                 results.first.wait_for()
                 found = results.evaluate_all("links => links.map(link => link.href)")
-                self.assertIn(f"{base}/docs/{answer}", found[:3])
+                self.assertIn(urljoin(f"{base}/docs/", answer), found[:3])
 
         self.assertEqual([], errors)
         self.assertEqual([], [url for url in requests if not url.startswith((base, "blob:"))])

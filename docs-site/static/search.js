@@ -1,7 +1,7 @@
 // Adapts the theme's search to questions, flags and pasted messages, and lets it run under file://.
 
 /**
- * @typedef {{location: string, title: string, text: string}} Section
+ * @typedef {{location: string, title: string, text: string, terms?: string}} Section
  * @typedef {{ref: string, score: number, matchData: {metadata: object}}} Match
  */
 
@@ -17,8 +17,10 @@ function adaptSearch() {
   }));
   /** @type {any} the theme's search library */
   let lunr;
-  /** @type {Map<string, string[]>} the stems of each section's title and text, in their order */
+  /** @type {Map<string, string>} the stems of each section's title and text, in their order */
   const texts = new Map();
+  /** @type {Map<string, string[][]>} the stems of each section's title, and of its search terms */
+  const labels = new Map();
   /** @type {string[]} the stems of the question */
   let stems = [];
 
@@ -30,12 +32,27 @@ function adaptSearch() {
       .map((word) => String(lunr.stemmer(new lunr.Token(word))));
   }
 
+  /** A word inside a flag, such as --cert-file, stays as it is. @param {string} question */
+  const stemsOfQuestion = (question) => stemsOf(question.replace(/(?<!\S)\w+(?![\w-])/g,
+    (word) => SYNONYMS.get(word.toLowerCase()) ?? word));
+
+  /**
+   * How much a label has in common with the question, from 0 to 1. Rare words count more.
+   * @param {string[]} label @param {(stem: string) => number} rarity
+   */
+  function similarity(label, rarity) {
+    const weight = (/** @type {string[]} */ some) => some.reduce((sum, s) => sum + rarity(s), 0);
+    const common = weight([...new Set(label)].filter((stem) => stems.includes(stem)));
+    return 2 * common / (weight(label) + weight(stems));
+  }
+
   /** @param {Section[]} sections */
   function setUp(sections) {
     lunr = Reflect.get(self, "lunr");
-    for (const { location, title, text } of sections) {
-      const parts = [title, text].map((html) => stemsOf(html.replace(/<.*?>|&\w+;/g, " ")));
-      texts.set(location, parts.map((part) => ` ${part.join(" ")} `));
+    const plain = (/** @type {string} */ html) => html.replace(/<.*?>|&\w+;/g, " ");
+    for (const { location, title, text, terms = "" } of sections) {
+      texts.set(location, ` ${stemsOf(plain(`${title} ${text}`)).join(" ")} `);
+      labels.set(location, [plain(title), ...plain(terms).split(";")].map(stemsOfQuestion));
     }
     // The theme ignores the length of a section, so that the longest ones would always win.
     lunr.Builder.prototype.b = function () { this._b = 0.5; };
@@ -48,12 +65,14 @@ function adaptSearch() {
         }
       });
       const phrase = ` ${stems.join(" ")} `;
+      const rarity = (/** @type {string} */ stem) =>
+        lunr.idf(this.invertedIndex[stem] ?? {}, sections.length);
       for (const match of matches) {
         match.score *= Math.min(1, Object.keys(match.matchData.metadata).length / stems.length);
-        const [title, text] = texts.get(match.ref) ?? ["", ""];
         // The longer a phrase, the less likely it is there by chance.
-        if ((title + text).includes(phrase)) match.score *= Math.max(1, stems.length - 0.5);
-        if (title === phrase) match.score *= 2;
+        if (texts.get(match.ref)?.includes(phrase)) match.score *= Math.max(1, stems.length - 0.5);
+        const best = Math.max(...(labels.get(match.ref) ?? []).map((l) => similarity(l, rarity)));
+        match.score *= 1 + 8 * best ** 2;
         // The theme prefers the introduction of a page to its sections by more than this.
         if (!match.ref.includes("#")) match.score /= 2;
       }
@@ -63,9 +82,7 @@ function adaptSearch() {
 
   addEventListener("message", ({ data: message }) => {
     if (typeof message.data === "string") {
-      // A word inside a flag, such as --cert-file, stays as it is.
-      stems = stemsOf(message.data.replace(/(?<!\S)\w+(?![\w-])/g,
-        (/** @type {string} */ word) => SYNONYMS.get(word.toLowerCase()) ?? word));
+      stems = stemsOfQuestion(message.data);
       // Only words go on to the theme, which would read the hyphens of a flag as "without".
       message.data = stems.join(" ");
     } else {
