@@ -90,9 +90,13 @@ record Words(String path, CommandSpec spec) {
     }
 
     /// The names of an option and the label of its value, such as `-w, --write-out FORMAT`.
+    /// An optional value is in brackets.
     static String label(OptionSpec option) {
-        return String.join(", ", option.names())
-                + (hasValue(option) ? " " + option.paramLabel() : "");
+        String names = String.join(", ", option.names());
+        if (hasValue(option)) {
+            return names + " " + option.paramLabel();
+        }
+        return option.typeInfo().isBoolean() ? names : names + "[=" + option.paramLabel() + "]";
     }
 
     static boolean hasValue(OptionSpec option) {
