@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import kv.api.pb.raftpb.Message;
 import kv.transport.peer.client.PeerAnswer;
 import kv.transport.peer.client.PeerRequest;
@@ -21,14 +22,14 @@ final class PostLane {
 
     private final PeerContext peer;
     private final MessageQueue queue;
-    private final Runnable arrived;
+    private final Supplier<Runnable> beginPost;
     private int posting;
     private volatile boolean stopped;
 
-    /// @param arrived called when the peer has confirmed a message
-    PostLane(PeerContext peer, Runnable arrived) {
+    /// @param beginPost called before each post; its result runs when the peer has confirmed it
+    PostLane(PeerContext peer, Supplier<Runnable> beginPost) {
         this.peer = peer;
-        this.arrived = arrived;
+        this.beginPost = beginPost;
         this.queue = new MessageQueue(MAX_MESSAGES, peer.links().queueBytes());
     }
 
@@ -64,6 +65,7 @@ final class PostLane {
         Map<String, String> headers = peer.self().requestHeaders();
         headers.put("Content-Type", "application/protobuf");
         byte[] body = message.toByteArray();
+        Runnable arrived = beginPost.get();
         // Not repeatable: a leader would append a proposal twice, and one of etcd could confirm a
         // stale read with a second read-index request. Raft itself repeats what matters.
         peer.links().client()

@@ -31,7 +31,7 @@ final class RemotePeer {
         this.member = member;
         appends = new StreamWriter(context, StreamKind.MSGAPP);
         others = new StreamWriter(context, StreamKind.MESSAGE);
-        posts = new PostLane(context, others::onPostArrived);
+        posts = new PostLane(context, others::beginPost);
         appendReader = new StreamReader(context, StreamKind.MSGAPP, this::refused);
         otherReader = new StreamReader(context, StreamKind.MESSAGE, this::refused);
         prober = new Prober(context, () -> connected() && !status().silent());

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import kv.api.pb.raftpb.Message;
 import kv.transport.peer.TermProposalResult;
 import kv.transport.peer.codec.FrameEncoder;
@@ -27,8 +28,9 @@ final class StreamWriter {
     private final PeerContext peer;
     private final StreamKind kind;
     private volatile Outgoing attached;
-    /// Whether the last closed stream took proposals with a term, and no post has arrived since.
-    private volatile boolean termStreamLost;
+    /// Stands for the last closed stream if that stream took proposals with a term, and no later
+    /// post has arrived. Otherwise null.
+    private final AtomicReference<Object> lostTermStream = new AtomicReference<>();
     private boolean stopped;
 
     /// The result of offering a message: enqueued, not enqueued because the queue is full, or not
@@ -50,7 +52,7 @@ final class StreamWriter {
     TermProposalResult offerTermProposal(Message proposal) {
         Outgoing outgoing = attached;
         if (outgoing == null) {
-            return termStreamLost
+            return lostTermStream.get() != null
                     ? TermProposalResult.STREAM_CLOSED : TermProposalResult.UNSUPPORTED;
         }
         if (!outgoing.takesTermProposals) {
@@ -64,12 +66,16 @@ final class StreamWriter {
 
     /// Whether [#offerTermProposal] would report a closed stream now.
     boolean hasLostTermStream() {
-        return attached == null && termStreamLost;
+        return attached == null && lostTermStream.get() != null;
     }
 
-    /// Called when a posted message has arrived. So the peer lives, and proposals may be posted.
-    void onPostArrived() {
-        termStreamLost = false;
+    /// Called before a message is posted. If the message arrives, the peer has outlived the lost
+    /// stream, and proposals may be posted. A post from before the loss proves nothing.
+    ///
+    /// @return what to run when the message has arrived
+    Runnable beginPost() {
+        Object lost = lostTermStream.get();
+        return () -> lostTermStream.compareAndSet(lost, null);
     }
 
     /// Whether the peer has requested this stream and its connection is open.
@@ -123,7 +129,7 @@ final class StreamWriter {
             if (attached != gone) {
                 return;
             }
-            termStreamLost = gone.takesTermProposals;
+            lostTermStream.set(gone.takesTermProposals ? new Object() : null);
             attached = null;
         }
         peer.status().deactivate(kind.label(), "stream closed");

@@ -121,6 +121,26 @@ class FailoverLinksTest {
         }
     }
 
+    /// The peer may have answered that post just before it exited.
+    @Test
+    void aLateAnswerToAnEarlierPostDoesNotMakeUpForTheStreamOfProposals() throws IOException {
+        try (var one = TestMember.open(1); var two = TestMember.open(2)) {
+            two.links().connect(one.id, List.of(two.url()));
+            two.takes = false;
+            one.connect(two).send(MessageType.MsgHeartbeatResp, two, 0);
+            two.hear();
+            RemotePeer peer = one.links().member(two.id);
+            closeProposalStream(peer);
+
+            two.takeAll();
+            await("the answer has arrived", peer.status()::active);
+            peer.context().home().submit(() -> { }).syncUninterruptibly();
+
+            assertEquals(TermProposalResult.STREAM_CLOSED,
+                    one.links().offerTermProposal(proposal(1, 2)));
+        }
+    }
+
     @Test
     void aPeerThatTakesOnlyPostsGetsProposalsWithoutATerm() throws IOException {
         try (var one = TestMember.open(1); var two = TestMember.open(2)) {
@@ -156,8 +176,12 @@ class FailoverLinksTest {
     private static void closeProposalStream(TestMember one, TestMember two) {
         two.links().connect(one.id, List.of(two.url()));
         one.connect(two);
+        closeProposalStream(one.links().member(two.id));
+    }
+
+    private static void closeProposalStream(RemotePeer peer) {
         var stream = new EmbeddedChannel();
-        one.links().member(two.id).attach(StreamKind.MESSAGE, stream, true);
+        peer.attach(StreamKind.MESSAGE, stream, true);
         stream.close();
     }
 
