@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kv.api.pb.raftpb.Message;
 import kv.api.pb.raftpb.MessageType;
@@ -133,7 +134,8 @@ class FailoverLinksTest {
             closeProposalStream(peer);
 
             two.takeAll();
-            await("the answer has arrived", peer.status()::active);
+            await("the answer has arrived", () ->
+                    one.metrics.count("etcd_network_peer_sent_bytes_total", Map.of("To", "2")) > 0);
             peer.context().home().submit(() -> { }).syncUninterruptibly();
 
             assertEquals(TermProposalResult.STREAM_CLOSED,
