@@ -6,6 +6,7 @@
 /// - `ReleasedDataIT` opens old data directories.
 /// - `ReleasedFeaturesIT` uses what else was stored, such as users, limits and exports.
 /// - `ReleasedClusterIT` starts an old cluster with a replica and an unfinished join.
+/// - `ReleasedLearnerIT` uses a learner's agreement with etcd, and its count of failed starts.
 /// - `ReleasedBackupIT` restores old backups.
 /// - `ReleasedApiIT` compares exported packages.
 /// - `ReleasedPluginsIT` runs old plugins.

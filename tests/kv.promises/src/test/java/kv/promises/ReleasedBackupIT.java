@@ -64,6 +64,14 @@ class ReleasedBackupIT {
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }
 
+    /// Since 0.9.0, a replica writes the backup while etcd leads, so the entries are etcd's.
+    @Test
+    void backupOfAnEtcdClusterIsRestored() throws IOException {
+        String name = "backup/1be23404/etcd";
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
+        assertRestored(name, List.of(), "--to-revision=" + earlier);
+    }
+
     /// @param access the flags for reading the backup
     /// @param earlier the flag that selects the moment of [ServedState#old]
     private void assertRestored(String name, List<String> access, String earlier)

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a released version stored besides keys must keep its effect: users, the key index, v2 keys,
 /// the files of etcd, limits, times of revisions, audit records, the origin of an alarm, the proof
-/// of a founding, quotas, revocations, and exports.
+/// of a founding, quotas, revocations, the marker of a bump, and exports.
 @Timeout(180)
 class ReleasedFeaturesIT {
 
@@ -44,10 +44,11 @@ class ReleasedFeaturesIT {
     private static final String NOSPACE = "data/420b4f05/rocksdb-nospace";
     private static final String FOUNDER = "data/72695def/rocksdb-founder";
     private static final String QUOTAS = "data/be833971/rocksdb-quotas";
+    private static final String BUMPED = "data/1be23404/rocksdb-bumped";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES =
-            Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE, FOUNDER, QUOTAS);
+            Set.of(USERS, INDEX, V2, TAKEOVER, LIMITS, NOSPACE, FOUNDER, QUOTAS, BUMPED);
 
     @TempDir
     private Path folder;
@@ -135,16 +136,34 @@ class ReleasedFeaturesIT {
 
     @Test
     void v2KeysAreServed() throws Exception {
-        JsonObject expected = Released.json(V2).getAsJsonObject("v2");
-        assertFalse(expected.isEmpty());
         try (ProcessMember server = Released.start(V2, folder, "--enable-v2")) {
-            for (String path : expected.keySet()) {
-                // The remaining time of a key changes; its `expiration` does not.
-                String body = HttpRequests.get(server.clientUrl().resolve("/v2/keys" + path)).body()
-                        .replaceAll(",\"ttl\":\\d+", "");
-                assertEquals(expected.get(path), new Gson().fromJson(body, JsonObject.class));
-            }
+            assertServesV2Keys(V2, server);
             ServedState.assertMatchesRecording(V2, server);
+        }
+    }
+
+    /// No v2 key has changed since the recovery, so only `_kvd/v2/bumped` raises the index.
+    @Test
+    void v2IndexStaysRaisedAfterARecovery() throws Exception {
+        long index = Released.json(BUMPED).get("v2Index").getAsLong();
+        try (ProcessMember server = Released.start(BUMPED, folder, "--enable-v2")) {
+            assertServesV2Keys(BUMPED, server);
+            ServedState.assertMatchesRecording(BUMPED, server);
+            JsonObject created = HttpRequests.json(HttpRequests.post(
+                    server.clientUrl().resolve("/v2/keys/dir?value=new"), "", Map.of()));
+            assertEquals(index + 1,
+                    created.getAsJsonObject("node").get("createdIndex").getAsLong());
+        }
+    }
+
+    private static void assertServesV2Keys(String name, ProcessMember server) throws Exception {
+        JsonObject expected = Released.json(name).getAsJsonObject("v2");
+        assertFalse(expected.isEmpty());
+        for (String path : expected.keySet()) {
+            // The remaining time of a key changes; its `expiration` does not.
+            String body = HttpRequests.get(server.clientUrl().resolve("/v2/keys" + path)).body()
+                    .replaceAll(",\"ttl\":\\d+", "");
+            assertEquals(expected.get(path), new Gson().fromJson(body, JsonObject.class));
         }
     }
 

@@ -89,6 +89,21 @@ class ReleasedInitIT {
         }
     }
 
+    /// The last change is valid only while this build computes the recorded checksum of the
+    /// description. A new field in the description must not change that checksum.
+    @Test
+    void lastChangeIsUndone() throws IOException {
+        Path cluster = Released.unpack("init/1be23404", folder.resolve("kvd-cluster"));
+        Path file = cluster.resolve("members/m1/kvd.yml");
+        String recorded = Files.readString(file);
+        assertTrue(recorded.contains("max-txn-ops: 200\n"), recorded);
+
+        LinkedImage.BUILT.kvd().inDirectory(folder).succeed("init", "undo", "set");
+        List<String> settings = Files.readAllLines(file);
+        assertTrue(settings.contains("max-txn-ops: 150"), settings::toString);
+        assertTrue(settings.stream().noneMatch(line -> line.startsWith("max-event-loops")));
+    }
+
     /// Starts m1 with its recorded configuration, but in the test's folder and on free ports.
     private RunningProcess start(Path cluster, ReservedPorts ports) throws IOException {
         Path file = cluster.resolve("members/m1/kvd.yml");

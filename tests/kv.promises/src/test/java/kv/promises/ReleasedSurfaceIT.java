@@ -142,6 +142,14 @@ class ReleasedSurfaceIT {
         LinkedImage.BUILT.kvd().succeed(List.of(command.split(" ")));
     }
 
+    /// The steps that `kvd init` prints depend on these exit codes.
+    @Test
+    void configurationIsCheckedFromTheInput() throws IOException {
+        ExternalCommand check = LinkedImage.BUILT.kvd().with("check-config", "--stdin");
+        check.withInput("max-txn-ops: 200\n").succeed();
+        assertEquals(1, check.withInput("max-txn-ops: many\n").run().exitCode());
+    }
+
     private static SortedSet<String> commands(String list) throws IOException {
         return recorded(list).stream().map(line -> line.substring(0, line.lastIndexOf(' ')))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -65,6 +65,12 @@ class ChartUpgradeIT {
         upgradeAndRollBack(RenderedChart.FIFTH_CHART, directory);
     }
 
+    @Test
+    @ExtendWith(IsolatedNetwork.class)
+    void upgradesTheSixthChartAndRollsBack(@TempDir Path directory) throws Exception {
+        upgradeAndRollBack(RenderedChart.SIXTH_CHART, directory);
+    }
+
     /// Right after a release, the image is older than this chart, so no value may need a new flag.
     @Test
     @ExtendWith(IsolatedNetwork.class)

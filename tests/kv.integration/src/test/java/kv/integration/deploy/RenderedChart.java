@@ -10,15 +10,16 @@ import kv.harness.ExternalCommand;
 record RenderedChart(List<ManifestPart> objects) {
 
     static final Path CHART = ContainerSpec.JLINK.resolve("deploy/chart");
-    /// The charts of 0.3, of 0.4.0, of 0.5.0, of 0.6.0, of 0.7.0 and of 0.8.0.
+    /// The charts of 0.3, of 0.4.0, of 0.5.0, of 0.6.0, of 0.7.0, of 0.8.0 and of 0.9.0.
     static final Path FIRST_CHART = released("d9b154be");
     static final Path SECOND_CHART = released("8171441c");
     static final Path THIRD_CHART = released("420b4f05");
     static final Path FOURTH_CHART = released("a5dbaf4e");
     static final Path FIFTH_CHART = released("72695def");
-    static final Path NEWEST_CHART = released("be833971");
-    static final List<Path> RELEASED_CHARTS = List.of(
-            FIRST_CHART, SECOND_CHART, THIRD_CHART, FOURTH_CHART, FIFTH_CHART, NEWEST_CHART);
+    static final Path SIXTH_CHART = released("be833971");
+    static final Path NEWEST_CHART = released("1be23404");
+    static final List<Path> RELEASED_CHARTS = List.of(FIRST_CHART, SECOND_CHART, THIRD_CHART,
+            FOURTH_CHART, FIFTH_CHART, SIXTH_CHART, NEWEST_CHART);
 
     private static Path released(String commit) {
         return ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/" + commit);

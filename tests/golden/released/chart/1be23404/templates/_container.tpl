@@ -1,0 +1,104 @@
+{{/*
+Arguments: the values, the key of a security context, and its defaults as in values.yaml. After
+--reuse-values from an older chart, the values lack those defaults, and valuesVersion.
+*/}}
+{{- define "kvd.securityContext" -}}
+{{- $values := first . }}
+{{- $context := ternary dict (fromYaml (last .)) (hasKey $values "valuesVersion") }}
+{{- range $key, $value := get $values (index . 1) | default dict }}
+  {{- $_ := set $context $key $value }}
+  {{- if kindIs "invalid" $value }}{{ $_ = unset $context $key }}{{ end }}
+{{- end -}}
+securityContext: {{- toYaml $context | nindent 2 }}
+{{- end }}
+
+{{/* What the pods of members and of hooks have in common. */}}
+{{- define "kvd.pod" -}}
+{{- with .Values.serviceAccountName -}}
+serviceAccountName: {{ quote . }}
+{{ end -}}
+{{- with .Values.priorityClassName -}}
+priorityClassName: {{ quote . }}
+{{ end -}}
+# A service named etcd would add ETCD_* variables.
+enableServiceLinks: false
+imagePullSecrets: {{- toYaml .Values.imagePullSecrets | nindent 2 }}
+nodeSelector: {{- toYaml .Values.nodeSelector | nindent 2 }}
+tolerations: {{- toYaml .Values.tolerations | nindent 2 }}
+{{ include "kvd.securityContext" (list .Values "podSecurityContext" `{runAsNonRoot: true,
+    runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, fsGroupChangePolicy: OnRootMismatch,
+    seccompProfile: {type: RuntimeDefault}}`) }}
+{{- end }}
+
+{{- define "kvd.image" -}}
+image: {{ required "set image to your build of jlink/Dockerfile" .Values.image | quote }}
+{{ include "kvd.securityContext" (list .Values "securityContext" `{readOnlyRootFilesystem: true,
+    allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}`) }}
+{{- end }}
+
+{{/* The arguments name a function of the script. A hook may run before any ConfigMap exists. */}}
+{{- define "kvd.script" -}}
+command:
+  - bash
+  - -c
+  - | {{- .Files.Get "scripts/pod.sh" | trim | nindent 4 }}
+  - pod.sh
+{{- end }}
+
+{{/* What the container of a member and that of its restore have in common. */}}
+{{- define "kvd.container" -}}
+{{- $backup := .Values.backup | default dict -}}
+{{ include "kvd.image" . }}
+{{ include "kvd.script" . }}
+envFrom:
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-plan, optional: true}
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-founded, optional: true}
+  - configMapRef: {name: {{ include "kvd.fullname" . }}-rolled-back, optional: true}
+  # After the markers, so that they override nothing.
+  - configMapRef: {name: {{ include "kvd.fullname" . | quote }}}
+  {{- with $backup.credentialsSecret }}
+  - secretRef: {name: {{ quote . }}}
+  {{- end }}
+resources:
+  requests: {cpu: {{ quote .Values.cpu }}, memory: {{ .Values.memory }}}
+  # The member plans its memory by this limit.
+  limits: {memory: {{ .Values.memory }}}
+volumeMounts:
+  - {name: tmp, mountPath: /tmp}
+  - {name: data, mountPath: /var/lib/kvd}
+  {{- include "kvd.joinMounts" . | nindent 2 }}
+  {{- if .Values.tls.peerSecret }}
+  - {name: peer-tls, mountPath: /etc/kvd/peer, readOnly: true}
+  {{- end }}
+  {{- if (.Values.auth).rootPasswordSecret }}
+  - {name: root-password, mountPath: /etc/kvd/root, readOnly: true}
+  {{- end }}
+  {{- if .snapshotClaim }}
+  - {name: snapshot, mountPath: /snapshot, readOnly: true}
+  {{- end }}
+  {{- if $backup.keySecret }}
+  - {name: backup-key, mountPath: /etc/kvd/backup, readOnly: true}
+  {{- end }}
+  {{- if $backup.claimName }}
+  - {name: backup, mountPath: /var/backups/kvd}
+  {{- end }}
+  {{- range .Values.extraVolumeMounts }}
+  - {{ toJson . }}
+  {{- end }}
+env:
+  - name: POD_NAME
+    valueFrom:
+      fieldRef: {fieldPath: metadata.name}
+  - {name: RELEASE, value: {{ include "kvd.fullname" . | quote }}}
+  {{- include "kvd.joinVariables" . | nindent 2 }}
+  {{- if .Values.tls.clientSecret }}
+  # For kvsh and etcdctl in the container.
+  - {name: ETCDCTL_ENDPOINTS, value: "https://$(POD_NAME).{{ include "kvd.domain" . }}:2379"}
+  - {name: ETCDCTL_CERT, value: /etc/kvd/client/tls.crt}
+  - {name: ETCDCTL_KEY, value: /etc/kvd/client/tls.key}
+  - {name: ETCDCTL_CACERT, value: /etc/kvd/client/ca.crt}
+  {{- end }}
+  {{- range .Values.extraEnv }}
+  - {{ toJson . }}
+  {{- end }}
+{{- end }}
