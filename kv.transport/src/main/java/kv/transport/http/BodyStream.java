@@ -33,7 +33,7 @@ final class BodyStream extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (streaming && message instanceof HttpContent content) {
-            take(content);
+            take(ctx, content);
         } else if (message instanceof HttpRequest head && streams(head)) {
             streaming = true;
             ctx.fireChannelRead(alone(head));
@@ -54,7 +54,7 @@ final class BodyStream extends ChannelInboundHandlerAdapter {
         return request;
     }
 
-    private void take(HttpContent content) {
+    private void take(ChannelHandlerContext ctx, HttpContent content) {
         try {
             boolean broken = content.decoderResult().isFailure();
             boolean last = content instanceof LastHttpContent;
@@ -63,7 +63,9 @@ final class BodyStream extends ChannelInboundHandlerAdapter {
                 streaming = false;
                 sink = NOWHERE;
             }
-            if (!broken) {
+            if (broken) {
+                ctx.close();
+            } else {
                 taker.piece(ByteBufUtil.getBytes(content.content()), last);
             }
         } finally {

@@ -8,12 +8,16 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.WebSocket;
+import kv.net.RefusalLog;
 import kv.transport.http.websocket.Handshake;
 import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.LingeringClose;
@@ -37,6 +42,7 @@ import kv.transport.netty.ReadGate;
 final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(HttpConnection.class.getName());
+    private static final RefusalLog FAILURES = new RefusalLog(LOG);
 
     /// Time to send the response after the client has half-closed the connection, in milliseconds.
     private static final long HALF_CLOSED_MS = 10_000;
@@ -44,11 +50,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final HttpProtocol protocol;
     private final RequestClock clock;
     private final RequestMemory memory;
-    private final Deque<FullHttpRequest> waiting = new ArrayDeque<>();
+    /// Requests, and the responses that [RequestAggregator] has made, in the order of arrival.
+    private final Deque<FullHttpMessage> waiting = new ArrayDeque<>();
     private ChannelHandlerContext ctx;
     private HttpSite site;
     private ChannelFuture lastWrite;
     private Exchange current;
+    private boolean answersHead;
     private boolean taking;
     private boolean ending;
     private boolean inputClosed;
@@ -57,6 +65,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.memory = memory;
         this.protocol = protocol;
         this.clock = clock;
+    }
+
+    /// Creates the encoder of this connection, which leaves out the body of a response to `HEAD`.
+    HttpResponseEncoder responseEncoder() {
+        return new HttpResponseEncoder() {
+            @Override
+            protected boolean isContentAlwaysEmpty(HttpResponse response) {
+                return answersHead || super.isContentAlwaysEmpty(response);
+            }
+        };
     }
 
     @Override
@@ -68,15 +86,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        FullHttpRequest request = (FullHttpRequest) message;
+        FullHttpMessage arrived = (FullHttpMessage) message;
         if (ending) {
             // The connection is closing. The client has sent this request before it could know
             // that, so the request is discarded.
-            request.release();
+            arrived.release();
             return;
         }
         clock.requestArrived();
-        waiting.add(request);
+        waiting.add(arrived);
         takeRequests();
     }
 
@@ -112,7 +130,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void takeNext() {
-        FullHttpRequest request = waiting.remove();
+        FullHttpMessage next = waiting.remove();
+        answersHead = next instanceof HttpRequest head && head.method().equals(HttpMethod.HEAD);
+        if (next instanceof FullHttpResponse response) {
+            send(response);
+            return;
+        }
+        FullHttpRequest request = (FullHttpRequest) next;
         memory.onDispatch(request.content().readableBytes());
         try {
             take(request);
@@ -121,14 +145,22 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void take(FullHttpRequest request) {
-        Optional<Malformed> malformed = Malformed.of(request);
-        if (malformed.isPresent()) {
+    /// Sends a refusal, or the `100 Continue` for which the client waits with its body.
+    private void send(FullHttpResponse response) {
+        boolean interim = response.status().equals(HttpResponseStatus.CONTINUE);
+        lastWrite = ctx.writeAndFlush(response);
+        if (!interim) {
             protocol.counts().malformed();
             ending = true;
-            endAfter(ctx.writeAndFlush(malformed.get().response()));
-            return;
+            endAfter(lastWrite);
+        } else if (inputClosed) {
+            drain();
+        } else if (waiting.isEmpty()) {
+            clock.requestBegan();
         }
+    }
+
+    private void take(FullHttpRequest request) {
         // Does not upgrade if more requests are pipelined after this one, because their responses
         // are expected in HTTP/1.1.
         Optional<Upgrade> upgrade =
@@ -183,12 +215,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ChannelPipeline pipeline = ctx.pipeline();
         pipeline.remove(BodyStream.class);
         pipeline.remove(StreamedRequestBody.class);
-        pipeline.remove(BodyLimit.class);
+        pipeline.remove(RequestAggregator.class);
         pipeline.remove(this);
         // Only HTTP/1.1 handles half-closed connections. Others must end with their client.
         pipeline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         install.run();
-        pipeline.remove(HttpServerCodec.class);
+        pipeline.remove(HttpResponseEncoder.class);
+        pipeline.remove(RequestDecoder.class);
         // If the request was queued behind an earlier one, reading from the connection is still
         // paused.
         ReadGate.of(pipeline.channel()).hold(pipeline.channel(), false);
@@ -280,7 +313,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void dropWaiting() {
-        waiting.forEach(FullHttpRequest::release);
+        waiting.forEach(FullHttpMessage::release);
         waiting.clear();
     }
 
@@ -290,7 +323,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (cause instanceof Error broken) {
             Thread loop = Thread.currentThread();
             loop.getUncaughtExceptionHandler().uncaughtException(loop, broken);
-        } else if (!(cause instanceof IOException)) {
+        } else if (!(cause instanceof IOException)
+                && FAILURES.isNew("HTTP connection failed: " + cause.getClass().getName())) {
             LOG.log(System.Logger.Level.WARNING, "HTTP connection failed", cause);
         }
     }

@@ -5,10 +5,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -39,8 +37,6 @@ public final class HttpProtocol implements NettyProtocol {
     /// Length of the longest HTTP method. If the first characters of a connection contain no space
     /// after that length, it is not HTTP.
     private static final int LONGEST_METHOD = 24;
-
-    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final HttpConfig config;
     private final ClientMemory memory;
@@ -135,13 +131,11 @@ public final class HttpProtocol implements NettyProtocol {
                 clock,
                 requests,
                 new LineEndNormalizer(),
-                new HttpServerCodec(new HttpDecoderConfig()
-                        .setMaxInitialLineLength(config.maxHeaderBytes())
-                        .setMaxHeaderSize(config.maxHeaderBytes())
-                        .setMaxChunkSize(CHUNK_BYTES)),
+                connection.responseEncoder(),
+                new RequestDecoder(config.maxHeaderBytes()),
                 new BodyStream(streamedPaths),
                 new StreamedRequestBody(site, requests, connection::takeRequests),
-                new BodyLimit(config.maxBodyBytes(), requests),
+                new RequestAggregator(config.maxBodyBytes(), requests),
                 connection);
         ReadGate.of(channel).replay(firstBytes);
     }

@@ -3,14 +3,12 @@ package kv.transport.http;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.TooLongHttpContentException;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +21,10 @@ import java.util.Optional;
 /// @param reason the text of the status line
 record Malformed(int code, String reason) {
 
-    /// Checks a request; empty if it is valid.
-    static Optional<Malformed> of(FullHttpRequest request) {
+    static final Malformed TOO_LARGE = new Malformed(413, "Request Entity Too Large");
+
+    /// Checks the request line and the header fields; empty if they are valid.
+    static Optional<Malformed> of(HttpRequest request) {
         DecoderResult read = request.decoderResult();
         if (read.isFailure()) {
             return Optional.of(of(read.cause()));
@@ -36,13 +36,12 @@ record Malformed(int code, String reason) {
             return Optional.of(new Malformed(505,
                     "HTTP Version Not Supported: unsupported protocol version"));
         }
-        return hostFault(request).or(() -> targetFault(request));
+        return hostFault(request).or(() -> targetFault(request)).or(() -> expectFault(request));
     }
 
-    private static Malformed of(Throwable cause) {
+    /// The reason for a failure of Netty's decoder.
+    static Malformed of(Throwable cause) {
         return switch (cause) {
-            case TooLongHttpContentException failure ->
-                    new Malformed(413, "Request Entity Too Large");
             case TooLongHttpHeaderException failure -> tooLongHeader();
             case TooLongHttpLineException failure -> tooLongHeader();
             default -> badRequest("");
@@ -76,6 +75,18 @@ record Malformed(int code, String reason) {
         } catch (IllegalArgumentException e) {
             return Optional.of(badRequest(""));
         }
+    }
+
+    private static Optional<Malformed> expectFault(HttpRequest request) {
+        return request.headers().get(HttpHeaderNames.EXPECT, "").isEmpty()
+                || expectsContinue(request)
+                ? Optional.empty() : Optional.of(new Malformed(417, "Expectation Failed"));
+    }
+
+    /// Whether the request has the only expectation that can be met.
+    static boolean expectsContinue(HttpRequest request) {
+        return request.headers().containsValue(
+                HttpHeaderNames.EXPECT, HttpHeaderValues.CONTINUE, true);
     }
 
     FullHttpResponse response() {

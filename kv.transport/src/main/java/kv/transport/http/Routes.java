@@ -13,6 +13,7 @@ import kv.api.spi.http.HttpHandler;
 final class Routes {
 
     private final TreeMap<String, HttpHandler> byPrefix = new TreeMap<>();
+    private final int longestPrefix;
 
     /// @throws IllegalArgumentException if two handlers have the same prefix (the message names
     ///         both) or a prefix is not an absolute path
@@ -20,6 +21,7 @@ final class Routes {
         for (HttpHandler handler : handlers) {
             handler.prefixes().forEach(prefix -> add(prefix, handler));
         }
+        longestPrefix = byPrefix.keySet().stream().mapToInt(String::length).max().orElse(0);
     }
 
     private void add(String prefix, HttpHandler handler) {
@@ -36,7 +38,9 @@ final class Routes {
     }
 
     Optional<HttpHandler> find(String path) {
-        String prefix = path;
+        // Each turn copies the prefix, so a long path must not be shortened segment by segment.
+        String prefix = path.length() <= longestPrefix
+                ? path : path.substring(0, path.lastIndexOf('/', longestPrefix));
         while (!prefix.isEmpty()) {
             HttpHandler handler = byPrefix.get(prefix);
             if (handler != null) {
