@@ -2,7 +2,6 @@ package kv.admin.audit;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +28,7 @@ record Entry(String kind, String time, String text, Optional<String> took,
         try {
             JsonObject json = JsonParser.parseString(line).getAsJsonObject();
             return kind(json).map(kind -> read(kind, json));
-        } catch (JsonParseException | IllegalStateException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }

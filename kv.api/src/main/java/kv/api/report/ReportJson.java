@@ -50,7 +50,7 @@ public final class ReportJson {
     public static <T> Optional<T> readLine(String line, Class<T> type) {
         try {
             return Optional.ofNullable(read(line, type));
-        } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }
@@ -59,7 +59,7 @@ public final class ReportJson {
         try {
             EventRecord event = STRICT.fromJson(json, EventRecord.class);
             return event.kind() == null || event.subject() == null ? null : event;
-        } catch (JsonParseException | NumberFormatException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return null;
         }
     }

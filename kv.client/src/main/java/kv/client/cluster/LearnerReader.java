@@ -1,14 +1,12 @@
 package kv.client.cluster;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import kv.api.KvException;
 import kv.api.report.JoinStatusReport;
 import kv.api.report.ReportJson;
 import kv.api.service.ClientCall;
@@ -61,7 +59,7 @@ record LearnerReader(ClientSession session, Supplier<ClientCall> call) {
                     .map(url -> session.post(
                             url, "/kvd/" + name + "?member=" + member.hexId(), "{}", call.get()))
                     .map(text -> JsonParser.parseString(text).getAsJsonObject()).map(read);
-        } catch (KvException | JsonParseException | IllegalStateException etcdOrEarlierKvd) {
+        } catch (RuntimeException etcdOrEarlierKvd) { // a refusal, or one of Gson's many kinds
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package kv.member.cluster;
 
-import com.google.gson.JsonParseException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.net.URI;
@@ -102,8 +101,7 @@ public final class ConfChanges {
             MemberRow member = decoded.member();
             member.peerUrls().forEach(URI::create);
             return member.id() == id && (decoded.promotes() || !member.peerUrls().isEmpty());
-        } catch (JsonParseException | IllegalStateException | ClassCastException
-                | UnsupportedOperationException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return false;
         }
     }

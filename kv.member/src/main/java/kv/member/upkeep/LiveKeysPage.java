@@ -1,7 +1,6 @@
 package kv.member.upkeep;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import java.util.ArrayList;
 import java.util.List;
 import kv.store.mvcc.LiveKeyChecksums.Sample;
@@ -38,7 +37,7 @@ public final class LiveKeysPage {
         long[][] rows;
         try {
             rows = GSON.fromJson(text, long[][].class);
-        } catch (JsonParseException | IllegalArgumentException malformed) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return List.of();
         }
         if (rows == null || rows.length == 0 || !hasFields(rows[0], ID_FIELD_COUNT)

@@ -2,7 +2,6 @@ package kv.member.upkeep;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -168,8 +167,7 @@ public final class PeerHashes {
             return Optional.of(new MemberHash(new KvHash((int) number(json, "hash"),
                     number(json, "hash_revision"), number(json, "compact_revision")),
                     header == null ? 0 : number(header, "revision")));
-        } catch (JsonParseException | IllegalStateException | ClassCastException
-                | NumberFormatException | NullPointerException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }

@@ -2,13 +2,13 @@ package kv.server.discovery;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import kv.member.config.Discovery;
 import kv.net.Url;
 
@@ -29,7 +29,10 @@ final class WebRegistry implements Registry {
 
     @Override
     public int size() {
-        JsonObject answer = ask("GET", "/_config/size", "");
+        return ask("GET", "/_config/size", "", WebRegistry::sizeIn);
+    }
+
+    private static int sizeIn(JsonObject answer) {
         if (code(answer) == KEY_NOT_FOUND) {
             throw new Refused("discovery: size key not found");
         }
@@ -42,7 +45,10 @@ final class WebRegistry implements Registry {
 
     @Override
     public List<Entry> entries() {
-        JsonObject directory = node(ask("GET", "/", ""));
+        return ask("GET", "/", "", answer -> entriesIn(node(answer)));
+    }
+
+    private static List<Entry> entriesIn(JsonObject directory) {
         List<Entry> entries = new ArrayList<>();
         if (directory.has("nodes")) {
             for (JsonElement element : directory.getAsJsonArray("nodes")) {
@@ -60,22 +66,25 @@ final class WebRegistry implements Registry {
     @Override
     public void register(String id, String member) {
         String value = "value=" + URLEncoder.encode(member, StandardCharsets.UTF_8);
-        JsonObject answer = ask("PUT", "/" + id + "?prevExist=false", value);
-        if (code(answer) == KEY_EXISTS) {
-            throw new Refused("discovery: found duplicate id");
-        }
-        node(answer);
+        ask("PUT", "/" + id + "?prevExist=false", value, answer -> {
+            if (code(answer) == KEY_EXISTS) {
+                throw new Refused("discovery: found duplicate id");
+            }
+            return node(answer);
+        });
     }
 
-    private JsonObject ask(String method, String path, String form) {
+    private <T> T ask(String method, String path, String form, Function<JsonObject, T> read) {
         try {
             byte[] body = client.ask(
                     method, Url.parse(url + path).toUri(), form.getBytes(StandardCharsets.UTF_8));
-            return JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
-                    .getAsJsonObject();
+            return read.apply(JsonParser.parseString(new String(body, StandardCharsets.UTF_8))
+                    .getAsJsonObject());
         } catch (CompletionException e) {
             throw new Unavailable(String.valueOf(e.getCause()));
-        } catch (JsonParseException | IllegalStateException | IllegalArgumentException e) {
+        } catch (Refused | Unavailable known) {
+            throw known;
+        } catch (RuntimeException e) { // Gson has many kinds
             throw new Refused("discovery: bad discovery endpoint");
         }
     }

@@ -1,7 +1,6 @@
 package kv.server.flags;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.util.HashMap;
 import java.util.List;
@@ -37,12 +36,12 @@ final class RotationText {
         }
         try {
             return Optional.of(rotation(members(values.text("log-rotation-config-json"))));
-        } catch (JsonParseException | IllegalStateException e) {
-            throw refused("improperly formatted log rotation config: " + e.getMessage());
         } catch (NumberFormatException | UnsupportedOperationException e) {
             throw refused("invalid log rotation config: " + e.getMessage())
                     .advise("give maxsize in megabytes and maxage in days, such as"
                             + " {\"maxsize\": 100, \"maxage\": 7}");
+        } catch (RuntimeException e) { // Gson has many kinds
+            throw refused("improperly formatted log rotation config: " + e.getMessage());
         }
     }
 

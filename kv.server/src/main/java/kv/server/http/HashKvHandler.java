@@ -73,7 +73,7 @@ public final class HashKvHandler implements HttpHandler {
         HashKVRequest request;
         try {
             request = request(new String(exchange.body(), StandardCharsets.UTF_8));
-        } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             PlainText.error(exchange, BAD_REQUEST, "error unmarshalling request");
             return;
         }

@@ -1,7 +1,6 @@
 package kv.server.http;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +44,7 @@ public final class LogLevelHandler implements HttpHandler {
             JsonObject body = JsonParser.parseString(
                     new String(exchange.body(), StandardCharsets.UTF_8)).getAsJsonObject();
             name = body.has("Level") ? body.get("Level").getAsString() : "";
-        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             refuse(exchange, "Invalid json body");
             return;
         }

@@ -50,7 +50,7 @@ public final class ClusterRows {
 
         /// Decodes the downgrade from a row's value.
         ///
-        /// @throws com.google.gson.JsonParseException if the bytes are not a JSON object
+        /// @throws com.google.gson.JsonParseException if the bytes are not such a JSON object
         public static Downgrade decode(byte[] row) {
             Json json = Json.parse(row);
             return new Downgrade(json.text("target-version"), json.flag("enabled"));

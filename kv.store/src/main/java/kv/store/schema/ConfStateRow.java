@@ -32,7 +32,7 @@ public record ConfStateRow(List<Long> voters, List<Long> votersOutgoing, List<Lo
 
     /// Decodes the row's value.
     ///
-    /// @throws com.google.gson.JsonParseException if the bytes are not a JSON object
+    /// @throws com.google.gson.JsonParseException if the bytes are not such a JSON object
     public static ConfStateRow decode(byte[] row) {
         Json json = Json.parse(row);
         return new ConfStateRow(json.unsignedList("voters"), json.unsignedList("voters_outgoing"),

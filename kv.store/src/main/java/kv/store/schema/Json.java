@@ -9,8 +9,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// A JSON object that is the value of a row. Fields are written in the order of the calls and
 /// escaped as by Go; they are read by name, in any order.
@@ -71,24 +71,23 @@ final class Json {
     }
 
     long unsigned(String name) {
-        return has(name) ? Long.parseUnsignedLong(object.get(name).getAsString()) : 0;
+        return field(name, Json::asUnsigned, 0L);
     }
 
     List<Long> unsignedList(String name) {
-        return elements(name).stream()
-                .map(element -> Long.parseUnsignedLong(element.getAsString())).toList();
+        return list(name, Json::asUnsigned);
     }
 
     String text(String name) {
-        return has(name) ? object.get(name).getAsString() : "";
+        return field(name, JsonElement::getAsString, "");
     }
 
     List<String> texts(String name) {
-        return elements(name).stream().map(JsonElement::getAsString).toList();
+        return list(name, JsonElement::getAsString);
     }
 
     boolean flag(String name) {
-        return has(name) && object.get(name).getAsBoolean();
+        return field(name, JsonElement::getAsBoolean, false);
     }
 
     /// Encodes the object. `<`, `>` and `&` are escaped as by Go; they can only occur inside
@@ -98,16 +97,23 @@ final class Json {
                 .replace("&", "\\u0026").getBytes(StandardCharsets.UTF_8);
     }
 
-    private boolean has(String name) {
-        return object.has(name) && !object.get(name).isJsonNull();
+    /// @throws JsonParseException if the field has another type
+    private <T> T field(String name, Function<JsonElement, T> convert, T missing) {
+        JsonElement value = object.get(name);
+        try {
+            return value == null || value.isJsonNull() ? missing : convert.apply(value);
+        } catch (RuntimeException e) { // Gson has many kinds
+            throw new JsonParseException("field " + name + " has the wrong type", e);
+        }
     }
 
-    private List<JsonElement> elements(String name) {
-        List<JsonElement> elements = new ArrayList<>();
-        if (has(name)) {
-            object.getAsJsonArray(name).forEach(elements::add);
-        }
-        return elements;
+    private <T> List<T> list(String name, Function<JsonElement, T> convert) {
+        return field(name, array -> array.getAsJsonArray().asList().stream().map(convert).toList(),
+                List.of());
+    }
+
+    private static long asUnsigned(JsonElement number) {
+        return Long.parseUnsignedLong(number.getAsString());
     }
 
     private static JsonPrimitive unsigned(long number) {

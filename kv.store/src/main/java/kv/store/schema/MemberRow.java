@@ -85,7 +85,7 @@ public record MemberRow(
 
     /// Decodes a row's value.
     ///
-    /// @throws com.google.gson.JsonParseException if the bytes are not a JSON object
+    /// @throws com.google.gson.JsonParseException if the bytes are not such a JSON object
     public static MemberRow decode(byte[] row) {
         Json json = Json.parse(row);
         return new MemberRow(json.unsigned("id"), json.texts("peerURLs"),

@@ -43,8 +43,7 @@ public record V2Cluster(
                     .stream().map(id -> Long.parseUnsignedLong(id, 16)).toList();
             return new V2Cluster(members, removed, value(cluster, "version"),
                     !children(top.getAsJsonObject("1")).isEmpty());
-        } catch (NullPointerException | IllegalStateException | ClassCastException
-                | NumberFormatException | UnsupportedOperationException malformed) {
+        } catch (RuntimeException malformed) { // Gson has many kinds
             throw new JsonParseException("not a document of etcd's v2 store", malformed);
         }
     }

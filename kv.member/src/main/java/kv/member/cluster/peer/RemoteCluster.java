@@ -4,7 +4,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -107,8 +106,7 @@ public final class RemoteCluster {
                             !json.has(KVD_NEEDS_HASHES)
                                     || json.get(KVD_NEEDS_HASHES).getAsBoolean(),
                             LeaderPreference.of(json), json.has(KVD_WRITES_BACKUP)));
-        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
-                | NumberFormatException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }
@@ -189,7 +187,7 @@ public final class RemoteCluster {
             JsonObject json = GSON.fromJson(answer.text(), JsonObject.class);
             return json == null || !json.has(name)
                     ? Optional.empty() : PeerVersion.parse(json.get(name).getAsString());
-        } catch (JsonParseException | IllegalStateException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }
@@ -215,7 +213,7 @@ public final class RemoteCluster {
             }
             members.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
             return Optional.of(List.copyOf(members));
-        } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }

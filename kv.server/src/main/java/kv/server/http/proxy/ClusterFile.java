@@ -2,7 +2,6 @@ package kv.server.http.proxy;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,8 +35,7 @@ final class ClusterFile {
             return Optional.of(JsonParser.parseString(Files.readString(file)).getAsJsonObject()
                     .getAsJsonArray(URLS).asList().stream()
                     .map(url -> URI.create(url.getAsString())).toList());
-        } catch (JsonParseException | ClassCastException | NullPointerException
-                | IllegalArgumentException | IllegalStateException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             throw RefusedStart.because("the proxy's list of members is damaged", file.toString())
                     .advise("delete this file; the proxy then uses --initial-cluster again");
         } catch (IOException e) {

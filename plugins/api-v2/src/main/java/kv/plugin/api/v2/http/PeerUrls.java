@@ -3,7 +3,6 @@ package kv.plugin.api.v2.http;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import java.util.List;
 import java.util.Set;
 import kv.net.Url;
@@ -27,8 +26,7 @@ final class PeerUrls {
             urls = json == null || !json.has("peerURLs") ? List.of()
                     : json.getAsJsonArray("peerURLs").asList().stream()
                             .map(JsonElement::getAsString).toList();
-        } catch (JsonParseException | ClassCastException | IllegalStateException
-                | UnsupportedOperationException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             throw new IllegalArgumentException("invalid JSON: " + e.getMessage(), e);
         }
         if (urls.isEmpty()) {

@@ -2,7 +2,6 @@ package kv.plugin.proxy.grpc.cluster;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.protobuf.ByteString;
 import java.util.Optional;
 
@@ -34,8 +33,7 @@ record ProxyAddress(String name, String url) {
                     json.get("Metadata").getAsString(), JsonObject.class);
             return Optional.of(new ProxyAddress(
                     metadata.get("name").getAsString(), json.get("Addr").getAsString()));
-        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
-                | NullPointerException | ClassCastException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             return Optional.empty();
         }
     }
