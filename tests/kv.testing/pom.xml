@@ -12,7 +12,7 @@
   </parent>
 
   <artifactId>kv.testing</artifactId>
-  <name>kv.testing: free ports and waiting for unit tests</name>
+  <name>kv.testing: free ports, waiting and inputs for unit tests</name>
 
   <properties>
     <maven.compiler.release>${kvd.library.release}</maven.compiler.release>

@@ -48,7 +48,7 @@ record KubernetesObject(String apiVersion, String kind, ByteString content) {
         }
     }
 
-    private static KubernetesObject parse(ByteString value) throws InvalidProtocolBufferException {
+    static KubernetesObject parse(ByteString value) throws InvalidProtocolBufferException {
         UnknownFieldSet envelope = UnknownFieldSet.parseFrom(value.substring(MAGIC.size()));
         UnknownFieldSet type = message(envelope, 1);
         return new KubernetesObject(text(type, 1), text(type, 2), bytes(envelope, 2));
@@ -72,8 +72,13 @@ record KubernetesObject(String apiVersion, String kind, ByteString content) {
         return bytes(fields, number).toStringUtf8();
     }
 
+    /// Decodes a field that is a message. If it is repeated, its occurrences are merged.
     private static UnknownFieldSet message(UnknownFieldSet fields, int number)
             throws InvalidProtocolBufferException {
-        return UnknownFieldSet.parseFrom(bytes(fields, number));
+        UnknownFieldSet.Builder merged = UnknownFieldSet.newBuilder();
+        for (ByteString part : fields.getField(number).getLengthDelimitedList()) {
+            merged.mergeFrom(part);
+        }
+        return merged.build();
     }
 }

@@ -40,7 +40,7 @@ final class RestoredRows {
     static List<Row> fullLeases(StorageReads state) {
         List<Row> rows = new ArrayList<>();
         state.scan(Table.LEASE, new byte[0], null, (key, value) -> {
-            LeaseRow lease = LeaseRow.decode(value);
+            LeaseRow lease = LeaseRow.decodeStored(value);
             if (lease.remainingTtlSeconds() != 0) {
                 byte[] full = new LeaseRow(lease.id(), lease.ttlSeconds(), 0).encode();
                 rows.add(new Row(Table.LEASE, key, full));

@@ -11,6 +11,7 @@ import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.backup.archive.LogFingerprint;
+import kv.member.consensus.command.CommandPayload;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.password.Bcrypt;
 import kv.store.wal.EncodedEntry;
@@ -28,7 +29,7 @@ final class SecretScrubber {
                 return entry;
             }
             InternalRaftRequest.Builder command =
-                    InternalRaftRequest.parseFrom(entry.content()).toBuilder();
+                    CommandPayload.parse(entry.content()).request().toBuilder();
             clean(command, entry.term() + " " + entry.index() + " " + command.getHeader().getID());
             return EncodedEntry.of(
                     entry.index(), entry.term(), entry.type(), command.build().toByteArray());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.util.Base64;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
@@ -31,6 +32,22 @@ class SecretScrubberTest {
         assertEquals("ann", cleaned(InternalRaftRequest.newBuilder().setAuthenticate(
                 InternalAuthenticateRequest.newBuilder().setName("ann").setPassword("secret")
                         .setSimpleToken("secret"))).getAuthenticate().getName());
+    }
+
+    @Test
+    void aRequestMayBeNestedAsDeeplyAsAClientCanSendIt() throws IOException {
+        UnknownFieldSet groups = UnknownFieldSet.getDefaultInstance();
+        for (int depth = 0; depth < 250; depth++) {
+            groups = UnknownFieldSet.newBuilder().addField(15,
+                    UnknownFieldSet.Field.newBuilder().addGroup(groups).build()).build();
+        }
+        byte[] entry = InternalRaftRequest.newBuilder().setAuthUserAdd(AuthUserAddRequest
+                .newBuilder().setPassword("secret").setHashedPassword("hash")
+                .setUnknownFields(groups)).build().toByteArray();
+
+        byte[] content = SecretScrubber.removeFrom(EncodedEntry.of(7, 2, 0, entry)).content();
+
+        assertFalse(new String(content, ISO_8859_1).contains("secret"));
     }
 
     @Test

@@ -126,7 +126,7 @@ public final class EngineLoader {
             if (!RevisionKey.valid(key) || RevisionKey.main(key) < 0) {
                 throw new IllegalArgumentException("a key that is not a revision");
             }
-            KeyValueCodec.read(value.array(), value.offset(), value.length());
+            KeyValueCodec.readStored(value.array(), value.offset(), value.length());
         }
         observer.row(table, key, value);
         add(table, key, value);

@@ -60,7 +60,7 @@ final class RowIndexComparison {
 
     private static byte[] key(byte[] row, byte[] value, int valueSize) {
         try {
-            return KeyValueCodec.read(value, 0, valueSize).key();
+            return KeyValueCodec.readStored(value, 0, valueSize).key();
         } catch (UncheckedIOException malformed) {
             throw damagedRowError(row, "cannot be decoded");
         }

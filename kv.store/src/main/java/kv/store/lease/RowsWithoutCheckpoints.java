@@ -43,7 +43,7 @@ public record RowsWithoutCheckpoints(StorageReads rows) implements StorageReads 
     }
 
     private static byte[] inFull(byte[] value) {
-        LeaseRow row = LeaseRow.decode(value);
+        LeaseRow row = LeaseRow.decodeStored(value);
         return row.remainingTtlSeconds() == 0
                 ? value : new LeaseRow(row.id(), row.ttlSeconds(), 0).encode();
     }

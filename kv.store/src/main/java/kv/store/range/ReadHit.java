@@ -14,7 +14,7 @@ public record ReadHit(Hit hit, Slice row, KeyValueCodec.Fields fields) {
 
     static ReadHit of(Hit hit, Slice row) {
         return new ReadHit(hit, row,
-                KeyValueCodec.read(row.array(), row.offset(), row.length()));
+                KeyValueCodec.readStored(row.array(), row.offset(), row.length()));
     }
 
     /// Returns a copy of the value.

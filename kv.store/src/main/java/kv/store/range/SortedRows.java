@@ -136,7 +136,8 @@ final class SortedRows implements SelectedRows {
     /// Not in a batch, because the size of the row with its value is not known.
     private Slice readWithoutValue(KeyReads reads, Place place) {
         Slice row = reads.row(place.main(), place.sub());
-        KeyValueCodec.Fields fields = KeyValueCodec.read(row.array(), row.offset(), row.length());
+        KeyValueCodec.Fields fields =
+                KeyValueCodec.readStored(row.array(), row.offset(), row.length());
         return Slice.of(reads.find(fields.key(), at).encodeWithoutValue());
     }
 }

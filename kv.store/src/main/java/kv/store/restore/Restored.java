@@ -55,7 +55,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         long compacted = Math.max(scheduled, finished);
         LeaseTable leases = new LeaseTable();
         engine.scanBriefly(Table.LEASE, new byte[0], null, (key, keySize, value, valueSize) -> {
-            leases.restore(LeaseRow.decode(Arrays.copyOf(value, valueSize)));
+            leases.restore(LeaseRow.decodeStored(Arrays.copyOf(value, valueSize)));
             return true;
         });
         Keys keys = loadIndex.apply(new RestoredKeys(engine, finished, plan));
@@ -74,7 +74,7 @@ public record Restored(KeyIndex index, Lessor lessor, TableRows tables, long rev
         mark(tables, MetaRows.SCHEDULED_COMPACT_REVISION);
         mark(tables, MetaRows.FINISHED_COMPACT_REVISION);
         engine.scanBriefly(Table.LEASE, new byte[0], null, (key, keySize, value, valueSize) -> {
-            LeaseRow.decode(Arrays.copyOf(value, valueSize));
+            LeaseRow.decodeStored(Arrays.copyOf(value, valueSize));
             return true;
         });
     }

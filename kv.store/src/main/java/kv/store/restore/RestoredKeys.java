@@ -205,7 +205,8 @@ final class RestoredKeys {
                 return false;
             }
             int valueSize = value.length();
-            KeyValueCodec.Fields kv = KeyValueCodec.read(value.array(), value.offset(), valueSize);
+            KeyValueCodec.Fields kv =
+                    KeyValueCodec.readStored(value.array(), value.offset(), valueSize);
             if (keySize != RevisionKey.TOMBSTONE_SIZE) {
                 sorter.add(put(kv, main, RevisionKey.sub(key), valueSize,
                         Hit.checksum(value.array(), value.offset(), valueSize)));

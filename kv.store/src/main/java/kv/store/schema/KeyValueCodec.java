@@ -15,12 +15,17 @@ import java.io.UncheckedIOException;
 /// reserve that many bytes, then call [#write].
 public final class KeyValueCodec {
 
-    private static final int KEY = 1;
-    private static final int CREATE_REVISION = 2;
-    private static final int MOD_REVISION = 3;
-    private static final int VERSION = 4;
-    private static final int VALUE = 5;
-    private static final int LEASE = 6;
+    private static final int KEY = 1 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private static final int CREATE_REVISION = 2 << 3;
+    private static final int MOD_REVISION = 3 << 3;
+    private static final int VERSION = 4 << 3;
+    private static final int VALUE = 5 << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    private static final int LEASE = 6 << 3;
+
+    /// The tags by the numbers of their fields.
+    private static final int[] TAGS =
+            {0, KEY, CREATE_REVISION, MOD_REVISION, VERSION, VALUE, LEASE};
+    private static final byte[] NO_KEY = {};
 
     private KeyValueCodec() {
     }
@@ -82,48 +87,81 @@ public final class KeyValueCodec {
     /// @param stamp the other fields
     /// @param valueOffset offset of the value in the array that was read
     /// @param valueSize length of the value; 0 if there is none
-    public record Fields(byte[] key, Stamp stamp, int valueOffset, int valueSize) {
+    /// @param ordered whether the row has only known fields, each once, in the order of their
+    ///     numbers
+    public record Fields(byte[] key, Stamp stamp, int valueOffset, int valueSize, boolean ordered) {
     }
 
-    /// Decodes a KeyValue.
+    /// Decodes a KeyValue as the library does.
     ///
     /// @throws UncheckedIOException if the bytes are not a KeyValue
     public static Fields read(byte[] from, int offset, int length) {
+        return decode(from, offset, length, false);
+    }
+
+    /// Decodes a row of a store. Unlike [#read], it ignores the wire type of a known field.
+    /// Releases up to 0.9.0 have let such rows in, and the key index, hashes and apply must be the
+    /// same on all members. The results differ only for an invalid row.
+    ///
+    /// @throws UncheckedIOException if no store has accepted these bytes
+    public static Fields readStored(byte[] from, int offset, int length) {
+        return decode(from, offset, length, true);
+    }
+
+    /// Decodes only the user's key in a row of a store.
+    ///
+    /// @throws UncheckedIOException if no store has accepted these bytes
+    public static byte[] key(byte[] from) {
+        return readStored(from, 0, from.length).key();
+    }
+
+    /// Returns a row of a store as [#write] encodes its fields, which is nearly always the same
+    /// array.
+    ///
+    /// @throws UncheckedIOException if no store has accepted these bytes
+    public static byte[] normalize(byte[] row) {
+        Fields fields = readStored(row, 0, row.length);
+        return fields.ordered && sizeOf(fields.key, fields.stamp, fields.valueSize) == row.length
+                ? row : encode(fields.key, fields.stamp,
+                        ByteString.copyFrom(row, fields.valueOffset, fields.valueSize));
+    }
+
+    private static Fields decode(byte[] from, int offset, int length, boolean anyWireType) {
         CodedInputStream in = CodedInputStream.newInstance(from, offset, length);
-        byte[] key = new byte[0];
+        byte[] key = NO_KEY;
         long create = 0;
         long mod = 0;
         long version = 0;
         long lease = 0;
         int valueOffset = offset;
         int valueSize = 0;
+        int previous = 0;
+        boolean ordered = true;
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                switch (WireFormat.getTagFieldNumber(tag)) {
-                    case KEY -> key = in.readByteArray();
-                    case CREATE_REVISION -> create = in.readInt64();
-                    case MOD_REVISION -> mod = in.readInt64();
-                    case VERSION -> version = in.readInt64();
-                    case VALUE -> {
+                int number = WireFormat.getTagFieldNumber(tag);
+                int known = number < TAGS.length ? TAGS[number] : 0;
+                ordered &= tag == known && tag > previous;
+                previous = tag;
+                switch (tag == known || anyWireType ? number : 0) {
+                    case KEY >> 3 -> key = in.readByteArray();
+                    case CREATE_REVISION >> 3 -> create = in.readInt64();
+                    case MOD_REVISION >> 3 -> mod = in.readInt64();
+                    case VERSION >> 3 -> version = in.readInt64();
+                    case VALUE >> 3 -> {
                         valueSize = in.readRawVarint32();
                         valueOffset = offset + in.getTotalBytesRead();
                         in.skipRawBytes(valueSize);
                     }
-                    case LEASE -> lease = in.readInt64();
+                    case LEASE >> 3 -> lease = in.readInt64();
                     default -> in.skipField(tag);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("a row of table key is not a KeyValue", e);
         }
-        return new Fields(key, new Stamp(create, mod, version, lease), valueOffset, valueSize);
-    }
-
-    /// Decodes only the user's key, which is the first field unless it is empty.
-    ///
-    /// @throws UncheckedIOException if the bytes are not a KeyValue
-    public static byte[] key(byte[] from) {
-        return read(from, 0, from.length).key();
+        return new Fields(
+                key, new Stamp(create, mod, version, lease), valueOffset, valueSize, ordered);
     }
 
     private static int numberSize(long number) {
@@ -134,19 +172,19 @@ public final class KeyValueCodec {
         return length == 0 ? 0 : 1 + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
     }
 
-    private static int writeNumber(byte[] to, int at, int field, long number) {
+    private static int writeNumber(byte[] to, int at, int tag, long number) {
         if (number == 0) {
             return at;
         }
-        to[at] = (byte) (field << 3);
+        to[at] = (byte) tag;
         return Varints.write(to, at + 1, number);
     }
 
-    private static int writeLength(byte[] to, int at, int field, int length) {
+    private static int writeLength(byte[] to, int at, int tag, int length) {
         if (length == 0) {
             return at;
         }
-        to[at] = (byte) (field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        to[at] = (byte) tag;
         return Varints.write(to, at + 1, length);
     }
 }

@@ -35,16 +35,29 @@ public record LeaseRow(long id, long ttlSeconds, long remainingTtlSeconds) {
         return row;
     }
 
-    /// Decodes a row's value.
+    /// Decodes a row's value as the library does.
     ///
     /// @throws UncheckedIOException if the bytes are not a lease
     public static LeaseRow decode(byte[] row) {
+        return read(row, false);
+    }
+
+    /// Decodes a row of a store. It ignores the wire type of a known field, for the same reason as
+    /// [KeyValueCodec#readStored].
+    ///
+    /// @throws UncheckedIOException if no store has accepted these bytes
+    public static LeaseRow decodeStored(byte[] row) {
+        return read(row, true);
+    }
+
+    private static LeaseRow read(byte[] row, boolean anyWireType) {
         CodedInputStream in = CodedInputStream.newInstance(row);
         long[] fields = new long[4];
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 int field = WireFormat.getTagFieldNumber(tag);
-                if (field < fields.length) {
+                if (field < fields.length && (anyWireType
+                        || WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_VARINT)) {
                     fields[field] = in.readInt64();
                 } else {
                     in.skipField(tag);

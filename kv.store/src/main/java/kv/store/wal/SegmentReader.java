@@ -114,8 +114,9 @@ final class SegmentReader {
     private void parse(int start, int recordBytes) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(window.array(), start, recordBytes);
         expect(in.readTag() == 1 << 3);
-        type = in.readInt32();
-        expect(type >= Frame.METADATA && type <= Frame.SNAPSHOT);
+        long number = in.readInt64();
+        expect(number >= Frame.METADATA && number <= Frame.SNAPSHOT);
+        type = (int) number;
         expect(in.readTag() == CRC_FIELD);
         recordCrc = in.readUInt32();
         if (in.isAtEnd()) {

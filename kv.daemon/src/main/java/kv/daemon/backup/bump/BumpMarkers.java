@@ -48,7 +48,7 @@ public final class BumpMarkers {
         Map<String, Stamp> stamps = new TreeMap<>();
         Matcher prefix = PLUGIN_PREFIX.matcher("");
         state.scan(Table.KEY, new byte[0], null, (revision, value) -> {
-            KeyValueCodec.Fields row = KeyValueCodec.read(value, 0, value.length);
+            KeyValueCodec.Fields row = KeyValueCodec.readStored(value, 0, value.length);
             String key = new String(row.key(), StandardCharsets.ISO_8859_1);
             if (prefix.reset(key).lookingAt() && !key.startsWith(QuotaDefinition.KEY_PREFIX)) {
                 String marker = prefix.group() + MARKER_NAME;

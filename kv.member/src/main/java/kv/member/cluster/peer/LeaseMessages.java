@@ -1,13 +1,14 @@
 package kv.member.cluster.peer;
 
-import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.WireFormat;
+import com.google.protobuf.UnknownFieldSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /// Encodes and decodes `leasepb.LeaseInternalRequest` and its response. Each has a single field,
 /// which contains a message of the client API. Stateless.
@@ -35,23 +36,12 @@ public final class LeaseMessages {
     ///
     /// @throws InvalidProtocolBufferException if the bytes do not have this format
     public static byte[] unwrap(byte[] wrapped) throws InvalidProtocolBufferException {
-        byte[] content = {};
-        try {
-            CodedInputStream in = CodedInputStream.newInstance(wrapped);
-            int tag = in.readTag();
-            while (tag != 0) {
-                if (WireFormat.getTagFieldNumber(tag) == FIELD) {
-                    content = in.readByteArray();
-                } else {
-                    in.skipField(tag);
-                }
-                tag = in.readTag();
-            }
-        } catch (InvalidProtocolBufferException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new InvalidProtocolBufferException(e);
+        List<ByteString> parts =
+                UnknownFieldSet.parseFrom(wrapped).getField(FIELD).getLengthDelimitedList();
+        // A repeated message is merged. Joining has that effect if each part is complete.
+        for (ByteString part : parts) {
+            UnknownFieldSet.parseFrom(part);
         }
-        return content;
+        return ByteString.copyFrom(parts).toByteArray();
     }
 }

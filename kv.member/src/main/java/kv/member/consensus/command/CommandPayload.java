@@ -42,6 +42,7 @@ public final class CommandPayload implements Payload {
     ///
     /// @throws InvalidProtocolBufferException if the bytes are not an `InternalRaftRequest`
     public static CommandPayload parse(byte[] bytes) throws InvalidProtocolBufferException {
+        V2Request.requireWellFormed(bytes);
         try {
             return new CommandPayload(bytes, V2Request.command(bytes, SHALLOW));
         } catch (InvalidProtocolBufferException tooDeepOrNone) {

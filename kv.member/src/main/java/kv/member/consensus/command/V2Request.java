@@ -2,7 +2,6 @@ package kv.member.consensus.command;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
@@ -73,11 +72,27 @@ public record V2Request(long id, String method, String path, String value) {
     ///        of the v2 API
     static InternalRaftRequest command(byte[] entry, int maxDepth)
             throws InvalidProtocolBufferException {
-        if (entry.length == 0 || entry[0] != ID_TAG && entry[0] != INSIDE_TAG) {
-            return parse(entry, maxDepth);
+        Optional<byte[]> old = find(entry);
+        return old.isPresent()
+                ? read(old.get(), true).translated(entry) : parse(entry, maxDepth);
+    }
+
+    /// Checks that the library finds the same request in an entry as [#command]. That method
+    /// ignores wire types and what follows the request, as releases up to 0.9.0 do, because all
+    /// members must apply an entry that such a leader has accepted in the same way.
+    ///
+    /// @throws InvalidProtocolBufferException if the entry must not be proposed
+    static void requireWellFormed(byte[] entry) throws InvalidProtocolBufferException {
+        Optional<byte[]> old = find(entry);
+        if (old.isEmpty()) {
+            return;
         }
-        Optional<V2Request> old = find(entry);
-        return old.isPresent() ? old.get().translated(entry) : parse(entry, maxDepth);
+        int requests =
+                UnknownFieldSet.parseFrom(entry).getField(INSIDE).getLengthDelimitedList().size();
+        if (requests > 1 && !Arrays.equals(old.get(), entry)
+                || !decode(old.get()).equals(read(old.get(), true))) {
+            throw new InvalidProtocolBufferException("a malformed request of etcd's v2 API");
+        }
     }
 
     private static InternalRaftRequest parse(byte[] entry, int maxDepth)
@@ -127,39 +142,54 @@ public record V2Request(long id, String method, String path, String value) {
         return command.getUnknownFields().hasField(INSIDE);
     }
 
-    private static Optional<V2Request> find(byte[] entry) throws InvalidProtocolBufferException {
+    /// Returns the encoded request in an entry, which may be the whole entry.
+    private static Optional<byte[]> find(byte[] entry) throws InvalidProtocolBufferException {
+        if (entry.length == 0 || entry[0] != ID_TAG && entry[0] != INSIDE_TAG) {
+            return Optional.empty();
+        }
         CodedInputStream in = CodedInputStream.newInstance(entry);
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 if (tag == INSIDE_TAG) {
                     byte[] inside = in.readByteArray();
                     boolean whole = inside.length == 0 || inside[0] != ID_TAG;
-                    return Optional.of(decode(whole ? entry : inside));
+                    return Optional.of(whole ? entry : inside);
                 }
                 in.skipField(tag);
             }
             return Optional.empty();
-        } catch (InvalidProtocolBufferException e) {
-            throw e;
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new InvalidProtocolBufferException(e);
         }
     }
 
-    private static V2Request decode(byte[] request) throws IOException {
+    /// Decodes a request as the library does.
+    static V2Request decode(byte[] request) throws InvalidProtocolBufferException {
+        return read(request, false);
+    }
+
+    private static V2Request read(byte[] request, boolean anyWireType)
+            throws InvalidProtocolBufferException {
         CodedInputStream in = CodedInputStream.newInstance(request);
         long id = 0;
         String method = "";
         String path = "";
         String value = "";
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            switch (WireFormat.getTagFieldNumber(tag)) {
-                case ID -> id = in.readUInt64();
-                case METHOD -> method = in.readString();
-                case PATH -> path = in.readString();
-                case VALUE -> value = in.readString();
-                default -> in.skipField(tag);
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                int number = WireFormat.getTagFieldNumber(tag);
+                int type = number == ID
+                        ? WireFormat.WIRETYPE_VARINT : WireFormat.WIRETYPE_LENGTH_DELIMITED;
+                switch (anyWireType || WireFormat.getTagWireType(tag) == type ? number : 0) {
+                    case ID -> id = in.readUInt64();
+                    case METHOD -> method = in.readString();
+                    case PATH -> path = in.readString();
+                    case VALUE -> value = in.readString();
+                    default -> in.skipField(tag);
+                }
             }
+        } catch (IOException e) {
+            throw new InvalidProtocolBufferException(e);
         }
         return new V2Request(id, method, path, value);
     }
@@ -202,8 +232,8 @@ public record V2Request(long id, String method, String path, String value) {
     }
 
     private ClusterMemberAttrSetRequest attributes() throws InvalidProtocolBufferException {
-        String member = path.substring(MEMBERS.length(), path.length() - ATTRIBUTES.length());
         try {
+            String member = path.substring(MEMBERS.length(), path.length() - ATTRIBUTES.length());
             JsonObject said = GSON.fromJson(value, JsonObject.class);
             Attributes.Builder attributes = Attributes.newBuilder();
             if (said.has("name")) {
@@ -216,8 +246,7 @@ public record V2Request(long id, String method, String path, String value) {
             return ClusterMemberAttrSetRequest.newBuilder()
                     .setMemberID(Long.parseUnsignedLong(member, 16))
                     .setMemberAttributes(attributes).build();
-        } catch (JsonParseException | IllegalStateException | NumberFormatException
-                | NullPointerException e) {
+        } catch (RuntimeException e) { // Gson has many kinds
             throw new InvalidProtocolBufferException(
                     "invalid member attributes: " + path + " " + value);
         }

@@ -131,6 +131,6 @@ final class ValueSorter implements Sorter {
     }
 
     private static KeyValueCodec.Fields fields(Slice row) {
-        return KeyValueCodec.read(row.array(), row.offset(), row.length());
+        return KeyValueCodec.readStored(row.array(), row.offset(), row.length());
     }
 }

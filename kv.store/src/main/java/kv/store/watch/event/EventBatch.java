@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import kv.api.spi.storage.Slice;
-import kv.store.range.InconsistentStore;
 import kv.store.range.KeyReads;
+import kv.store.schema.KeyValueCodec;
 import kv.store.schema.Varints;
 
 /// The events of consecutive revisions, encoded once and shared by all watchers. Immutable; any
@@ -119,15 +119,11 @@ public final class EventBatch {
                 places[at + KEY_SIZE_AND_MARKS] >>> MARK_BITS);
     }
 
-    /// Finds the key in a stored KeyValue, where it is the first field. The key is empty in the row
-    /// that a restore writes to raise the revision.
+    /// Finds the key in a [normalized][KeyValueCodec#normalize] KeyValue, where it is the first
+    /// field. There is none in the row that a restore writes to raise the revision.
     static Slice keyOf(Slice row) {
-        if (row.length() == 0) {
-            return row;
-        }
-        if (row.array()[row.offset()] != KEY_TAG) {
-            throw InconsistentStore.damagedRow("A stored row has no key. Next: compare this"
-                    + " member's HashKV with the others', then replace its data directory.");
+        if (row.length() == 0 || row.array()[row.offset()] != KEY_TAG) {
+            return new Slice(row.array(), row.offset(), 0);
         }
         int length = (int) Varints.read(row.array(), row.offset() + 1);
         return new Slice(row.array(), row.offset() + 1 + Varints.size(length), length);
@@ -227,7 +223,7 @@ public final class EventBatch {
 
         /// Adds an event.
         ///
-        /// @param row the stored KeyValue
+        /// @param row the KeyValue, [normalized][KeyValueCodec#normalize]
         public void add(long revision, boolean deleted, Slice row) {
             int kv = row.length() + (deleted ? 1 + Varints.size(revision) : 0);
             int body = (deleted ? 2 : 0) + fieldBytes(kv);
@@ -278,7 +274,7 @@ public final class EventBatch {
         private void locateKey(int at, long revision, boolean deleted, int length) {
             Slice key = keyOf(new Slice(bytes, used, length));
             int end = key.offset() + key.length();
-            boolean created = !deleted && bytes[end] == CREATE_REVISION_TAG
+            boolean created = !deleted && end < used + length && bytes[end] == CREATE_REVISION_TAG
                     && Varints.read(bytes, end + 1) == revision;
             places[at + KEY] = key.offset();
             places[at + KEY_SIZE_AND_MARKS] = key.length() << MARK_BITS
