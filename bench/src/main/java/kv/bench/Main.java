@@ -10,6 +10,7 @@ import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
 import kv.bench.locks.LocksCommand;
 import kv.bench.micro.IndexCommand;
+import kv.bench.overload.OverloadCommand;
 import kv.bench.pods.CapacityCommand;
 import kv.bench.pods.ColdCommand;
 import kv.bench.pods.GrowthCommand;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
             PodsCommand.class, SendCommand.class, GrowthCommand.class, CapacityCommand.class,
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
-            SecureCommand.class, FloodCommand.class, BackupCommand.class,
+            SecureCommand.class, FloodCommand.class, OverloadCommand.class, BackupCommand.class,
             YearCommand.class, CoresCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 

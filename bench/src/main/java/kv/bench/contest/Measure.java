@@ -211,7 +211,32 @@ public enum Measure {
     FLOOD_LEASES_LOST("leases lost during the flood", "", "none"),
     FLOOD_READ("the flood: ranges", "MB/s", "-"),
     FLOOD_WRITTEN("  puts", "MB/s", "-"),
-    FLOOD_REFUSED("  failed requests", "", "none");
+    FLOOD_REFUSED("  failed requests", "", "none"),
+    OVERLOAD_SORTED_RATE("sorted ranges: highest rate", "", "-"),
+    OVERLOAD_SORTED_SHARE("  3 times that: answers in time : highest", "times", "0.7 times"),
+    OVERLOAD_SORTED_AFTER("  then the time until a normal answer", "s", "2 s"),
+    OVERLOAD_SORTED_REFUSED("  four fifths of the highest rate: refusals", "", "none"),
+    OVERLOAD_SORTED_PAUSE("  after a pause: time until 99 % succeed", "s", "10 s"),
+    OVERLOAD_LISTS_RATE("lists of 2 MB: highest rate", "", "-"),
+    OVERLOAD_LISTS_SHARE("  3 times that: answers in time : highest", "times", "0.7 times"),
+    OVERLOAD_LISTS_AFTER("  then the time until a normal answer", "s", "2 s"),
+    OVERLOAD_LISTS_REFUSED("  four fifths of the highest rate: refusals", "", "none"),
+    OVERLOAD_LISTS_PAUSE("  after a pause: time until 99 % succeed", "s", "10 s"),
+    OVERLOAD_COMPARES_RATE("large comparisons: highest rate", "", "-"),
+    OVERLOAD_COMPARES_SHARE("  3 times that: answers in time : highest", "times", "0.7 times"),
+    OVERLOAD_COMPARES_AFTER("  then the time until a normal answer", "s", "2 s"),
+    OVERLOAD_COMPARES_REFUSED("  four fifths of the highest rate: refusals", "", "none"),
+    OVERLOAD_COMPARES_PAUSE("  after a pause: time until 99 % succeed", "s", "10 s"),
+    OVERLOAD_PUTS_RATE("puts behind slow syncs: highest rate", "", "-"),
+    OVERLOAD_PUTS_SHARE("  3 times that: answers in time : highest", "times", "0.7 times"),
+    OVERLOAD_PUTS_AFTER("  then the time until a normal answer", "s", "2 s"),
+    OVERLOAD_PUTS_REFUSED("  four fifths of the highest rate: refusals", "", "none"),
+    OVERLOAD_PUTS_PAUSE("  after a pause: time until 99 % succeed", "s", "10 s"),
+    OVERLOAD_LOGINS_RATE("logins: highest rate", "", "-"),
+    OVERLOAD_LOGINS_SHARE("  3 times that: answers in time : highest", "times", "0.7 times"),
+    OVERLOAD_LOGINS_AFTER("  then the time until a normal answer", "s", "2 s"),
+    OVERLOAD_LOGINS_REFUSED("  four fifths of the highest rate: refusals", "", "none"),
+    OVERLOAD_LOGINS_PAUSE("  after a pause: time until 99 % succeed", "s", "10 s");
 
     private final String title;
     private final String unit;

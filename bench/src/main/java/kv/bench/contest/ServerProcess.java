@@ -93,6 +93,12 @@ public final class ServerProcess implements AutoCloseable {
         commandPrefix = List.of("taskset", "--cpu-list", cores);
     }
 
+    /// Runs the server through this command from its next start on. The command must replace itself
+    /// with the server.
+    public void launchThrough(String... command) {
+        commandPrefix = List.of(command);
+    }
+
     /// Restarts the server, and tells it that the machine has this many processors. Java's own
     /// threads stay few, so that only the server's choices differ.
     public void restartWithProcessors(int count) throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,7 +32,7 @@ import kv.api.spi.client.ClientTls;
 
 /// The gRPC connections of three simulated Kubernetes API servers to every member. All use one
 /// event loop and BoringSSL. Thread-safe.
-final class ApiServerConnections implements AutoCloseable {
+public final class ApiServerConnections implements AutoCloseable {
 
     static final int API_SERVER_COUNT = 3;
     static final int NO_MEMBER = -1;
@@ -50,7 +51,8 @@ final class ApiServerConnections implements AutoCloseable {
     private final int memberCount;
     private volatile int avoidedMember = NO_MEMBER;
 
-    ApiServerConnections(List<String> endpoints, ClientTls tls) throws SSLException {
+    /// Connects in the background.
+    public ApiServerConnections(List<String> endpoints, ClientTls tls) throws SSLException {
         memberCount = endpoints.size();
         SslContextBuilder builder = GrpcSslContexts.forClient();
         tls.authorities().ifPresent(file -> builder.trustManager(file.toFile()));
@@ -75,7 +77,8 @@ final class ApiServerConnections implements AutoCloseable {
                 : channel.usePlaintext()).build();
     }
 
-    ScheduledExecutorService loop() {
+    /// The thread of all connections.
+    public ScheduledExecutorService loop() {
         return loop;
     }
 
@@ -101,7 +104,7 @@ final class ApiServerConnections implements AutoCloseable {
     }
 
     /// Picks a connection round-robin by `number`. Skips broken connections and the avoided member.
-    ManagedChannel pick(long number) {
+    public ManagedChannel pick(long number) {
         for (int i = 0; i < channels.size(); i++) {
             int index = (int) ((number + i) % channels.size());
             if (index % memberCount != avoidedMember
@@ -115,9 +118,15 @@ final class ApiServerConnections implements AutoCloseable {
     /// Starts a unary gRPC call, and returns the future of its response.
     static <R> CompletableFuture<R> call(
             ManagedChannel channel, MethodDescriptor<MessageLite, R> method, MessageLite request) {
+        return call(channel, method, request, Duration.ofSeconds(TIMEOUT_SECONDS));
+    }
+
+    /// Starts a unary gRPC call with a deadline, and returns the future of its response.
+    public static <R> CompletableFuture<R> call(ManagedChannel channel,
+            MethodDescriptor<MessageLite, R> method, MessageLite request, Duration deadline) {
         CompletableFuture<R> result = new CompletableFuture<>();
-        ClientCall<MessageLite, R> call = channel.newCall(
-                method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        ClientCall<MessageLite, R> call =
+                channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(deadline));
         call.start(new ClientCall.Listener<>() {
             @Override
             public void onMessage(R response) {

@@ -17,7 +17,7 @@ import kv.api.pb.etcdserverpb.MemberRemoveResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
 
 /// The descriptors of the gRPC methods that the pod load calls.
-final class GrpcMethods {
+public final class GrpcMethods {
 
     static final MethodDescriptor<MessageLite, TxnResponse> TXN =
             unary("KV/Txn", TxnResponse::parseFrom);
@@ -45,6 +45,11 @@ final class GrpcMethods {
     private static final int BUFFER_BYTES = 256;
 
     private GrpcMethods() {
+    }
+
+    /// A method such as `KV/Range`, whose response is not parsed. The result is its size in bytes.
+    public static MethodDescriptor<MessageLite, Integer> unparsed(String name) {
+        return unary(name, ValueSkippingParser::countBytes);
     }
 
     private static <R> MethodDescriptor<MessageLite, R> unary(String name,
