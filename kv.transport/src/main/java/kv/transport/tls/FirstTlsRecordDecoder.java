@@ -1,6 +1,7 @@
 package kv.transport.tls;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
@@ -25,6 +26,7 @@ final class FirstTlsRecordDecoder extends ByteToMessageDecoder {
     private final Function<ByteBuf, SslHandler> tlsHandlerFactory;
     private final HandshakeCheck check;
     private Future<?> timeoutTask;
+    private boolean postponed;
 
     /// @param tlsHandlerFactory creates the handler for a connection that begins with these bytes
     FirstTlsRecordDecoder(boolean acceptsPlaintext, Function<ByteBuf, SslHandler> tlsHandlerFactory,
@@ -65,12 +67,31 @@ final class FirstTlsRecordDecoder extends ByteToMessageDecoder {
             }
             return;
         }
+        if (!ctx.channel().isActive()) {
+            return;
+        }
+        if (handshake && !postponed) {
+            postponed = true;
+            decodeAfterNextPoll(ctx);
+            return;
+        }
         if (handshake || !acceptsPlaintext) {
             ctx.pipeline().addAfter(ctx.name(), null, check)
                     .addAfter(ctx.name(), null, tlsHandlerFactory.apply(in));
         }
         // Removing this handler passes the received bytes on to the next one.
         ctx.pipeline().remove(this);
+    }
+
+    /// A client that has given up while its ClientHello waited must cost no key exchange and no
+    /// signature, and only the next poll shows the end of its stream. A timer that a task has set
+    /// runs after that poll.
+    private static void decodeAfterNextPoll(ChannelHandlerContext ctx) {
+        ctx.executor().execute(() -> ctx.executor().schedule(() -> {
+            if (!ctx.isRemoved()) {
+                ctx.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER);
+            }
+        }, 0, TimeUnit.NANOSECONDS));
     }
 
     /// Whether more bytes of the first record are expected. An oversized record is not awaited; the

@@ -42,6 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -49,6 +50,7 @@ import kv.testing.Polling;
 import kv.transport.ConnectionLimits;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
+import kv.transport.netty.EventLoops;
 import kv.transport.tls.file.OwnCertificate;
 import kv.transport.tls.file.TestAuthority;
 import kv.transport.tls.file.TlsFile;
@@ -608,5 +610,27 @@ class TlsPortTest {
         String made = Files.readString(own.resolve("cert.pem"));
         OwnCertificate.files("--auto-tls", own, List.of("h"), 1);
         assertEquals(made, Files.readString(own.resolve("cert.pem")));
+    }
+
+    /// The event loop is held until the ClientHello and the end of the stream have both arrived.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void beginsNoHandshakeForAClientThatHasLeft(boolean nio) throws Exception {
+        SSLEngine engine =
+                TlsContext.forClient(authority.strangerSettings()).current().createSSLEngine();
+        engine.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), hello);
+        var held = new Semaphore(0);
+        try (EventLoops loops = nio ? EventLoops.openNio(1) : EventLoops.open(1);
+                TestPort port = unopened().on(loops).open()) {
+            loops.group().execute(held::acquireUninterruptibly);
+            try (RawClient client = port.client()) {
+                client.say(Arrays.copyOf(hello.array(), hello.position())).closeSending();
+                held.release();
+                assertEquals(0, client.hearAll().length());
+            }
+            assertServes(port, authority.strangerSettings());
+        }
     }
 }
