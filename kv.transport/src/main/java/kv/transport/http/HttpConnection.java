@@ -171,6 +171,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         site.serve(request, (path, query) -> {
             current = new Exchange(this, request, path, query);
+            if (inputClosed) {
+                leaveHalfOpen();
+            }
             return current;
         });
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,12 +12,15 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.RawClient;
@@ -123,5 +127,32 @@ class HttpConnectionTest {
         ChannelExchange exchange = (ChannelExchange) asked.getFirst();
         assertDoesNotThrow(() -> exchange.rest(false));
         assertDoesNotThrow(() -> exchange.respond(200, Map.of(), new byte[0]));
+    }
+
+    @Test
+    void aPipelinedRequestIsCancelledFromItsStartIfItsClientHasLeft() {
+        var channel = new EmbeddedChannel(new ReadGate());
+        protocol.adopt(channel, bytes("GET / HTTP/1.1\r\nHost: h\r\n\r\n".repeat(2)));
+        channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        asked.getFirst().respond(200, Map.of(), new byte[0]);
+        assertTrue(asked.get(1).caller().cancelled());
+        channel.finishAndReleaseAll();
+    }
+
+    /// Only epoll reports the end of a stream that is not being read.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    @Timeout(60)
+    void aCallIsCancelledWhenItsClientLeavesEvenIfReadingIsPaused(int requests) throws Exception {
+        assumeTrue(requests == 1 || TestPort.LOOPS.epoll());
+        var running = new LinkedBlockingQueue<CallContext>();
+        var cancelled = new CountDownLatch(1);
+        try (TestPort port = new TestPort().with("/", one -> running.add(one.caller())).open()) {
+            try (RawClient client = port.client()) {
+                client.say("GET / HTTP/1.1\r\nHost: h\r\n\r\n".repeat(requests));
+                running.take().onCancel(cancelled::countDown);
+            }
+            cancelled.await();
+        }
     }
 }

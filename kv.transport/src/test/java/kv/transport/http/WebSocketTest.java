@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.WebSocket;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
@@ -109,6 +111,16 @@ class WebSocketTest {
         try (TestPort port = port(CONFIG); RawClient client = port.client()) {
             client.say(HANDSHAKE.replace("13", version) + "Origin: " + origin + "\r\n\r\n");
             assertEquals(status, client.hearUntil("\r\n").split(" ")[1]);
+        }
+    }
+
+    @Test
+    void tellsTheHandlerThatItsClientHasLeft() throws Exception {
+        var left = new CountDownLatch(1);
+        try (TestPort port = new TestPort().with("/echo", exchange ->
+                exchange.webSocket("").orElseThrow().onClose(left::countDown)).open()) {
+            connect(port, "").close();
+            assertTrue(left.await(20, TimeUnit.SECONDS));
         }
     }
 }

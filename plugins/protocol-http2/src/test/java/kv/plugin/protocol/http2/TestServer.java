@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import kv.api.service.CallContext;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientOptions;
 import kv.api.spi.client.ClientSession;
@@ -91,14 +94,15 @@ final class TestServer implements ServedPort {
     }
 
     /// Serves two HTTP paths with the same response. `/late` responds only after the event loop has
-    /// processed all received data.
+    /// processed all received data. `/never` does not respond.
     static final class Version implements HttpHandler {
 
         final AtomicInteger requests = new AtomicInteger();
+        final BlockingQueue<CallContext> unanswered = new LinkedBlockingQueue<>();
 
         @Override
         public Set<String> prefixes() {
-            return Set.of("/version", "/late");
+            return Set.of("/version", "/late", "/never");
         }
 
         @Override
@@ -106,6 +110,8 @@ final class TestServer implements ServedPort {
             requests.incrementAndGet();
             if (exchange.path().equals("/late")) {
                 exchange.loop().execute(() -> respond(exchange));
+            } else if (exchange.path().equals("/never")) {
+                unanswered.add(exchange.caller());
             } else {
                 respond(exchange);
             }

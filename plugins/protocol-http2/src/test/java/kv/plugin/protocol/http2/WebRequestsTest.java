@@ -10,6 +10,7 @@ import static kv.plugin.protocol.http2.Frames.latin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -87,6 +88,22 @@ class WebRequestsTest {
             client.readUntil("\u0001\u0002\u0003\u0004\u0005\u0006\u0007\u0008");
 
             client.leave();
+        }
+    }
+
+    @Test
+    void areCancelledByAResetAndByTheEndOfTheConnection() throws Exception {
+        var cancelled = new Semaphore(0);
+        try (var server = new TestServer(); var client = RawConnection.http2(server)) {
+            for (int stream = 1; stream <= 3; stream += 2) {
+                client.send(headers(stream, true, ":method", "GET", ":scheme", "http",
+                        ":path", "/never", ":authority", "x"));
+                server.version.unanswered.take().onCancel(cancelled::release);
+            }
+            client.send(frame(3, 0, 1, bytes("00000008")));
+            cancelled.acquire();
+            client.leave();
+            cancelled.acquire();
         }
     }
 }
