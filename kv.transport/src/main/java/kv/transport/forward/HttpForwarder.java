@@ -55,6 +55,9 @@ public final class HttpForwarder {
             status.cancel(false);
             left.complete(null);
         });
+        if (status.isCancelled()) {
+            return status;
+        }
         var call = new ResponseRelay.Call(exchange, request, status, left);
         Channel reused = idleChannelsTo(url).pollLast();
         if (reused == null) {

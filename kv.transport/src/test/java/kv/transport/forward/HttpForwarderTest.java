@@ -42,6 +42,7 @@ class HttpForwarderTest {
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private ServerSocket server;
     private Runnable disconnectClient;
+    private boolean clientHasLeft;
 
     @BeforeEach
     void start() throws IOException {
@@ -181,6 +182,9 @@ class HttpForwarderTest {
         @Override
         public void onClose(Runnable action) {
             disconnectClient = action;
+            if (clientHasLeft) {
+                action.run();
+            }
         }
     }
 
@@ -190,5 +194,19 @@ class HttpForwarderTest {
         Throwable failure = assertThrows(ExecutionException.class,
                 () -> forward("PUT").get(10, TimeUnit.SECONDS)).getCause();
         assertTrue(HttpForwarder.mayRepeat(new Client("PUT"), failure));
+    }
+
+    @Test
+    void spendsNoConnectionOnAClientThatHasLeft() throws Exception {
+        forward("GET");
+        try (Socket connection = server.accept()) {
+            respond(connection, COMPLETE_RESPONSE);
+            next();
+            clientHasLeft = true;
+            assertTrue(forward("GET").isCancelled());
+            clientHasLeft = false;
+            forward("PUT");
+            assertEquals("PUT /v2/keys?a HTTP/1.1", respond(connection, "").getFirst());
+        }
     }
 }

@@ -121,6 +121,9 @@ public record Forwarding(Members members) {
             left--;
             member = members.next();
             current = Caller.forward(call);
+            if (call.cancelled()) {
+                current.cancel(); // the client's cancellation may have missed this attempt
+            }
             try {
                 invoke(method, member.service(type), new Object[] {current, arguments[1], this});
             } catch (KvException refusal) {

@@ -2,6 +2,7 @@ package kv.plugin.proxy.grpc.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ForwardingTest {
 
     private final List<String> calledEndpoints = new ArrayList<>();
+    private final List<ClientCall> forwarded = new ArrayList<>();
 
     /// Returns the proxy's service in front of two members, at which every call fails.
     private KvService proxy(KvException failure) {
@@ -66,5 +68,38 @@ class ForwardingTest {
         proxy(new KvException(StatusCode.UNAVAILABLE, "connection error: closed")).range(
                 ClientCall.unlimited(), RangeRequest.getDefaultInstance(), new AwaitedReply<>());
         assertEquals(List.of("a", "b", "a"), calledEndpoints);
+    }
+
+    /// Returns the proxy's service in front of a member that fails only cancelled calls.
+    private KvService proxyOfSilentMember() {
+        var member = (KvService) Proxy.newProxyInstance(KvService.class.getClassLoader(),
+                new Class<?>[] {KvService.class}, (_, _, arguments) -> {
+                    var call = (ClientCall) arguments[0];
+                    forwarded.add(call);
+                    calledEndpoints.add(call.cancelled() ? "none" : "a");
+                    call.onCancel(() -> ((Reply<?>) arguments[2]).fail(
+                            KvException.neverSent("connection error: no route to host")));
+                    return null;
+                });
+        return new Forwarding(new Members(_ -> Services.none().with(KvService.class, member),
+                List.of("a"), new SilentLog())).services().find(KvService.class).orElseThrow();
+    }
+
+    @Test
+    void passesOnTheDeadlineAndTheCancellationAndThenRepeatsNothing() {
+        ClientCall call = ClientCall.until(7);
+        proxyOfSilentMember().range(call, RangeRequest.getDefaultInstance(), new AwaitedReply<>());
+        call.cancel();
+        assertEquals(7, forwarded.getFirst().deadlineNs());
+        assertTrue(forwarded.getFirst().cancelled());
+        assertEquals(List.of("a"), calledEndpoints);
+    }
+
+    @Test
+    void sendsNothingForAClientThatHasLeft() {
+        ClientCall call = ClientCall.unlimited();
+        call.cancel();
+        proxyOfSilentMember().put(call, PutRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertEquals(List.of("none"), calledEndpoints);
     }
 }
