@@ -39,6 +39,9 @@ final class CatchUps {
     private final RangeIndex index;
     private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
     private boolean reading;
+    /// The watchers of the pass that reads from storage; empty if there is none, or if their
+    /// streams have ended. kvd-watch reads this field.
+    private volatile List<Watcher> scanWatchers = List.of();
     private boolean gathering;
     private int awaitingMemory;
 
@@ -60,6 +63,9 @@ final class CatchUps {
     void remove(WatchStream stream) {
         queue.remove(stream);
         awaitingProgress.remove(stream);
+        if (scanWatchers.stream().allMatch(Watcher::gone)) {
+            scanWatchers = List.of();
+        }
     }
 
     void awaitsMemory(boolean waits) {
@@ -128,15 +134,18 @@ final class CatchUps {
         EventFilter filter = group.filter();
         long from = group.first();
         reading = true;
+        scanWatchers = group.watchers;
         hub.read(() -> {
-            HistoryScan.Result result = new HistoryScan(
-                    feed.reads(), filter, from, hub.limits().revisionBytes()).run();
+            HistoryScan.Result result = scanWatchers.isEmpty() ? new HistoryScan.Unavailable()
+                    : new HistoryScan(feed.reads(), filter, from, hub.limits().revisionBytes())
+                            .run();
             return () -> scanned(group.watchers, result);
         }, () -> scanned(group.watchers, new HistoryScan.Unavailable()));
     }
 
     private void scanned(List<Watcher> watchers, HistoryScan.Result result) {
         reading = false;
+        scanWatchers = List.of();
         switch (result) {
             case HistoryScan.Found found -> deliver(watchers, found.batch(), found.prevs());
             case HistoryScan.TooLarge found -> tooLarge(watchers, found.revision());

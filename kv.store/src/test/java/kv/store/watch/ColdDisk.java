@@ -10,6 +10,7 @@ final class ColdDisk {
 
     int readRowCount;
     int batchCount;
+    int scanCount;
     /// Runs at the start of each read of a batch.
     Runnable onRead = () -> { };
 
@@ -21,6 +22,7 @@ final class ColdDisk {
                         batchCount++;
                         readRowCount += ((List<?>) arguments[1]).size();
                     }
+                    scanCount += method.getName().equals("scan") ? 1 : 0;
                     try {
                         return method.getName().equals("getIfCached")
                                 ? null : method.invoke(engine, arguments);

@@ -22,6 +22,8 @@ import kv.store.range.KeyReads;
 import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchHubTest {
 
@@ -600,5 +602,30 @@ class WatchHubTest {
         stream.cancel(99);
         assertEquals(4, client.received.size());
         assertEquals(1, counts().watchers());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aQueuedScanStartsOnlyIfOneOfItsStreamsIsLeft(int ended) {
+        var disk = new ColdDisk();
+        var cold = new WatchedStore(1 << 20, disk);
+        cold.put("a", "1");
+        cold.settle();
+        cold.put("b", "1"); // publishes a state that has the first row only in its engine
+        WatchHub coldHub = cold.hub();
+        List<WatchStream> streams = List.of(coldHub.open(new TestClient()), coldHub.open(client));
+        streams.forEach(one -> one.create(0, TestClient.options("a", "", 2)));
+        cold.loopTasks.remove().run();
+        assertEquals(1, cold.readTasks.size());
+        disk.scanCount = 0;
+        streams.subList(0, ended).forEach(WatchStream::close);
+        cold.run();
+        assertEquals(2 - ended, disk.scanCount);
+        assertEquals(2 - ended, client.events(0).size());
+
+        var next = new TestClient();
+        coldHub.open(next).create(0, TestClient.options("a", "", 2));
+        cold.run();
+        assertEquals(List.of("a@2"), next.events(0));
     }
 }
