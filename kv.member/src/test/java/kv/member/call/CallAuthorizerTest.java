@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmRequest;
@@ -95,5 +97,19 @@ class CallAuthorizerTest {
         TrackedCall call = callOfAnn(PutRequest.getDefaultInstance());
         authorizer.identify(call);
         assertEquals("ann", call.user());
+    }
+
+    @Test
+    void aCallWhoseClientLeavesWhileItsTokenIsCheckedIsNotServed() {
+        List<Runnable> waiting = new ArrayList<>();
+        var slow = new CallAuthorizer(authorizer.callers(), store::view,
+                (call, read, refuse) -> waiting.add(read));
+        List<ClientCall> served = new ArrayList<>();
+        List<ClientCall> calls = Stream.of("new.8", "new.9")
+                .map(token -> ClientCall.unlimited().with(Map.of("token", token))).toList();
+        calls.forEach(call -> slow.awaitLogin(call, null, () -> served.add(call), null));
+        calls.getFirst().cancel();
+        waiting.forEach(Runnable::run);
+        assertEquals(List.of(calls.getLast()), served);
     }
 }

@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
+import kv.api.service.ClientCall;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.member.cluster.peer.LeaseMessages;
@@ -89,7 +90,10 @@ public final class LeaseHandler implements HttpHandler {
     }
 
     private void timeToLive(HttpExchange exchange, LeaseTimeToLiveRequest request) {
-        desk.timeToLiveHere(request, answer -> {
+        // The requests of all other members count as those of one client.
+        ClientCall call = ClientCall.unlimited();
+        exchange.onClose(call::cancel);
+        desk.timeToLiveHere(call, request, answer -> {
             if (answer.getGrantedTTL() == 0) {
                 PlainText.error(exchange, NOT_FOUND, "lease not found");
             } else {

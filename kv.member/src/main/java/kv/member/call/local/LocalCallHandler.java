@@ -17,6 +17,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.report.ReportJson;
+import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
@@ -92,8 +93,11 @@ public final class LocalCallHandler implements HttpHandler {
     public void handle(HttpExchange exchange) {
         try {
             LocalCall call = find(exchange);
+            CallContext sender = exchange.caller();
             identify(exchange).whenComplete((caller, failure) -> {
-                if (failure == null) {
+                if (failure == null && sender.cancelled()) {
+                    end(exchange, call, caller, null, new KvException(ErrorCode.CANCELED));
+                } else if (failure == null) {
                     start(exchange, call, caller);
                 } else {
                     end(exchange, call, Identity.NONE, null, refusal(failure, false));

@@ -130,6 +130,9 @@ public final class Promotion {
 
     private CompletableFuture<List<MemberRow>> promoteAtLeader(
             CallContext call, long id, Optional<String> token) {
+        if (call.cancelled()) {
+            return CompletableFuture.failedFuture(new KvException(ErrorCode.TIMEOUT));
+        }
         RaftView view = raft.view();
         boolean wasVoter = isVoter(id);
         List<URI> urls = membership.get().find(view.leader())

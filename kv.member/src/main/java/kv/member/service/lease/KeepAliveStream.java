@@ -51,7 +51,7 @@ final class KeepAliveStream implements RequestSink<LeaseKeepAliveRequest> {
         // renewal.
         Answer answer = new Answer(request.getID(), context.header());
         pending.add(answer);
-        leases.renew(new Renewal(request.getID(), call.loop(), answer));
+        leases.renew(call, new Renewal(request.getID(), call.loop(), answer));
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -35,8 +34,8 @@ import kv.transport.peer.client.PeerAnswer;
 
 /// Answers requests about the remaining time of leases, which only the leader knows: here if this
 /// member leads, otherwise by a request to the leader's peer port, for renewals in batches.
-/// Repeats the request until it succeeds or times out: after a pause, or at once if there is a new
-/// leader. Any thread.
+/// Repeats the request until it succeeds, times out or is cancelled: after a pause, or at once if
+/// there is a new leader. Any thread.
 public final class LeaseRouting implements LeaderLeases {
 
     private static final long PAUSE_MS = 50;
@@ -80,11 +79,11 @@ public final class LeaseRouting implements LeaderLeases {
     }
 
     /// Renews a lease, on this member or on the leader.
-    void renew(Renewal renewal) {
+    void renew(CallContext call, Renewal renewal) {
         renewing.incrementAndGet();
         Renewal.Outcome outcome = new Counted(renewal.outcome(), renewing);
         var counted = new Renewal(renewal.leaseId(), renewal.loop(), outcome);
-        ask(new Query(renewal.loop(), outcome::refused,
+        ask(new Query(call, outcome::refused,
                 refused -> renewHere(new Renewal(renewal.leaseId(), renewal.loop(),
                         new Attempt(outcome, refused))),
                 (query, leader) -> leader.batcher().forward(new RenewalBatcher.ForwardedRenewal(
@@ -142,7 +141,7 @@ public final class LeaseRouting implements LeaderLeases {
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         Done done = found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
                 : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
-        ask(new Query(call.loop(), refused,
+        ask(new Query(call, refused,
                 failed -> timeToLiveHere(call, request, answer, failed),
                 (query, leader) -> timeToLiveThere(request, query, leader.client(), done),
                 clock.nowNs() + timeoutNs));
@@ -187,13 +186,7 @@ public final class LeaseRouting implements LeaderLeases {
     }
 
     @Override
-    public void timeToLiveHere(LeaseTimeToLiveRequest request,
-            Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
-        // The requests of all other members count as those of one client.
-        timeToLiveHere(ClientCall.unlimited(), request, answer, refused);
-    }
-
-    private void timeToLiveHere(CallContext call, LeaseTimeToLiveRequest request,
+    public void timeToLiveHere(CallContext call, LeaseTimeToLiveRequest request,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
         if (!raft.view().leads()) {
             refused.accept(notPrimary());
@@ -209,12 +202,12 @@ public final class LeaseRouting implements LeaderLeases {
 
     /// A request that only the leader can answer.
     ///
-    /// @param loop the executor that receives the result
+    /// @param call the client's call, whose loop receives the result
     /// @param refused receives the error after a timeout
     /// @param here answers the request if this member leads; if that fails, it passes the error to
     ///     its argument
     /// @param there sends the request if another member leads
-    private record Query(Executor loop, Consumer<KvException> refused,
+    private record Query(CallContext call, Consumer<KvException> refused,
             Consumer<Consumer<KvException>> here, BiConsumer<Query, Route> there,
             long deadlineNs) {
     }
@@ -226,10 +219,10 @@ public final class LeaseRouting implements LeaderLeases {
     }
 
     private void ask(Query query) {
-        if (clock.nowNs() - query.deadlineNs() >= 0) {
+        if (query.call().cancelled() || clock.nowNs() - query.deadlineNs() >= 0) {
             ErrorCode reason = raft.view().hasLeader()
                     ? ErrorCode.TIMEOUT : ErrorCode.NO_LEADER;
-            query.loop().execute(() -> query.refused().accept(new KvException(reason)));
+            query.call().loop().execute(() -> query.refused().accept(new KvException(reason)));
             return;
         }
         RaftView view = raft.view();
@@ -250,7 +243,7 @@ public final class LeaseRouting implements LeaderLeases {
             Query query, RaftView asked, CompletableFuture<PeerAnswer> response, Done done) {
         response.whenComplete((answer, failure) -> {
             if (failure == null && (answer.status() == OK || answer.status() == NOT_FOUND)) {
-                query.loop().execute(() -> take(query, done, answer));
+                query.call().loop().execute(() -> take(query, done, answer));
             } else {
                 retry(query, asked);
             }
@@ -265,7 +258,7 @@ public final class LeaseRouting implements LeaderLeases {
         if (leaderChanged) {
             retry(query, asked);
         } else {
-            query.loop().execute(() -> query.refused().accept(reason));
+            query.call().loop().execute(() -> query.refused().accept(reason));
         }
     }
 

@@ -132,6 +132,27 @@ class LeaderRequestsTest {
         assertTrue(isLearner(learner));
     }
 
+    @Test
+    void aPromotionThatItsClientHasGivenUpIsNotForwarded() {
+        long learner = addLearner();
+        promote(learner);
+        call.cancel();
+        runFor(SILENCE_MS);
+
+        assertTrue(isLearner(learner));
+    }
+
+    @Test
+    void timeToLiveThatItsClientHasGivenUpIsNotRepeated() {
+        silenceLeader();
+        var reply = send(LeaseService.class, LeaseService::leaseTimeToLive,
+                LeaseTimeToLiveRequest.newBuilder().setID(LEASE).build());
+        call.cancel();
+        awaitSuccessor();
+
+        assertThrows(KvException.class, () -> result(reply));
+    }
+
     private long addLearner() {
         MemberAddResponse added = await(send(ClusterService.class, ClusterService::memberAdd,
                 MemberAddRequest.newBuilder().addPeerURLs(SimulatedNetwork.url(5))

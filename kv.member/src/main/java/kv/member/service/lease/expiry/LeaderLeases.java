@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import kv.api.service.CallContext;
 
 /// Handles lease requests that other members have forwarded to this one because it leads. Any
 /// thread.
@@ -21,6 +22,6 @@ public interface LeaderLeases {
     /// Reports the remaining time of a lease, if this member leads.
     ///
     /// @param answer receives the response; its granted TTL is 0 if the lease does not exist
-    void timeToLiveHere(LeaseTimeToLiveRequest request, Consumer<LeaseTimeToLiveResponse> answer,
-            Consumer<KvException> refused);
+    void timeToLiveHere(CallContext call, LeaseTimeToLiveRequest request,
+            Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused);
 }
