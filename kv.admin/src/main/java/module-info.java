@@ -18,6 +18,7 @@ module kv.admin {
     // Javalin uses this module by reflection, and no other module requires it.
     requires java.management;
     // Needed for TLS, and for settings of Jetty that Javalin exposes.
+    requires org.eclipse.jetty.ee10.servlet;
     requires org.eclipse.jetty.server;
     requires org.eclipse.jetty.util;
 

@@ -3,6 +3,7 @@ package kv.admin.frame;
 import com.google.protobuf.MessageLite;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.api.spi.client.ClientSession;
@@ -16,11 +17,17 @@ import kv.client.local.MemberCalls;
 /// @param session the cluster
 /// @param credentials tells the cluster who calls
 /// @param user the name of the user; empty for a guest
-public record Visit(
-        Values values, ClientSession session, Credentials credentials, String user) {
+/// @param cancellable lets a call end when the browser leaves, and returns it
+public record Visit(Values values, ClientSession session, Credentials credentials, String user,
+        UnaryOperator<ClientCall> cancellable) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
     private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);
+
+    /// Creates a visit whose calls go on when the browser leaves.
+    public Visit(Values values, ClientSession session, Credentials credentials, String user) {
+        this(values, session, credentials, user, UnaryOperator.identity());
+    }
 
     /// Creates the context of a call with the usual time limit and the user's token.
     public ClientCall call() {
@@ -34,12 +41,13 @@ public record Visit(
 
     /// The cluster's services with the user's rights. Any member responds.
     public Caller cluster() {
-        return new Caller(session.services(), this::call);
+        return new Caller(session.services(), () -> cancellable.apply(call()));
     }
 
     /// Like [#cluster()], with enough time to read a long history.
     public Caller patientCluster() {
-        return new Caller(session.services(), () -> signed(ClientCall.within(HISTORY_TIME_LIMIT)));
+        return new Caller(session.services(),
+                () -> cancellable.apply(signed(ClientCall.within(HISTORY_TIME_LIMIT))));
     }
 
     /// Like [#cluster()], without a time limit, for maintenance whose time grows with the data.
@@ -57,7 +65,8 @@ public record Visit(
     ///
     /// @param endpoint one of its client URLs
     public Caller member(String endpoint) {
-        return new Caller(session.servicesOf(endpoint), () -> signed(ClientCall.unlimited()));
+        return new Caller(session.servicesOf(endpoint),
+                () -> cancellable.apply(signed(ClientCall.unlimited())));
     }
 
     /// Calls a method of the cluster and waits for the response.

@@ -53,8 +53,10 @@ final class Calls {
     Object run(Call call, Context context, Values values) {
         Session session = users.admit(context, call.signature().open());
         Visit visit = visit(call, context, session, values);
+        var browser = new BrowserPresence(context);
+        browser.require();
         if (!call.signature().logged()) {
-            Object answer = call.action().answer(visit);
+            Object answer = browser.read(call.action(), visit);
             return answer instanceof Live live
                     ? new UntilLogout(live, () -> users.lasts(session), visit, System::nanoTime)
                     : answer;
