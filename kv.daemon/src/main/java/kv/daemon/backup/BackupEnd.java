@@ -8,6 +8,7 @@ import java.util.List;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.Table;
 import kv.daemon.backup.disk.RestoreSpace;
+import kv.daemon.backup.rows.InvalidRowPolicy;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupHistory;
 import kv.member.backup.archive.BackupMoment;
@@ -26,7 +27,7 @@ public final class BackupEnd {
     private BackupEnd(BackupArchive archive, RestorePoint point, PrintStream err) {
         this.archive = archive;
         this.point = point;
-        replay = new BackupReplay(archive, point, err);
+        replay = new BackupReplay(archive, point, InvalidRowPolicy.KEEP, err);
     }
 
     /// Finds the moment as `kvd backup restore` does, among the histories of this cluster.

@@ -12,6 +12,7 @@ import java.util.Set;
 import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.rows.InvalidRowPolicy;
 import kv.member.backup.archive.ApplySettings;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupExpiry;
@@ -38,6 +39,7 @@ final class BackupReplay {
 
     private final BackupArchive archive;
     private final RestorePoint point;
+    private final InvalidRowPolicy invalidRows;
     private final PrintStream err;
     /// Ids of the members that wrote withdrawn snapshots. Their log entries are valid, but the
     /// revisions that they recorded come from their contradicted data, and are not checked.
@@ -58,9 +60,11 @@ final class BackupReplay {
     }
 
     /// @param err receives progress and warnings
-    BackupReplay(BackupArchive archive, RestorePoint point, PrintStream err) {
+    BackupReplay(BackupArchive archive, RestorePoint point, InvalidRowPolicy invalidRows,
+            PrintStream err) {
         this.archive = archive;
         this.point = point;
+        this.invalidRows = invalidRows;
         this.err = err;
     }
 
@@ -73,9 +77,11 @@ final class BackupReplay {
     ///
     /// @param revisionBump as in [Restore.Plan]
     void restoreInto(StorageEngine engine, long revisionBump) throws IOException {
-        IntactSnapshot intact = findNewestSnapshot();
+        IntactSnapshot intact = findNewestSnapshot("loaded");
         BackupPiece snapshot = intact.piece();
-        load(intact.rows(), snapshot, engine);
+        EngineLoader loader = new EngineLoader(engine);
+        readRows(intact, loader::row);
+        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.lastIndex()));
         Contents.check(engine);
         reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
@@ -86,7 +92,9 @@ final class BackupReplay {
     /// Reads every piece that [#restoreInto] needs, and fails in the same way if a piece is missing
     /// or damaged. Applies no entry.
     void checkPieces() throws IOException {
-        EntryChainReader chain = entriesAfter(findNewestSnapshot().piece());
+        IntactSnapshot intact = findNewestSnapshot("read");
+        readRows(intact, (_, _, _) -> { });
+        EntryChainReader chain = entriesAfter(intact.piece());
         var progress = new ProgressLines(err, "checked");
         while (chain.reachedMoment().index() < point.index()
                 && chain.reachedMoment().revision() < point.revision()) {
@@ -105,11 +113,13 @@ final class BackupReplay {
     }
 
     /// If a snapshot is damaged, an older one is used, and more entries are replayed.
-    private IntactSnapshot findNewestSnapshot() throws IOException {
+    ///
+    /// @param rowsVerb the word for the progress of [#readRows]
+    private IntactSnapshot findNewestSnapshot(String rowsVerb) throws IOException {
         for (BackupPiece snapshot : point.snapshots()) {
             err.println("starting from the "
                     + BackupList.describe(archive, point.history(), snapshot));
-            Optional<BoltStreamReader> intact = open(snapshot);
+            Optional<BoltStreamReader> intact = open(snapshot, rowsVerb);
             if (intact.isPresent()) {
                 return new IntactSnapshot(snapshot, intact.get());
             }
@@ -121,8 +131,9 @@ final class BackupReplay {
     }
 
     /// Reads the whole snapshot once, to detect damage before any row is loaded into the engine.
-    private Optional<BoltStreamReader> open(BackupPiece snapshot) throws IOException {
-        Iterator<String> passes = List.of("checked", "loaded").iterator();
+    private Optional<BoltStreamReader> open(BackupPiece snapshot, String rowsVerb)
+            throws IOException {
+        Iterator<String> passes = List.of("checked", rowsVerb).iterator();
         try {
             return Optional.of(BoltStreamReader.open(Path.of(snapshot.name()), out -> archive
                     .readSnapshot(snapshot, new ProgressLines(err, passes.next()).counting(out))));
@@ -132,16 +143,13 @@ final class BackupReplay {
         }
     }
 
-    private void load(BoltStreamReader rows, BackupPiece snapshot, StorageEngine engine)
-            throws IOException {
-        EngineLoader loader = new EngineLoader(engine);
+    private void readRows(IntactSnapshot snapshot, EngineLoader.RowSink sink) throws IOException {
         try {
-            rows.readRows(loader::row);
+            snapshot.rows().readRows(invalidRows.filter(Path.of(snapshot.piece().name()), sink));
         } catch (DamagedPiece damaged) {
-            requireNotExpired(snapshot.lastIndex());
+            requireNotExpired(snapshot.piece().lastIndex());
             throw damaged;
         }
-        loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.lastIndex()));
     }
 
     private Reached applyEntries(BackupPiece snapshot, StorageEngine engine) {

@@ -13,6 +13,7 @@ import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
 import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.once.RestoredCluster;
+import kv.daemon.backup.rows.InvalidRowPolicy;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupHistory;
 import kv.member.backup.archive.BackupMoment;
@@ -62,6 +63,9 @@ final class BackupRestore implements Callable<Integer> {
             + " revisions than the leader has recorded")
     private boolean skipRevisionCheck;
 
+    @Option(names = InvalidRowPolicy.FLAG, description = InvalidRowPolicy.HELP)
+    private boolean repairInvalidRows;
+
     @Option(names = RestorePoint.ALLOW_WITHDRAWN, description = "also use snapshots that were"
             + " withdrawn because a majority contradicted their writer")
     private boolean allowWithdrawn;
@@ -104,7 +108,9 @@ final class BackupRestore implements Callable<Integer> {
             if (givenBump.isEmpty()) {
                 requireDefaultBumpSuffices(point, used);
             }
-            var replay = new BackupReplay(archive, point, err);
+            var replay = new BackupReplay(archive, point,
+                    repairInvalidRows ? InvalidRowPolicy.repair(err) : InvalidRowPolicy.REFUSE,
+                    err);
             if (skipRevisionCheck) {
                 replay.skipRevisionCheck();
             }
@@ -255,6 +261,7 @@ final class BackupRestore implements Callable<Integer> {
                 + (revisionBump() > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
                 + RestorePoint.flags(history, reached.index()) + " --bump-revision "
-                + revisionBump() + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : ""));
+                + revisionBump() + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
+                + (repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
     }
 }

@@ -2,6 +2,7 @@ package kv.daemon.backup;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
+import kv.daemon.backup.rows.InvalidRowPolicy;
+import kv.daemon.backup.rows.RepairedRows;
 import kv.member.cluster.ClusterBootstrap;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -65,6 +68,7 @@ public final class Restore {
     private final StorageOptions options;
     private final Plan plan;
     private final Path staging;
+    private InvalidRowPolicy invalidRows = InvalidRowPolicy.REFUSE;
 
     /// What to restore, and for which member.
     ///
@@ -105,11 +109,17 @@ public final class Restore {
         staging = DataDirectory.restoring(plan.dataDirectory().toAbsolutePath());
     }
 
+    /// Lets the restore of a file repair invalid rows, instead of refusing the file.
+    void repairInvalidRows(PrintStream err) {
+        invalidRows = InvalidRowPolicy.repair(err);
+    }
+
     /// Creates the data directory.
     ///
     /// @param progress periodically receives the number of loaded bytes
     /// @throws SnapshotFailure when the directories are in use or the file's hash is wrong
     /// @throws kv.store.bolt.BoltDamage when the file is damaged
+    /// @throws kv.store.file.StoreRefusal when it has an invalid row
     /// @return warnings for the operator
     public List<String> run(LongConsumer progress) {
         return inUnusedDirectory(() -> load(progress));
@@ -210,15 +220,20 @@ public final class Restore {
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             file.check();
-            return Contents.check(new BoltRows(file));
+            List<String> warnings = Contents.check(new BoltRows(file));
+            invalidRows.check(plan.snapshot(), new BoltRows(file));
+            return warnings;
         }
     }
 
     private List<String> load(LongConsumer progress) throws IOException {
         List<String> warnings = checkFile();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
-            stage(engine -> EngineLoader.load(file, engine, contents(plan.revisionBump() > 0
-                    ? RestoredRows.bumped(file, plan.revisionBump()) : List.of()), progress));
+            StorageReads rows = invalidRows == InvalidRowPolicy.REFUSE
+                    ? new BoltRows(file) : new RepairedRows(new BoltRows(file));
+            List<EngineLoader.Row> added = plan.revisionBump() > 0
+                    ? RestoredRows.bumped(file, rows, plan.revisionBump()) : List.of();
+            stage(engine -> EngineLoader.load(file, rows, engine, contents(added), progress));
             finish();
             return warnings;
         }

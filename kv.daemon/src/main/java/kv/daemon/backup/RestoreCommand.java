@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import kv.api.spi.storage.StorageProvider;
 import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.rows.InvalidRowPolicy;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
@@ -35,6 +36,9 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--skip-hash-check", description = "accept a file without a hash, such as one"
             + " copied from a data directory")
     private boolean skipHashCheck;
+
+    @Option(names = InvalidRowPolicy.FLAG, description = InvalidRowPolicy.HELP)
+    private boolean repairInvalidRows;
 
     @Option(names = "--bump-revision", defaultValue = "0", paramLabel = "N",
             description = "add this number to the revision (default: ${DEFAULT-VALUE})")
@@ -68,6 +72,9 @@ final class RestoreCommand implements Callable<Integer> {
         }
         Restore.Plan plan = member.plan(file, skipHashCheck, bumpRevision, settings, providers);
         var restore = new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan);
+        if (repairInvalidRows) {
+            restore.repairInvalidRows(err);
+        }
         if (dryRun) {
             restore.checkFile().forEach(warning -> err.println("warning: " + warning));
             err.println("dry run: " + file + " can be restored; nothing was written");

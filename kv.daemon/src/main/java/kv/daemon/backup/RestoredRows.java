@@ -6,7 +6,6 @@ import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.daemon.backup.bump.BumpMarkers;
 import kv.store.bolt.BoltFile;
-import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader.Row;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.LeaseRow;
@@ -54,8 +53,8 @@ final class RestoredRows {
     /// and the new cluster must not use these for other changes. A watch from such a revision
     /// fails, because it is marked as compacted. As in etcdutl, this adds a row with an empty key
     /// and schedules a compaction.
-    static List<Row> bumped(BoltFile file, long amount) {
-        return bumpedTo(new BoltRows(file), Math.addExact(newestRevision(file), amount));
+    static List<Row> bumped(BoltFile file, StorageReads rows, long amount) {
+        return bumpedTo(rows, Math.addExact(newestRevision(file), amount));
     }
 
     /// The revision of a file's newest row.
@@ -63,7 +62,9 @@ final class RestoredRows {
         long[] newest = new long[1];
         file.root().bucket(MetaRows.key(Table.KEY.bucket())).ifPresent(
                 bucket -> bucket.forEach((key, value) -> {
-                    newest[0] = Math.max(newest[0], RevisionKey.main(key));
+                    if (RevisionKey.valid(key)) {
+                        newest[0] = Math.max(newest[0], RevisionKey.main(key));
+                    }
                     return true;
                 }));
         return newest[0];

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.client.run.RunScript;
+import kv.daemon.backup.rows.InvalidRowPolicy;
 import kv.daemon.program.CommandFirst;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.BoltRows;
 import kv.store.bolt.SnapshotStatus;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.BrokenStore;
@@ -104,9 +106,10 @@ public final class SnapshotProgram implements Runnable {
                     file(arguments, "snapshot status requires exactly one argument"));
             EtcdGuard.refuseAsDatabase(DiskFiles.INSTANCE, path);
             try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, path)) {
-                SnapshotStatus status = SnapshotStatus.of(file);
+                file.check();
                 requireRightHash(path);
-                out.println(StatusText.of(status, form));
+                InvalidRowPolicy.REFUSE.check(path, new BoltRows(file));
+                out.println(StatusText.of(SnapshotStatus.of(file), form));
                 return 0;
             } catch (NoSuchFileException missing) {
                 throw SnapshotFailure.because("stat " + path + ": no such file or directory");

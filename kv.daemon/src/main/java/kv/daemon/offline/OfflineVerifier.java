@@ -8,12 +8,14 @@ import java.util.Optional;
 import kv.api.process.ResourceShortage;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageException;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.api.text.SizeText;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StoppedDirectory;
 import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.rows.RepairedRows;
 import kv.member.consensus.RecoveredLog;
 import kv.member.offline.takeover.EtcdFiles;
 import kv.member.storage.ReadOnlyEngine;
@@ -27,6 +29,7 @@ import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
 import kv.store.file.RecoveryAdvice;
 import kv.store.file.StoreRefusal;
+import kv.store.schema.InvalidRow;
 import kv.store.schema.MetaRows;
 import kv.store.wal.SalvagedLog;
 import kv.store.wal.WalPosition;
@@ -37,10 +40,12 @@ final class OfflineVerifier {
 
     private static final FileAccess FILES = DiskFiles.INSTANCE;
     private static final int SECTOR_BYTES = 512;
+    private static final int MAX_NAMED_ROWS = 100;
 
     private final PrintStream out;
     private final PrintStream err;
     private boolean damaged;
+    private long invalidRowCount;
     private Optional<Exception> checkFailure = Optional.empty();
 
     /// @param err receives progress
@@ -53,12 +58,16 @@ final class OfflineVerifier {
         return damaged;
     }
 
+    boolean foundInvalidRows() {
+        return invalidRowCount > 0;
+    }
+
     /// The failure, other than damage, that has prevented a part from being checked.
     Optional<Exception> checkFailure() {
         return checkFailure;
     }
 
-    /// Checks the SHA-256 and the pages of a snapshot file.
+    /// Checks the SHA-256, the pages and the rows of a snapshot file.
     void verifySnapshot(Path file) throws IOException {
         long size = Files.size(file);
         ProgressLines progress = new ProgressLines(err, "hashed");
@@ -107,6 +116,7 @@ final class OfflineVerifier {
             stored = Optional.of(RecoveredLog.appliedTo(opened.engine()));
             verifyRows(opened.engine());
             reportOk("storage engine", ", entries up to " + stored.get().index());
+            reportInvalidRows(opened.engine());
         } catch (StorageException | IOException unreadable) {
             // After the engine has opened, a failed check is damage even without DamagedStorage.
             if (stored.isPresent() || RecoveryAdvice.isDamagedEngine(unreadable)) {
@@ -129,6 +139,17 @@ final class OfflineVerifier {
             progress.onProgress(Math.round((double) done / total * size), size);
             return true;
         });
+    }
+
+    private void reportInvalidRows(StorageReads rows) {
+        InvalidRow.findAll(rows, row -> {
+            if (++invalidRowCount <= MAX_NAMED_ROWS) {
+                reportDamage("rows", row.describe());
+            }
+        });
+        if (invalidRowCount > MAX_NAMED_ROWS) {
+            reportDamage("rows", invalidRowCount - MAX_NAMED_ROWS + " more are invalid");
+        }
     }
 
     private void verifySavedIndex(Path file) {
@@ -158,8 +179,9 @@ final class OfflineVerifier {
             ProgressLines progress = new ProgressLines(err, "checked");
             file.verify(bytes -> progress.onProgress(bytes, file.databaseBytes()));
             reportOk(part, ", " + SizeText.of(file.databaseBytes()));
-            return MetaRows.number(
-                    new BoltRows(file).get(Table.META, MetaRows.key(MetaRows.CONSISTENT_INDEX)), 0);
+            reportInvalidRows(new BoltRows(file));
+            return MetaRows.number(new RepairedRows(new BoltRows(file))
+                    .get(Table.META, MetaRows.key(MetaRows.CONSISTENT_INDEX)), 0);
         } catch (BoltDamage damage) {
             reportDamage(part, damage.getMessage());
             return 0;

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command `kvd verify`, which runs an [OfflineVerifier].
-@Command(name = "verify", description = "Checks every checksum of a stopped member of kvd or etcd,"
-        + " or of a snapshot file. The exit code is 1 if it finds damage.")
+@Command(name = "verify", description = "Checks every checksum and row of a stopped member of kvd"
+        + " or etcd, or of a snapshot file. The exit code is 1 if it finds damage.")
 final class VerifyCommand implements Callable<Integer> {
 
     private final Providers providers;
@@ -51,7 +51,10 @@ final class VerifyCommand implements Callable<Integer> {
         }
         if (verification.foundDamage()) {
             err.println("Error: " + path + " is damaged. Next: " + (Files.isDirectory(path)
-                    ? "see docs/recovery.md for the damaged part." : "use another backup."));
+                    ? "see docs/recovery.md for the damaged part." : "use another backup.")
+                    + (verification.foundInvalidRows()
+                            ? " For invalid rows, see docs/reference/recovery.md#invalid-rows."
+                            : ""));
         }
         verification.checkFailure().ifPresent(failure -> err.println("Error: " + path
                 + " was not checked completely. Next: " + ResourceShortage.in(failure)

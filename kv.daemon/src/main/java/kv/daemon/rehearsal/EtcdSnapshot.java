@@ -18,6 +18,7 @@ import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.DiskFiles;
 import kv.store.file.FileAccess;
 import kv.store.rows.TableRows;
+import kv.store.schema.InvalidRow;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.MetaRows;
 import kv.transport.peer.PeerVersion;
@@ -50,6 +51,11 @@ record EtcdSnapshot(Path path, TableRows tables, LongSummaryStatistics rowSizes,
                 throw new RehearsalRefusal(path + " does not match its SHA-256", SAVE_AGAIN);
             }
             file.check();
+            InvalidRow.findAll(new BoltRows(file), row -> {
+                throw new RehearsalRefusal(path + " has " + row.describeWithoutNames(),
+                        "kvd verify names all such rows; save a snapshot of another member, or see"
+                                + " docs/reference/recovery.md#invalid-rows");
+            });
             EtcdSnapshot snapshot =
                     measure(path, new BoltRows(file), new ProgressLines(err, "checked"));
             if (snapshot.members().members().isEmpty()

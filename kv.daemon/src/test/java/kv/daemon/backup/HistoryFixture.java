@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
+import kv.api.spi.storage.StorageReads;
 import kv.member.backup.archive.ApplySettings;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupMoment;
@@ -105,10 +106,17 @@ record HistoryFixture(
 
     /// Writes a snapshot, and returns its file.
     Path writeSnapshot(long index) throws IOException {
+        try (StorageEngine engine = state(index)) {
+            return writeSnapshot(index, engine);
+        }
+    }
+
+    /// Writes a snapshot with these rows, and returns its file.
+    Path writeSnapshot(long index, StorageReads rows) throws IOException {
         BackupPiece piece = BackupPiece.snapshot(id, moment(index), fingerprint(index));
-        try (BackupTarget target = target(); StorageEngine engine = state(index)) {
+        try (BackupTarget target = target()) {
             new BackupArchive(target).writeSnapshot(
-                    piece, origin(), BoltStream.of(engine, () -> false).orElseThrow(), () -> { });
+                    piece, origin(), BoltStream.of(rows, () -> false).orElseThrow(), () -> { });
         }
         return directory.resolve(piece.name());
     }

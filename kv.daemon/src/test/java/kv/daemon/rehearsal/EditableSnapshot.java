@@ -24,11 +24,11 @@ import kv.store.schema.MetaRows;
 import kv.store.schema.RevisionKey;
 
 /// The rows of a snapshot in memory, where a test can change them.
-final class EditableSnapshot implements StorageReads {
+public final class EditableSnapshot implements StorageReads {
 
     private final Map<Table, NavigableMap<byte[], byte[]>> tables = new EnumMap<>(Table.class);
 
-    static EditableSnapshot read(Path path, Table... tables) throws IOException {
+    public static EditableSnapshot read(Path path, Table... tables) throws IOException {
         var snapshot = new EditableSnapshot();
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, path)) {
             for (Table table : tables) {
@@ -39,11 +39,11 @@ final class EditableSnapshot implements StorageReads {
         return snapshot;
     }
 
-    NavigableMap<byte[], byte[]> rows(Table table) {
+    public NavigableMap<byte[], byte[]> rows(Table table) {
         return tables.computeIfAbsent(table, _ -> new TreeMap<>(Arrays::compareUnsigned));
     }
 
-    EditableSnapshot put(long revision, String key, String value) {
+    public EditableSnapshot put(long revision, String key, String value) {
         rows(Table.KEY).put(RevisionKey.of(revision, 0), KeyValueCodec.encode(MetaRows.key(key),
                 new KeyValueCodec.Stamp(revision, revision, 1, 0), ByteString.copyFromUtf8(value)));
         return this;
@@ -61,7 +61,7 @@ final class EditableSnapshot implements StorageReads {
         return this;
     }
 
-    EditableSnapshot lease(long id, long ttlSeconds, long remainingSeconds) {
+    public EditableSnapshot lease(long id, long ttlSeconds, long remainingSeconds) {
         rows(Table.LEASE).put(
                 LeaseRow.key(id), new LeaseRow(id, ttlSeconds, remainingSeconds).encode());
         return this;
@@ -71,11 +71,11 @@ final class EditableSnapshot implements StorageReads {
         return MetaRows.number(get(Table.META, MetaRows.key(name)), 0);
     }
 
-    void setMeta(String name, long number) {
+    public void setMeta(String name, long number) {
         rows(Table.META).put(MetaRows.key(name), MetaRows.number(number));
     }
 
-    Path write(Path path) throws IOException {
+    public Path write(Path path) throws IOException {
         BoltStream stream = BoltStream.of(this, () -> false).orElseThrow();
         byte[] database = new byte[(int) stream.sizeBytes()];
         while (stream.remainingBytes() > 0) {

@@ -138,6 +138,14 @@ class RehearseCommandTest {
     }
 
     @Test
+    void anInvalidRowIsNamedWithoutItsKey() throws IOException {
+        first.put(2, SECRET, "v").rows(Table.KEY).values()
+                .forEach(row -> row[row.length - 3] = 0x2e);
+        expect(1, "has an invalid row (table key, revision 2.0): its value is not a KeyValue",
+                first.write(temp.resolve("first.db")));
+    }
+
+    @Test
     void oneSnapshotIsEnoughEvenDuringACompaction() throws IOException {
         first.put(2, SECRET, "old").put(3, SECRET, SECRET).scheduleCompaction(3).lease(1, 600, 300);
 

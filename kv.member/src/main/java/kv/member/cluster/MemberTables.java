@@ -17,7 +17,7 @@ import kv.store.schema.MetaRows;
 /// Converts a [Membership] from and to the rows of the storage engine. Stateless.
 public final class MemberTables {
 
-    private static final String UNMARKED_LEARNERS_KEY = "kvdUnmarkedLearners";
+    private static final String UNMARKED_LEARNERS_KEY = ClusterRows.UNMARKED_LEARNERS;
 
     private MemberTables() {
     }

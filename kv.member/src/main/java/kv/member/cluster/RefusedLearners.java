@@ -22,7 +22,7 @@ import kv.store.schema.MemberRow;
 /// entries without a quorum. Confined to kvd-apply, except [#newest()].
 final class RefusedLearners {
 
-    private static final String KEY = "kvdRefusedLearner/";
+    private static final String KEY = ClusterRows.REFUSED_LEARNER_PREFIX;
     private static final int MAX_LEARNERS = 64;
 
     private final TreeMap<Long, MemberRow> learners = new TreeMap<>();

@@ -58,6 +58,12 @@ class WebRegistryTest {
     }
 
     @Test
+    void refusesAnAnswerOfTheWrongShape() {
+        assertThrows(Registry.Refused.class,
+                () -> size("http://a_b.test/token", "200 OK\r\n\r\n{\"node\":1}"));
+    }
+
+    @Test
     void asksTheProxyForATunnelToAnHttpsUrl() {
         var failure = assertThrows(Registry.Unavailable.class,
                 () -> size("https://a_b.test/token", "403 Forbidden\r\n\r\n"));

@@ -84,13 +84,15 @@ public final class AuthState {
 
     /// Returns a role as it is stored.
     public Optional<Role> role(String name) {
-        return tables.get(Table.AUTH_ROLES, AuthRows.key(name))
-                .map(row -> roles.computeIfAbsent(name, absent -> AuthRows.role(row)));
+        byte[] key = AuthRows.key(name);
+        return tables.get(Table.AUTH_ROLES, key)
+                .map(row -> roles.computeIfAbsent(name, absent -> AuthRows.storedRole(key, row)));
     }
 
     /// Returns a user as it is stored.
     Optional<User> user(String name) {
-        return tables.get(Table.AUTH_USERS, AuthRows.key(name)).map(AuthRows::user);
+        byte[] key = AuthRows.key(name);
+        return tables.get(Table.AUTH_USERS, key).map(row -> AuthRows.storedUser(key, row));
     }
 
     private List<String> names(Table table) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
+import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
@@ -95,17 +96,28 @@ public final class EngineLoader {
     /// @throws BoltDamage if the file is damaged or is not an etcd database
     public static void load(
             BoltFile file, StorageEngine engine, Contents contents, LongConsumer progress) {
-        new EngineLoader(engine, (table, key, value) -> { }, progress).load(file, contents);
+        load(file, new BoltRows(file), engine, contents, progress);
+    }
+
+    /// Like [#load(BoltFile, StorageEngine, Contents, LongConsumer)], with other rows in place of
+    /// those in the file's tables.
+    public static void load(BoltFile file, StorageReads rows, StorageEngine engine,
+            Contents contents, LongConsumer progress) {
+        new EngineLoader(engine, (table, key, value) -> { }, progress).load(file, rows, contents);
     }
 
     /// Loads the content of a file, and finishes.
     ///
     /// @throws BoltDamage if the file is damaged or is not an etcd database
     public void load(BoltFile file, Contents contents) {
+        load(file, new BoltRows(file), contents);
+    }
+
+    private void load(BoltFile file, StorageReads rows, Contents contents) {
         Set<Table> copied = tables(file);
         copied.removeAll(contents.left());
         ORDER.stream().filter(copied::contains).forEach(table ->
-                new BoltRows(file).scan(table, new byte[0], null, (key, value) -> {
+                rows.scan(table, new byte[0], null, (key, value) -> {
                     row(table, key, value);
                     return true;
                 }));
@@ -117,7 +129,8 @@ public final class EngineLoader {
         row(table, key, Slice.of(value));
     }
 
-    /// Checks and loads the next row of the state, as a [RowSink].
+    /// Checks and loads the next row of the state, as a [RowSink]. It takes whatever a store
+    /// may hold, even an [invalid row][kv.store.schema.InvalidRow], so that members get snapshots.
     ///
     /// @throws IllegalArgumentException if a row of table `key` has an invalid key
     /// @throws java.io.UncheckedIOException if it has an invalid value

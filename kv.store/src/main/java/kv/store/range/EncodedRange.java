@@ -1,7 +1,6 @@
 package kv.store.range;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.io.OutputStream;
 import kv.api.pb.etcdserverpb.RangeResponse;
@@ -91,15 +90,8 @@ record EncodedRange(ResponseHeader header, RangeResult result, int sizeBytes)
 
     @Override
     public RangeResponse decode() {
-        byte[] bytes = new byte[sizeBytes];
-        try {
-            writeTo(CodedOutputStream.newInstance(bytes), null);
-            return RangeResponse.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        RangeResponse.Builder response = result.toBuilder();
+        return (header == null ? response : response.setHeader(header)).build();
     }
 
     /// An encoded `RangeStreamResponse`, whose only field is a range response.

@@ -1,7 +1,7 @@
 package kv.store.range;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RangeStreamResponse;
@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.EncodedMessage;
 import kv.api.spi.storage.Slice;
+import kv.store.schema.KeyValueCodec;
 
 /// The result of a range request, with the KeyValues as stored. Immutable.
 ///
@@ -41,13 +42,25 @@ public record RangeResult(List<Slice> kvs, long count, boolean more, long revisi
         return response;
     }
 
-    /// Decodes a KeyValue.
+    /// Decodes a stored KeyValue. An [invalid row][kv.store.schema.InvalidRow] has the fields that
+    /// apply reads in it. Every member may have that row, so it must not stop them.
     public static KeyValue message(Slice kv) {
         try {
-            return KeyValue.parseFrom(
-                    ByteString.copyFrom(kv.array(), kv.offset(), kv.length()));
-        } catch (InvalidProtocolBufferException e) {
-            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
+            return KeyValue.parser().parseFrom(kv.array(), kv.offset(), kv.length());
+        } catch (InvalidProtocolBufferException invalid) {
+            return message(Slice.of(normalize(kv.toBytes())));
+        }
+    }
+
+    /// Returns a stored KeyValue as this release would write it.
+    ///
+    /// @throws InconsistentStore if the row has changed on this member since it was indexed
+    public static byte[] normalize(byte[] row) {
+        try {
+            return KeyValueCodec.normalize(row);
+        } catch (UncheckedIOException e) {
+            throw InconsistentStore.damagedRow(
+                    "A stored row is not a KeyValue: " + e.getCause().getMessage());
         }
     }
 

@@ -69,4 +69,23 @@ public final class AuthRows {
             throw new UncheckedIOException("a row of table authRoles is not a Role", e);
         }
     }
+
+    /// Decodes a user in a store. An [InvalidRow] is a user without a password and roles, who can
+    /// be changed or deleted. A failure would stop every member that applies such a request.
+    public static User storedUser(byte[] key, byte[] row) {
+        try {
+            return user(row);
+        } catch (UncheckedIOException invalid) {
+            return User.newBuilder().setName(ByteString.copyFrom(key)).build();
+        }
+    }
+
+    /// Decodes a role in a store. An [InvalidRow] is a role without permissions.
+    public static Role storedRole(byte[] key, byte[] row) {
+        try {
+            return role(row);
+        } catch (UncheckedIOException invalid) {
+            return Role.newBuilder().setName(ByteString.copyFrom(key)).build();
+        }
+    }
 }

@@ -13,6 +13,10 @@ public final class ClusterRows {
     public static final String APPLY_RULES = "kvdApplyRules";
     /// Key of the row with the index at which this member got these rules. etcd ignores it.
     public static final String RULES_INDEX = "kvdRulesIndex";
+    /// Key of the row with the learners that etcd shows as voters. etcd ignores it.
+    public static final String UNMARKED_LEARNERS = "kvdUnmarkedLearners";
+    /// Start of the keys of the rows with refused learners. etcd ignores them.
+    public static final String REFUSED_LEARNER_PREFIX = "kvdRefusedLearner/";
 
     private ClusterRows() {
     }

@@ -101,7 +101,7 @@ public final class KeyValueCodec {
 
     /// Decodes a row of a store. Unlike [#read], it ignores the wire type of a known field.
     /// Releases up to 0.9.0 have let such rows in, and the key index, hashes and apply must be the
-    /// same on all members. The results differ only for an invalid row.
+    /// same on all members. The results differ only for an [InvalidRow].
     ///
     /// @throws UncheckedIOException if no store has accepted these bytes
     public static Fields readStored(byte[] from, int offset, int length) {

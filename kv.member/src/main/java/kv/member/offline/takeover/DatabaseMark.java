@@ -16,6 +16,7 @@ import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.rows.TableRows;
 import kv.store.schema.ClusterRows;
+import kv.store.schema.InvalidRow;
 import kv.store.schema.MetaRows;
 import kv.transport.peer.PeerVersion;
 
@@ -58,6 +59,7 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
         } catch (BoltDamage damaged) {
             throw unreadable(database, damaged);
         } catch (IllegalArgumentException | IndexOutOfBoundsException | JsonParseException row) {
+            requireValidRows(files, database, false); // names the row
             throw unreadable(database, new BoltDamage(database, 0, "a row has invalid content: "
                     + row.getMessage()));
         }
@@ -68,6 +70,26 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
     boolean listsMembers() {
         PeerVersion cluster = PeerVersion.parse(members.version()).orElse(version);
         return version.compareTo(NAMES_ITSELF) >= 0 && cluster.compareTo(NAMES_ITSELF) >= 0;
+    }
+
+    /// Reads all rows of a database.
+    ///
+    /// @param running whether etcd may be running. It reuses pages, which looks like damage
+    /// @throws StoreRefusal if a row is invalid, or the file is damaged
+    static void requireValidRows(FileAccess files, Path database, boolean running)
+            throws IOException {
+        try (BoltFile file = BoltFile.open(files, database)) {
+            InvalidRow.findAll(new BoltRows(file), row -> {
+                throw new StoreRefusal(database, "has " + row.describe(), "keep a copy; then, if"
+                        + " another member is sound, remove this member and add it again with an"
+                        + " empty directory. Otherwise restore this file into a new cluster with"
+                        + " kvd snapshot restore --skip-hash-check --repair-invalid-rows.");
+            });
+        } catch (BoltDamage damaged) {
+            if (!running) {
+                throw unreadable(database, damaged);
+            }
+        }
     }
 
     /// Creates the error for a damaged database.

@@ -19,7 +19,7 @@ import kv.store.wal.WalDirectory;
 /// @param databaseBytes the size of etcd's database
 record TakeoverPlan(EtcdMember member, long databaseBytes) {
 
-    /// Reads and checks the log and the small tables of the database. Changes nothing.
+    /// Reads and checks the log and the rows of the database. Changes nothing.
     ///
     /// @param running whether etcd may be running, so that the result is only good for a preview
     /// @throws StoreRefusal if kvd cannot take the directory over
@@ -33,6 +33,7 @@ record TakeoverPlan(EtcdMember member, long databaseBytes) {
         new OriginalFiles(files, root).requireRoom();
         EtcdMember member =
                 new EtcdMemberReader(files, EtcdGuard.path(root).getParent(), log).read(running);
+        DatabaseMark.requireValidRows(files, member.database(), running);
         try (BoltFile file = BoltFile.open(files, member.database())) {
             return new TakeoverPlan(member, file.databaseBytes());
         } catch (BoltDamage damaged) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.Metadata;
-import kv.api.pb.mvccpb.KeyValue;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Membership;
@@ -21,6 +20,7 @@ import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.rows.TableRows;
 import kv.store.schema.AuthRows;
+import kv.store.schema.KeyValueCodec;
 import kv.store.wal.WalDirectory;
 
 /// What a takeover would find in a directory of etcd, which may be running. Nothing is changed or
@@ -93,7 +93,7 @@ public final class TakeoverPreview {
         try {
             new BoltRows(database).scan(Table.KEY, new byte[0], null, (key, value) -> {
                 // Add a quarter, because the leaves and pages of the index are not full.
-                bytes.addAndGet(keyBytes(value) * 5L / 4 + INDEX_BYTES_PER_KEY);
+                bytes.addAndGet(KeyValueCodec.key(value).length * 5L / 4 + INDEX_BYTES_PER_KEY);
                 return true;
             });
         } catch (BoltDamage rewritten) {
@@ -103,14 +103,6 @@ public final class TakeoverPreview {
             }
         }
         return bytes.get();
-    }
-
-    private static int keyBytes(byte[] row) {
-        try {
-            return KeyValue.parseFrom(row).getKey().size();
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new IllegalArgumentException(invalid.getMessage(), invalid);
-        }
     }
 
     /// The id of this member.

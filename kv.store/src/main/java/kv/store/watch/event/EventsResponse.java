@@ -1,13 +1,17 @@
 package kv.store.watch.event;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.pb.mvccpb.Event;
 import kv.api.service.EncodedMessage;
-import kv.store.range.InconsistentStore;
+import kv.api.spi.storage.Slice;
+import kv.store.range.RangeResult;
 import kv.store.schema.Varints;
 
 /// A `WatchResponse` with events. Its first fields are encoded separately; the encoded events are
@@ -77,11 +81,34 @@ public record EventsResponse(byte[] head, Selection events, int sizeBytes)
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(sizeBytes);
         try {
             writeTo(bytes);
-            return WatchResponse.parseFrom(bytes.toByteArray());
-        } catch (InvalidProtocolBufferException e) {
-            throw InconsistentStore.damagedRow("A stored row is not a KeyValue: " + e.getMessage());
+            return decode(bytes.toByteArray());
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private WatchResponse decode(byte[] bytes) throws InvalidProtocolBufferException {
+        try {
+            return WatchResponse.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException invalidRow) {
+            WatchResponse.Builder response = WatchResponse.newBuilder().mergeFrom(head);
+            for (ByteString event : UnknownFieldSet.parseFrom(bytes)
+                    .getField(WatchResponse.EVENTS_FIELD_NUMBER).getLengthDelimitedList()) {
+                response.addEvents(event(UnknownFieldSet.parseFrom(event)));
+            }
+            return response.build();
+        }
+    }
+
+    /// Decodes each row of an event on its own, as a read does.
+    private static Event event(UnknownFieldSet fields) {
+        Event.Builder event = Event.newBuilder();
+        fields.getField(Event.TYPE_FIELD_NUMBER).getVarintList()
+                .forEach(type -> event.setTypeValue(type.intValue()));
+        fields.getField(Event.KV_FIELD_NUMBER).getLengthDelimitedList()
+                .forEach(row -> event.setKv(RangeResult.message(Slice.of(row.toByteArray()))));
+        fields.getField(Event.PREV_KV_FIELD_NUMBER).getLengthDelimitedList()
+                .forEach(row -> event.setPrevKv(RangeResult.message(Slice.of(row.toByteArray()))));
+        return event.build();
     }
 }

@@ -6,9 +6,9 @@ import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
+import kv.store.range.RangeResult;
 import kv.store.rows.PendingBatch;
 import kv.store.schema.BigEndian;
-import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
 /// Reads from storage the events that a group of watchers has missed, in one pass over the rows of
@@ -103,7 +103,7 @@ public final class HistoryScan {
         if (from < pending) {
             reads.rows().engine().scan(Table.KEY, RevisionKey.of(from, 0),
                     RevisionKey.of(pending, 0), (key, value) -> take(RevisionKey.main(key),
-                            RevisionKey.tombstone(key), Slice.of(KeyValueCodec.normalize(value))));
+                            RevisionKey.tombstone(key), Slice.of(RangeResult.normalize(value))));
         }
         if (!stopped) {
             gathering.expect(EventBatch.pendingBytes(reads, from, filter.keys()::contains));
