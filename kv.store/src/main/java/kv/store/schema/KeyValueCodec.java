@@ -127,6 +127,50 @@ public final class KeyValueCodec {
     }
 
     private static Fields decode(byte[] from, int offset, int length, boolean anyWireType) {
+        try {
+            Fields usual = decodeOrdered(from, offset, length);
+            return usual != null ? usual : decodeAny(from, offset, length, anyWireType);
+        } catch (IOException e) {
+            throw new UncheckedIOException("a row of table key is not a KeyValue", e);
+        }
+    }
+
+    /// The fast way for the rows that kvd and etcd write; null for a row that is not ordered.
+    private static Fields decodeOrdered(byte[] from, int offset, int length) throws IOException {
+        CodedInputStream in = CodedInputStream.newInstance(from, offset, length);
+        in.readTag();
+        byte[] key = NO_KEY;
+        if (in.getLastTag() == KEY) {
+            key = in.readByteArray();
+            in.readTag();
+        }
+        long create = readNumber(in, CREATE_REVISION);
+        long mod = readNumber(in, MOD_REVISION);
+        long version = readNumber(in, VERSION);
+        int valueOffset = offset;
+        int valueSize = 0;
+        if (in.getLastTag() == VALUE) {
+            valueSize = in.readRawVarint32();
+            valueOffset += in.getTotalBytesRead();
+            in.skipRawBytes(valueSize);
+            in.readTag();
+        }
+        var stamp = new Stamp(create, mod, version, readNumber(in, LEASE));
+        return in.getLastTag() == 0 ? new Fields(key, stamp, valueOffset, valueSize, true) : null;
+    }
+
+    /// Reads a number and the next tag, if the last tag is this one.
+    private static long readNumber(CodedInputStream in, int tag) throws IOException {
+        if (in.getLastTag() != tag) {
+            return 0;
+        }
+        long number = in.readInt64();
+        in.readTag();
+        return number;
+    }
+
+    private static Fields decodeAny(byte[] from, int offset, int length, boolean anyWireType)
+            throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(from, offset, length);
         byte[] key = NO_KEY;
         long create = 0;
@@ -135,33 +179,24 @@ public final class KeyValueCodec {
         long lease = 0;
         int valueOffset = offset;
         int valueSize = 0;
-        int previous = 0;
-        boolean ordered = true;
-        try {
-            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                int number = WireFormat.getTagFieldNumber(tag);
-                int known = number < TAGS.length ? TAGS[number] : 0;
-                ordered &= tag == known && tag > previous;
-                previous = tag;
-                switch (tag == known || anyWireType ? number : 0) {
-                    case KEY >> 3 -> key = in.readByteArray();
-                    case CREATE_REVISION >> 3 -> create = in.readInt64();
-                    case MOD_REVISION >> 3 -> mod = in.readInt64();
-                    case VERSION >> 3 -> version = in.readInt64();
-                    case VALUE >> 3 -> {
-                        valueSize = in.readRawVarint32();
-                        valueOffset = offset + in.getTotalBytesRead();
-                        in.skipRawBytes(valueSize);
-                    }
-                    case LEASE >> 3 -> lease = in.readInt64();
-                    default -> in.skipField(tag);
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            int number = WireFormat.getTagFieldNumber(tag);
+            switch (anyWireType && number < TAGS.length ? TAGS[number] : tag) {
+                case KEY -> key = in.readByteArray();
+                case CREATE_REVISION -> create = in.readInt64();
+                case MOD_REVISION -> mod = in.readInt64();
+                case VERSION -> version = in.readInt64();
+                case VALUE -> {
+                    valueSize = in.readRawVarint32();
+                    valueOffset = offset + in.getTotalBytesRead();
+                    in.skipRawBytes(valueSize);
                 }
+                case LEASE -> lease = in.readInt64();
+                default -> in.skipField(tag);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("a row of table key is not a KeyValue", e);
         }
         return new Fields(
-                key, new Stamp(create, mod, version, lease), valueOffset, valueSize, ordered);
+                key, new Stamp(create, mod, version, lease), valueOffset, valueSize, false);
     }
 
     private static int numberSize(long number) {
