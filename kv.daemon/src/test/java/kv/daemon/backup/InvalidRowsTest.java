@@ -8,14 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageOptions;
@@ -142,7 +146,7 @@ class InvalidRowsTest {
         var history = new HistoryFixture(Files.createDirectory(temp.resolve("backup")), "a", 0);
         history.writeSnapshot(2, rows);
         history.writeLog(3, 5);
-        Object url = history.directory().toUri();
+        URI url = history.directory().toUri();
 
         expect(1, List.of(ROW, REPAIR), "backup", "restore", url, "--data-dir", data, "--dry-run");
         expect(1, List.of(ROW, REPAIR), "backup", "restore", url, "--data-dir", data);
@@ -150,6 +154,12 @@ class InvalidRowsTest {
         expect(0, List.of(ROW, "it is rewritten", "revision 6", "1000000000 " + REPAIR),
                 "backup", "restore", url, "--data-dir", data, REPAIR);
         expect(0, List.of(), "verify", data);
+
+        // kvd recover has no such flag, so it must keep the row.
+        try (BackupTarget target = HistoryFixture.PLUGINS.backupTarget(url, Optional.empty())) {
+            BackupEnd.find(target, history.clusterId(),
+                    new PrintStream(OutputStream.nullOutputStream())).checkPieces();
+        }
     }
 
     @ParameterizedTest

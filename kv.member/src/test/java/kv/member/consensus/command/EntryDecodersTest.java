@@ -104,8 +104,10 @@ class EntryDecodersTest {
             assertEquals("3.4.0",
                     CommandPayload.ofBytes(entry).request().getClusterVersionSet().getVer());
         }
-        assertEquals("3.4.0", CommandPayload.parse(HEX.parseHex(HEX.formatHex(VERSION)
-                + text(2, "PUT"))).request().getClusterVersionSet().getVer());
+        for (String hex : List.of(inside, HEX.formatHex(VERSION) + text(2, "PUT"))) {
+            assertEquals("3.4.0", CommandPayload.parse(HEX.parseHex(hex)).request()
+                    .getClusterVersionSet().getVer());
+        }
     }
 
     @ParameterizedTest
