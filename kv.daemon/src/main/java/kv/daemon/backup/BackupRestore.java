@@ -59,20 +59,27 @@ final class BackupRestore implements Callable<Integer> {
             + " compacted; implied by a bump")
     private Optional<Boolean> markCompacted = Optional.empty();
 
-    @Option(names = "--skip-revision-check", description = "go on if the replay reaches other"
-            + " revisions than the leader has recorded")
-    private boolean skipRevisionCheck;
-
-    @Option(names = InvalidRowPolicy.FLAG, description = InvalidRowPolicy.HELP)
-    private boolean repairInvalidRows;
-
-    @Option(names = RestorePoint.ALLOW_WITHDRAWN, description = "also use snapshots that were"
-            + " withdrawn because a majority contradicted their writer")
-    private boolean allowWithdrawn;
+    @Mixin
+    private final Tolerance tolerance = new Tolerance();
 
     @Option(names = "--once", description = "for a command that runs before each start: do nothing"
             + " if the member is restored, or if the new cluster has written to the backup")
     private boolean once;
+
+    /// The flags that accept data which a restore otherwise refuses.
+    private static final class Tolerance {
+
+        @Option(names = "--skip-revision-check", description = "go on if the replay reaches other"
+                + " revisions than the leader has recorded")
+        private boolean skipRevisionCheck;
+
+        @Option(names = InvalidRowPolicy.FLAG, description = InvalidRowPolicy.HELP)
+        private boolean repairInvalidRows;
+
+        @Option(names = RestorePoint.ALLOW_WITHDRAWN, description = "also use snapshots that were"
+                + " withdrawn because a majority contradicted their writer")
+        private boolean allowWithdrawn;
+    }
 
     BackupRestore(Providers providers, PrintStream out, PrintStream err) {
         this.providers = providers;
@@ -99,7 +106,8 @@ final class BackupRestore implements Callable<Integer> {
                 return 0;
             }
             RestorePoint found = goal.find(archive, source.select(all), err);
-            RestorePoint point = allowWithdrawn ? found : found.withoutWithdrawn(archive, err);
+            RestorePoint point =
+                    tolerance.allowWithdrawn ? found : found.withoutWithdrawn(archive, err);
             if (once) {
                 requireFixedMoment(goal, point.history());
             }
@@ -108,10 +116,9 @@ final class BackupRestore implements Callable<Integer> {
             if (givenBump.isEmpty()) {
                 requireDefaultBumpSuffices(point, used);
             }
-            var replay = new BackupReplay(archive, point,
-                    repairInvalidRows ? InvalidRowPolicy.repair(err) : InvalidRowPolicy.REFUSE,
-                    err);
-            if (skipRevisionCheck) {
+            var replay = new BackupReplay(archive, point, tolerance.repairInvalidRows
+                    ? InvalidRowPolicy.repair(err) : InvalidRowPolicy.REFUSE, err);
+            if (tolerance.skipRevisionCheck) {
                 replay.skipRevisionCheck();
             }
             RestoreSpace space = requireSpace(archive, point, provider);
@@ -261,7 +268,8 @@ final class BackupRestore implements Callable<Integer> {
                 + (revisionBump() > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
                 + RestorePoint.flags(history, reached.index()) + " --bump-revision "
-                + revisionBump() + (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
-                + (repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
+                + revisionBump()
+                + (tolerance.allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
+                + (tolerance.repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
     }
 }
