@@ -17,8 +17,9 @@ public enum ResourceShortage {
     /// The process cannot allocate memory or create a thread.
     MEMORY("cannot allocate memory|outofmemoryerror|bad_alloc",
             "give the process more memory, or raise its limit of threads"),
-    /// A disk is full, or a disk quota is exceeded.
-    SPACE("no space left|quota exceeded", "free space on that file system"),
+    /// A disk is full or has no free inode, which is the same error, or a disk quota is exceeded.
+    SPACE("no space left|quota exceeded",
+            "free space or inodes on that file system (see df and df -i)"),
     /// The process lacks permission to read or write a file.
     RIGHTS("permission denied|accessdeniedexception|operation not permitted|read-only file system",
             "make the files readable and writable for user " + ProcessUser.describe());

@@ -245,7 +245,8 @@ public final class RecoverCommand implements Callable<Integer> {
             throw RefusedStart.because("cannot recover", "no space is left for "
                     + target.dataDirectory()
                     + target.outsideLog().map(log -> " or " + log).orElse("")
-                    + ". Next: free space or choose another disk, and run kvd recover again.");
+                    + ". Next: free space or inodes (see df and df -i) or choose another disk, and"
+                    + " run kvd recover again.");
         }
     }
 

@@ -216,7 +216,7 @@ class RestoreSpaceTest implements Providers {
         };
         for (String flag : List.of("--snapshot-file=" + disk.resolve("file.db"), dataDirectory())) {
             String error = restore(1, flag);
-            assertTrue(error.contains("a disk is full"), error);
+            assertTrue(error.contains("a disk is full, or df -i"), error);
             assertTrue(error.contains("free in " + disk), error);
             assertEquals(0, bytesIn(disk.toFile()));
         }

@@ -353,7 +353,7 @@ class RecoverCommandTest {
             }
             return method.invoke(disk, arguments);
         });
-        assertRefuses("run kvd recover again");
+        assertRefuses("df -i) or choose another disk, and run kvd recover again");
     }
 
     @Test

@@ -146,7 +146,8 @@ public final class LearnerRestartLimit implements AutoCloseable {
                     ? refusal.reason() : failure.getMessage();
             return RefusedStart.because("this learner has too little disk space; its data is"
                     + " intact", reason).advise("enlarge the disk of --data-dir or"
-                            + " --wal-dir, and start this learner again");
+                            + " --wal-dir, or free inodes if df -i shows none, and start this"
+                            + " learner again");
         }
         return failure;
     }

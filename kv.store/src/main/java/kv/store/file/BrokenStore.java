@@ -60,8 +60,8 @@ public final class BrokenStore extends Error {
                     + (freeBytes == Long.MAX_VALUE ? "."
                             : String.format(Locale.ROOT, " (%,d bytes free).", freeBytes));
             return new BrokenStore(Cause.DISK_FULL, file, offset, what,
-                    "free space on that file system, then start the server again;"
-                            + " no acknowledged data is lost.", cause);
+                    "free space or inodes on that file system (see df and df -i), then start the"
+                            + " server again; no acknowledged data is lost.", cause);
         }
         return new BrokenStore(Cause.WRITE_FAILED, file, offset,
                 "Writing " + sizeBytes + " bytes at offset " + offset + " of " + file + " failed: "

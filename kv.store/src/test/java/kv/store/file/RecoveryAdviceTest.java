@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.List;
 import kv.api.spi.storage.DamagedStorage;
 import kv.api.spi.storage.StorageException;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,16 @@ class RecoveryAdviceTest {
                 new StorageException("failed", new DamagedStorage("a.sst is missing", null))));
         assertEquals(RecoveryAdvice.FOR_DAMAGED_ENGINE, RecoveryAdvice.forFailure(
                 new StorageException("pages is damaged at offset 8", null)));
+    }
+
+    @Test
+    void aFullDiskMayLackInodes() {
+        var full = new IOException("No space left on device");
+        assertAdvises("df -i", full);
+        for (BrokenStore failure : List.of(BrokenStore.naming(Path.of("f"), full),
+                BrokenStore.writing(Path.of("f"), 0, 7, 2L << 30, full))) {
+            assertTrue(failure.getMessage().contains("df -i"), failure::getMessage);
+        }
     }
 
     @Test

@@ -97,7 +97,8 @@ public record RestoreSpace(Path directory, long neededBytes, long freeBytes) {
     /// The message for the operator, if a restore has failed because the estimate was too low.
     public Optional<String> explain(Exception failure) {
         return ResourceShortage.in(failure).filter(ResourceShortage.SPACE::equals)
-                .map(_ -> "a disk is full (" + failure.getMessage() + "). Before the restore, "
+                .map(_ -> "a disk is full, or df -i shows no free inodes (" + failure.getMessage()
+                        + "). Before the restore, "
                         + SizeText.of(freeBytes) + " were free in " + directory + "."
                         + nextStep(freeBytes));
     }

@@ -42,7 +42,7 @@ record SinkOutput(String name, AuditSink sink, LongFunction<AuditRecord> lossRec
     public void onFailure(Throwable failure) {
         LOG.warn("audit records are being lost; requests are still served",
                 "sink", name, "error", failure,
-                "next-step", "free space for the audit file, or check the plugin");
+                "next-step", "free space or inodes for the audit file, or check the plugin");
     }
 
     @Override

@@ -149,7 +149,7 @@ class FailingReplicaIT {
                 write(1);
                 return !replica.isRunning();
             });
-            assertStops("too little disk space", "--data-dir");
+            assertStops("too little disk space", "--data-dir", "df -i");
             disk.resize("900m");
             assertCatchesUp();
         }
