@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.events.EventKind;
@@ -32,6 +33,7 @@ import kv.member.config.ServerConfig;
 import kv.member.config.Version;
 import kv.member.consensus.apply.Alarms;
 import kv.member.events.EventRecorder;
+import kv.member.events.HangWarning;
 import kv.member.loop.Clock;
 import kv.member.loop.HostedLoop;
 import kv.member.loop.Loop;
@@ -79,6 +81,7 @@ public final class ThreadedMember implements RunningMember {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private volatile Optional<BackupThreads> backup = Optional.empty();
     private volatile Optional<EventRecorder> events = Optional.empty();
+    private volatile LongSupplier backupCall = () -> 0;
 
     private ThreadedMember(ServerConfig config, ClusterBootstrap bootstrap, Engines engines,
             MemberEnvironment world) {
@@ -156,7 +159,9 @@ public final class ThreadedMember implements RunningMember {
     /// Makes this member a possible writer of the continuous backup. Called before [#start()].
     ///
     /// @param target where the backup is stored; the caller closes it after [#close()]
-    public void backUpTo(BackupTarget target, Clock clock) {
+    /// @param oldestCall a number for the oldest running call to the target; 0 without one
+    public void backUpTo(BackupTarget target, LongSupplier oldestCall, Clock clock) {
+        backupCall = oldestCall;
         backup = Optional.of(new BackupThreads(
                 (calls, thread) -> member.backUpTo(target, calls, thread), clock,
                 failure::complete));
@@ -165,6 +170,10 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public void start() {
         events = Optional.of(member.recordEvents(openedNs, ready));
+        events.get().pollUntilStopped(List.of(
+                new HangWarning(HangWarning.Subject.WAL, loops.wal()::currentBatch),
+                new HangWarning(HangWarning.Subject.ENGINE, engineThread::currentRound),
+                new HangWarning(HangWarning.Subject.BACKUP, backupCall)));
         List<Loop> behind = member.loopsOfEngineThread();
         behind.add(member.sampler());
         engineThread.start(behind);

@@ -1,5 +1,6 @@
 package kv.member.consensus;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,7 +35,7 @@ public final class WalLoop implements Loop {
     private final Wal wal;
     private final Consumer<RaftEvent> raft;
     private final Stopwatch writes;
-    private final Stopwatch syncs;
+    private final SyncMeter syncs;
     private final Mailbox<WalTask> tasks;
     private final ArrayList<EncodedEntry> encoded = new ArrayList<>();
     private boolean mustSync;
@@ -62,6 +63,31 @@ public final class WalLoop implements Loop {
     private record Mark(WalSnapshot snapshot, long releaseBelow) implements WalTask {
     }
 
+    /// Measures the syncs, and logs slow ones with etcd's line and threshold.
+    private static final class SyncMeter {
+
+        private static final Duration SLOW = Duration.ofSeconds(1);
+        private static final long LOG_INTERVAL_NS = Duration.ofSeconds(10).toNanos();
+
+        private final Stopwatch syncs;
+        private long logDueNs;
+
+        SyncMeter(Stopwatch syncs) {
+            this.syncs = syncs;
+            logDueNs = syncs.start();
+        }
+
+        void stop(long startNs) {
+            long tookNs = syncs.stop(startNs);
+            long endNs = startNs + tookNs;
+            if (tookNs > SLOW.toNanos() && endNs - logDueNs >= 0) {
+                logDueNs = endNs + LOG_INTERVAL_NS;
+                LOG.warn("slow fdatasync",
+                        "took", Duration.ofNanos(tookNs), "expected-duration", SLOW);
+            }
+        }
+    }
+
     /// @param raft receives events when writes are durable
     /// @param writes measures the writes before a sync
     /// @param syncs measures each sync
@@ -70,7 +96,7 @@ public final class WalLoop implements Loop {
         this.wal = wal;
         this.raft = raft;
         this.writes = writes;
-        this.syncs = syncs;
+        this.syncs = new SyncMeter(syncs);
         this.tasks = new Mailbox<>(wakeup);
         this.durableIndex = wal.lastIndex();
     }
@@ -144,9 +170,11 @@ public final class WalLoop implements Loop {
     @Override
     public void onClose() {
         tasks.drain(Integer.MAX_VALUE, this::take);
+        phase = phase | 1;
         mustSync = true;
         finishBatch();
         wal.close();
+        phase = phase + 1;
     }
 
     private void take(WalTask task) {

@@ -78,6 +78,13 @@ public final class EventRecorder {
                 EventPoller.POLL_INTERVAL_MS, EventPoller.POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
+    /// Polls these warnings, also while the member stops, because a stop waits for the disk too.
+    public void pollUntilStopped(List<HangWarning> warnings) {
+        thread.scheduleWithFixedDelay(
+                loggingFailures(() -> warnings.forEach(one -> one.poll(clock.nowNs()))),
+                0, HangWarning.POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
     private static Runnable loggingFailures(Runnable task) {
         return () -> {
             try {

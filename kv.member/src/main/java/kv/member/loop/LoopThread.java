@@ -2,6 +2,7 @@ package kv.member.loop;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,6 +28,8 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     private boolean fresh;
     private volatile boolean resting;
     private volatile boolean stopping;
+    /// Odd during a round, and while the loops are closed.
+    private final AtomicLong phase = new AtomicLong();
     private volatile UnaryOperator<List<? extends Loop>> parting;
 
     /// @param name the thread's name, such as `kvd-raft`
@@ -83,6 +86,16 @@ public final class LoopThread implements Wakeup, AutoCloseable {
         }
     }
 
+    /// A number for the round that is running; 0 between two rounds. Any thread.
+    public long currentRound() {
+        long now = phase.get();
+        return now % 2 == 0 || !thread.isAlive() ? 0 : now;
+    }
+
+    private void nextPhase() {
+        phase.setRelease(phase.getPlain() + 1);
+    }
+
     @Override
     public void wake() {
         if (resting) {
@@ -127,6 +140,7 @@ public final class LoopThread implements Wakeup, AutoCloseable {
                     rest();
                 }
             }
+            nextPhase();
             loops.forEach(Loop::onClose);
         } catch (Throwable e) {
             onFailure.accept(e);
@@ -142,9 +156,11 @@ public final class LoopThread implements Wakeup, AutoCloseable {
     private int round() {
         long nowNs = clock.nowNs();
         int work = 0;
+        nextPhase();
         for (Loop loop : loops) {
             work += loop.doWork(nowNs);
         }
+        nextPhase();
         return work;
     }
 

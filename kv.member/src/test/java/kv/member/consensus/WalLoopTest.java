@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import kv.member.consensus.command.CommandPayload;
+import kv.member.log.LoggedLines;
 import kv.member.loop.Clock;
 import kv.member.loop.Stopwatch;
 import kv.member.loop.Wakeup;
@@ -173,6 +174,53 @@ class WalLoopTest {
         }
 
         assertEquals(3, batchesAtReports.stream().filter(batch -> batch != 0).distinct().count());
+    }
+
+    @Test
+    void logsSyncsOfOverOneSecondAtALimitedRate() {
+        var clock = new SteppingClock();
+        var watch = new Stopwatch(clock, value -> { });
+        loop = new WalLoop(wal, event -> { }, watch, watch, Wakeup.NONE);
+        try (var log = new LoggedLines(WalLoop.class)) {
+            int index = 0;
+            // Each batch reads the clock three times, and the last step is its sync.
+            for (long syncMs : List.of(1_000, 1_500, 1_600, 1_700, 1_800)) {
+                clock.stepNs = syncMs * 1_000_000;
+                append(++index, 1);
+                loop.doWork(0);
+            }
+            assertEquals(List.of(
+                    "slow fdatasync {\"took\":\"1.5s\",\"expected-duration\":\"1s\"}",
+                    "slow fdatasync {\"took\":\"1.8s\",\"expected-duration\":\"1s\"}"),
+                    log.lines());
+        }
+    }
+
+    @Test
+    void theSyncOfAStopIsABatchToo() {
+        List<Long> batches = new ArrayList<>();
+        var watch = new Stopwatch(Clock.SYSTEM, value -> batches.add(loop.currentBatch()));
+        loop = new WalLoop(wal, event -> { }, watch, watch, Wakeup.NONE);
+        loop.onClose();
+        assertEquals(List.of(1L, 1L), batches);
+        assertEquals(0, loop.currentBatch());
+    }
+
+    private static final class SteppingClock implements Clock {
+
+        private long nowNs;
+        private long stepNs;
+
+        @Override
+        public long nowNs() {
+            nowNs += stepNs;
+            return nowNs;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
     }
 
     private WalLoop startLoop() {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 
 class LoopThreadTest {
@@ -43,6 +44,28 @@ class LoopThreadTest {
         public void onClose() {
             ends.incrementAndGet();
         }
+    }
+
+    @Test
+    void eachRoundAndTheCloseHaveANumberOfTheirOwn() throws Exception {
+        LoopThread thread = new LoopThread("numbered", Clock.SYSTEM, failure -> { });
+        LinkedBlockingQueue<Long> numbers = new LinkedBlockingQueue<>();
+        thread.start(List.of(new Loop() {
+            @Override
+            public int doWork(long nowNs) {
+                numbers.add(thread.currentRound());
+                return 0;
+            }
+
+            @Override
+            public void onClose() {
+                numbers.add(thread.currentRound());
+            }
+        }));
+        Polling.await("a rest", () -> numbers.size() >= 2 && thread.currentRound() == 0);
+        thread.close();
+        assertEquals(0, thread.currentRound());
+        assertEquals(numbers.size(), numbers.stream().filter(one -> one != 0).distinct().count());
     }
 
     @Test

@@ -47,6 +47,8 @@ import kv.server.join.LearnerRestartLimit.Phase;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
+import kv.server.plugin.backup.BackupProbe;
+import kv.server.plugin.backup.WatchedBackupTarget;
 import kv.server.port.BoundPorts;
 import kv.server.port.ClientCapacity;
 import kv.server.port.ClientTlsCall;
@@ -197,7 +199,8 @@ final class ServerAssembler {
     ///
     /// @param working called from time to time while this takes minutes
     RunningMember openMember(StartChecks.Dependencies parts, Runnable working) {
-        parts.backup().ifPresent(BackupProbe::start);
+        Optional<WatchedBackupTarget> backup = parts.backup().map(WatchedBackupTarget::new);
+        backup.ifPresent(BackupProbe::start);
         final CallTrace.Starter traces = traces();
         join = assembly.add(Part.JOIN, new JoinCoordinator(config, files, network, plugins::client,
                 memory.plan().bytes(MemoryShare.DATA)));
@@ -217,7 +220,7 @@ final class ServerAssembler {
                 network, memory).with(parts.authenticators(), traces);
         member = assembly.add(Part.MEMBER, ThreadedMember.open(config, founding, engines, world));
         monitor.whenChanged(member.failure()::complete);
-        parts.backup().ifPresent(target -> member.backUpTo(target, Clock.SYSTEM));
+        backup.ifPresent(target -> member.backUpTo(target, target::oldestCall, Clock.SYSTEM));
         checkPeers(founding, initialized);
         equipMember();
         return member;

@@ -1,4 +1,4 @@
-package kv.server.assembly;
+package kv.server.plugin.backup;
 
 import java.io.IOException;
 import kv.api.spi.backup.BackupTarget;
@@ -7,14 +7,15 @@ import kv.member.log.Log;
 /// Makes one background call to the backup target at startup. A client's first call loads its code
 /// and finds its credentials, which would delay a new leader by seconds. The call also reveals
 /// wrong settings on a follower before it becomes leader. Stateless.
-final class BackupProbe {
+public final class BackupProbe {
 
     private static final Log LOG = Log.of(BackupProbe.class);
 
     private BackupProbe() {
     }
 
-    static void start(BackupTarget target) {
+    /// Starts the call on a thread of its own.
+    public static void start(BackupTarget target) {
         Thread.ofPlatform().daemon().name("kvd-backup-probe").start(() -> {
             try {
                 target.list("", "", 1);
