@@ -22,6 +22,7 @@ final class VerificationPositionFile {
         file = new CheckedFile(files, DataDirectory.verification(dataDirectory));
     }
 
+    /// @return empty if the file is missing, damaged or invalid
     Optional<RowScrubber> read(long memoryBytes) {
         try {
             return !file.files().exists(file.path()) ? Optional.empty() : file.read(in ->

@@ -1,11 +1,12 @@
 package kv.store.engine;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import kv.api.spi.storage.Table;
+import kv.store.file.CheckedFile;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.range.KeyReads;
@@ -51,11 +52,11 @@ public final class RowScrubber {
     }
 
     /// Restores a check at the position that [#write] has saved.
-    public static RowScrubber read(DataInput in, long memoryBytes) throws IOException {
+    public static RowScrubber read(DataInputStream in, long memoryBytes) throws IOException {
         var check = new RowScrubber(in.readLong(), memoryBytes);
         check.phase = in.readUnsignedByte();
         check.nextRevision = in.readLong();
-        check.nextKey = new byte[in.readInt()];
+        check.nextKey = new byte[CheckedFile.readSize(in)];
         in.readFully(check.nextKey);
         return check;
     }

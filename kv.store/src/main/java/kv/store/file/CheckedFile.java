@@ -83,6 +83,17 @@ public record CheckedFile(FileAccess files, Path path) {
         }
     }
 
+    /// Reads a number of bytes or items that follow, which a [Decoder] may then allocate.
+    ///
+    /// @throws IOException if so many cannot follow
+    public static int readSize(DataInputStream in) throws IOException {
+        int size = in.readInt();
+        if (size < 0 || size > in.available()) {
+            throw new IOException("it has an invalid size: " + size);
+        }
+        return size;
+    }
+
     /// The server can do without such a file, so a failure does not break the store.
     private static IOException cause(Throwable failed) {
         if (failed instanceof IOException itself) {
@@ -125,10 +136,17 @@ public record CheckedFile(FileAccess files, Path path) {
     private static final class Input extends InputStream {
 
         private final StoreFile file;
+        private final long sizeBytes;
         private long offset;
 
         Input(StoreFile file) {
             this.file = file;
+            sizeBytes = file.sizeBytes();
+        }
+
+        @Override
+        public int available() {
+            return Math.clamp(sizeBytes - offset, 0, Integer.MAX_VALUE);
         }
 
         @Override

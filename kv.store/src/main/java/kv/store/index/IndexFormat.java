@@ -1,6 +1,6 @@
 package kv.store.index;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -61,11 +61,16 @@ public final class IndexFormat {
     /// Reads an index. The bytes must be exactly those that [#write] has written.
     ///
     /// @param compacted revision of the newest finished compaction; -1 if there was none
-    public static KeyIndex read(DataInput in, long compacted) throws IOException {
-        return read(in, compacted, new Pages());
+    /// @throws IOException also if other bytes cannot be read as an index
+    public static KeyIndex read(DataInputStream in, long compacted) throws IOException {
+        try {
+            return read(in, compacted, new Pages());
+        } catch (RuntimeException invalid) {
+            throw new IOException("it has an invalid leaf: " + invalid, invalid);
+        }
     }
 
-    static KeyIndex read(DataInput in, long compacted, Pages pages) throws IOException {
+    static KeyIndex read(DataInputStream in, long compacted, Pages pages) throws IOException {
         IndexBuilder builder = new IndexBuilder(pages);
         LeafPacker packer = new LeafPacker();
         for (int kind = in.readInt(); kind != END; kind = in.readInt()) {
@@ -85,7 +90,7 @@ public final class IndexFormat {
         return index;
     }
 
-    private static Leaf leaf(DataInput in, boolean old) throws IOException {
+    private static Leaf leaf(DataInputStream in, boolean old) throws IOException {
         Leaf leaf = Leaf.load(in);
         for (int slot = 0; old && slot < leaf.size(); slot++) {
             leaf.setOld(slot, OldVersions.load(in));

@@ -1,10 +1,11 @@
 package kv.store.index;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import kv.store.file.CheckedFile;
 import kv.store.schema.Varints;
 
 /// A leaf of the tree: some hundred keys with their versions, as bytes in the [LeafLayout].
@@ -363,12 +364,30 @@ final class Leaf extends LeafLayout implements Node {
         writeBytes(out);
     }
 
-    /// Reads a leaf that [#save] has written.
-    static Leaf load(DataInput in) throws IOException {
-        Leaf leaf = new Leaf(new Shape(in.readInt(), in.readInt(), in.readInt()), -1);
-        leaf.counts = in.readInt();
-        leaf.readBytes(in);
+    /// Reads a leaf that [#save] has written. Checks each size for which memory is taken, but not
+    /// the versions, which would slow the start.
+    static Leaf load(DataInputStream in) throws IOException {
+        int prefix = in.readInt();
+        int capacity = in.readInt();
+        int slots = CheckedFile.readSize(in);
+        int counts = in.readInt();
+        int used = CheckedFile.readSize(in);
+        // The free room is not in the file, so the file's size does not limit it.
+        int free = Math.min(capacity - used, LeafPacker.MAX_BYTES);
+        Leaf leaf = new Leaf(new Shape(prefix, used + free, slots), -1);
+        leaf.counts = counts;
+        leaf.readBytes(in, used);
+        requireValid(leaf.size() > 0);
+        for (int slot = 0; slot < leaf.size(); slot++) {
+            requireValid(leaf.keySize(slot) <= used);
+        }
         return leaf;
+    }
+
+    private static void requireValid(boolean valid) throws IOException {
+        if (!valid) {
+            throw new IOException("it has a leaf with an invalid size");
+        }
     }
 
     /// Number of versions of a key in the leaf.

@@ -167,8 +167,8 @@ abstract sealed class LeafLayout permits Leaf {
         out.write(bytes, slotsStart, slots * SLOT_BYTES);
     }
 
-    final void readBytes(DataInput in) throws IOException {
-        end = start + in.readInt();
+    final void readBytes(DataInput in, int used) throws IOException {
+        end = start + used;
         in.readFully(bytes, hintOffset(0), HINTS_BYTES + used());
         in.readFully(bytes, slotsStart, slots * SLOT_BYTES);
     }

@@ -1,10 +1,11 @@
 package kv.store.index;
 
-import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import kv.store.file.CheckedFile;
 
 /// The older versions of a key that were moved out of its [Leaf], because there were too many. They
 /// are kept in chunks, oldest first, so no array size limits a key's history and no change copies
@@ -128,10 +129,10 @@ final class OldVersions {
     }
 
     /// Reads what [#save] has written.
-    static OldVersions load(DataInput in) throws IOException {
-        Chunk[] chunks = new Chunk[in.readInt()];
+    static OldVersions load(DataInputStream in) throws IOException {
+        Chunk[] chunks = new Chunk[CheckedFile.readSize(in)];
         for (int i = 0; i < chunks.length; i++) {
-            chunks[i] = new Chunk(new byte[in.readInt()], in.readInt());
+            chunks[i] = new Chunk(new byte[CheckedFile.readSize(in)], in.readInt());
             in.readFully(chunks[i].bytes);
         }
         return of(chunks);

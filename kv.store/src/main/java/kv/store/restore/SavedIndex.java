@@ -43,7 +43,7 @@ public record SavedIndex(KeyIndex index, long revision, SavedIndexOrigin origin,
     /// Reads the file, and the rows of later revisions.
     ///
     /// @param owner see [SavedIndexOrigin#owner]
-    /// @throws IOException if the file is damaged, or does not belong to the engine
+    /// @throws IOException if the file is damaged or invalid, or does not belong to the engine
     public static SavedIndex read(CheckedFile file, StorageEngine engine, String owner,
             MemoryPlan plan) throws IOException {
         return file.read(in -> {
