@@ -56,6 +56,7 @@
     <module>tests/kv.simulation</module>
     <module>tests/kv.mutation</module>
     <module>tests/kv.races</module>
+    <module>tests/kv.fuzz</module>
     <module>bench</module>
     <module>jlink</module>
     <module>tests/kv.harness</module>
@@ -155,6 +156,7 @@
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
     <fray.version>0.9.2</fray.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <junit.version>6.1.3</junit.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
@@ -214,6 +216,9 @@
       <dependency><groupId>org.pastalab.fray</groupId><artifactId>fray-jvmti-linux-x8664</artifactId><version>${fray.version}</version></dependency>
       <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-agent</artifactId><version>${fray.version}</version></dependency>
       <dependency><groupId>org.pastalab.fray.instrumentation</groupId><artifactId>fray-instrumentation-jdk</artifactId><version>${fray.version}</version></dependency>
+
+      <!-- The fuzzer. -->
+      <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>
 
       <!-- The linter, which a house test runs. -->
       <dependency>
