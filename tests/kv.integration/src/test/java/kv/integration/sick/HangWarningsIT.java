@@ -37,7 +37,8 @@ class HangWarningsIT {
                 awaitLine(member, "still waiting for the storage engine");
                 awaitLine(member, "still waiting for the target of the backup");
                 // Only now, or the hanging thread would not pass the first put to the engine.
-                CompletableFuture.runAsync(() -> member.rpc().put("key", "hangs"));
+                CompletableFuture.runAsync(
+                        () -> member.rpc().put("key", "hangs"), Thread::startVirtualThread);
                 awaitLine(member, "still waiting for the disk of the log");
             } finally {
                 disk.setSyncDelay(Duration.ZERO);
