@@ -3,9 +3,9 @@ package kv.member.log;
 import java.util.concurrent.TimeUnit;
 
 /// Limits how often one log message is written, whatever the load: a burst of 100 lines, and then
-/// ten a second. Any thread.
+/// one a second. Any thread.
 public final class LogRateLimiter {
-    private static final long LINE_COST_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LINE_COST_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_CREDIT_NS = 100 * LINE_COST_NS;
 
     /// This object's lock guards all fields.

@@ -20,12 +20,14 @@ import kv.member.config.RefusedStart;
 /// Configures java.util.logging for a process that kvd owns.
 public final class Logging {
 
+    static final String AUDIT_LOGGER = "kv.admin.audit";
+
     /// The parent of kvd's loggers. This reference keeps it in memory: java.util.logging holds
     /// loggers weakly, and a collected logger loses its level.
     private static final Logger OURS = Logger.getLogger("kv");
 
     /// Records changes through the console. A higher log level must not hide them.
-    private static final Logger AUDIT = Logger.getLogger("kv.admin.audit");
+    private static final Logger AUDIT = Logger.getLogger(AUDIT_LOGGER);
 
     /// The parents of the loggers of installed plugins.
     private static final Set<Logger> PLUGINS = new CopyOnWriteArraySet<>();

@@ -29,6 +29,7 @@ final class RecordHandler extends Handler {
     private final Consumer<LogLine> outputs;
     private final Runnable flush;
     private final SimpleFormatter messages = new SimpleFormatter();
+    private final RecordThrottle throttle = new RecordThrottle(System::nanoTime);
 
     /// @param flush waits, for a limited time, until the lines so far are written
     RecordHandler(RecordForm form, Consumer<LogLine> outputs, Runnable flush) {
@@ -43,6 +44,13 @@ final class RecordHandler extends Handler {
             return;
         }
         RecordForm.Entry entry = entry(record);
+        // Whoever asks for debug records wants them all, and the audit must be complete.
+        boolean unlimited = entry.level().equals("debug") || entry.level().equals("fatal")
+                || Logging.AUDIT_LOGGER.equals(record.getLoggerName());
+        (unlimited ? Optional.of(entry) : throttle.admit(entry)).ifPresent(this::write);
+    }
+
+    private void write(RecordForm.Entry entry) {
         outputs.accept(
                 new LogLine(entry.level(), form.line(entry).getBytes(StandardCharsets.UTF_8)));
     }

@@ -13,6 +13,8 @@
 ///
 /// Levels: kvd's own loggers (`kv.…`) follow `--log-level`; libraries log warnings and errors only.
 ///
+/// [RecordThrottle] limits the rate and the size of all records, those of libraries too.
+///
 /// Each output has its own thread and a queue of 512 KiB. At a stop, a fatal error or a refused
 /// start, the outputs get two seconds for the rest.
 package kv.member.log;

@@ -19,9 +19,9 @@ class LogRateLimiterTest {
     }
 
     @Test
-    void anOverloadGetsAHundredLinesAndThenTenASecond() {
-        assertEquals(109, lines(-1));
-        assertEquals(10, lines(0));
-        assertEquals(109, lines(60));
+    void anOverloadGetsAHundredLinesAndThenOneASecond() {
+        assertEquals(100, lines(-1));
+        assertEquals(1, lines(0));
+        assertEquals(100, lines(200));
     }
 }

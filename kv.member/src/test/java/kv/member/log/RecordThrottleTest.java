@@ -1,0 +1,67 @@
+package kv.member.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RecordThrottleTest {
+
+    private final List<String> lines = new ArrayList<>();
+    private final RecordHandler handler = new RecordHandler(new JsonForm(),
+            line -> lines.add(new String(line.bytes(), StandardCharsets.UTF_8)), () -> { });
+    private long nowNs;
+
+    private int flood(Level level, String logger) {
+        lines.clear();
+        for (int i = 0; i < 1_000; i++) {
+            var line = new LogRecord(level, "refused " + i);
+            line.setLoggerName(logger);
+            handler.publish(line);
+        }
+        return lines.size();
+    }
+
+    private static RecordForm.Entry entry(String caller, String text) {
+        return new RecordForm.Entry(
+                "warn", Instant.EPOCH, caller, text, List.of("a", text), Optional.of(text));
+    }
+
+    @Test
+    void limitsAllButDebugRecordsAndTheAudit() {
+        assertTrue(flood(Level.WARNING, "kv.transport") < 500);
+        assertTrue(flood(Level.INFO, "a.library") < 500);
+        assertEquals(1_000, flood(Level.FINE, "kv.transport"));
+        assertEquals(1_000, flood(Level.INFO, Logging.AUDIT_LOGGER));
+    }
+
+    @Test
+    void aFloodHidesNoOtherSourceAndIsCounted() {
+        var throttle = new RecordThrottle(() -> nowNs);
+        assertEquals(100, Stream.generate(() -> entry("a", "b")).limit(150)
+                .flatMap(next -> throttle.admit(next).stream()).count());
+        assertTrue(throttle.admit(entry("other", "b")).isPresent());
+        nowNs += TimeUnit.SECONDS.toNanos(1);
+        assertEquals(List.of("a", "b", "skipped-records", 50L),
+                throttle.admit(entry("a", "b")).orElseThrow().fields());
+    }
+
+    @Test
+    void truncatesLongTextsWithoutShowingAPassword() {
+        String before = "a".repeat(RecordThrottle.MAX_TEXT_CHARS - "http://b:s3cret".length());
+        RecordForm.Entry written = new RecordThrottle(() -> nowNs)
+                .admit(entry("a", before + "http://b:s3cret@c/" + "d".repeat(1 << 20)))
+                .orElseThrow();
+        assertTrue(new JsonForm().line(written).length() < 50_000);
+        assertEquals(List.of("a", before + "http://b:<hidde…"), written.fields());
+    }
+}
