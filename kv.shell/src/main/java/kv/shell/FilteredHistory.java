@@ -9,7 +9,7 @@ final class FilteredHistory extends DefaultHistory {
 
     private static final Pattern SECRET = Pattern.compile(
             "--(dest-|new-user-)?(user|password)\\b|--auth-jwt-token"
-                    + "|\\buser\\b.*\\b(add|passwd)\\b"
+                    + "|\\A(?>.*?\\buser\\b).*\\b(add|passwd)\\b"
                     + "|(?i:pass(word|wd)?|pw|secret|token)=", Pattern.DOTALL);
 
     /// Returns whether a text may contain a password. It may consist of several pasted lines.

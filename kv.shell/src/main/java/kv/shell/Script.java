@@ -17,13 +17,15 @@ import kv.shell.session.UserInput;
 /// does not end the script, unless the user has asked for that or the next commands depend on it.
 final class Script implements UserInput {
 
+    private static final int READ_AHEAD_FROM_CHARS = 1_024;
+
     private final BufferedReader input;
     private final boolean failFast;
     /// Lines that were read in search of the end of a JSON value, and are not part of it.
     private final Deque<String> ahead = new ArrayDeque<>();
     private int number;
 
-    private Script(BufferedReader input, boolean failFast) {
+    Script(BufferedReader input, boolean failFast) {
         this.input = input;
         this.failFast = failFast;
     }
@@ -73,7 +75,7 @@ final class Script implements UserInput {
     }
 
     /// Reads a command, with several lines as long as a quote or a JSON value is open.
-    private Optional<String> command() {
+    Optional<String> command() {
         Optional<String> line = line();
         if (line.isEmpty()) {
             return line;
@@ -82,7 +84,9 @@ final class Script implements UserInput {
         Words words = Words.of(line.get());
         boolean more = true;
         while (more && (words.open() != 0 || words.brackets() > 0)) {
+            int scannedChars = command.length();
             more = readOn(command, words);
+            readAhead(command, 2 * scannedChars);
             words = Words.of(command.toString());
         }
         LineParser.lines(command.substring(words.end())).stream().skip(1).toList().reversed()
@@ -106,6 +110,24 @@ final class Script implements UserInput {
             }
         }
         return false;
+    }
+
+    /// Adds the lines that can be read without waiting, up to a length. Otherwise a long command
+    /// would be split again after each of its lines.
+    private void readAhead(StringBuilder command, int chars) {
+        try {
+            while (chars > READ_AHEAD_FROM_CHARS && command.length() < chars
+                    && (!ahead.isEmpty() || input.ready())) {
+                Optional<String> next = line();
+                if (next.isEmpty()) {
+                    number--;
+                    return;
+                }
+                command.append('\n').append(next.get());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override

@@ -210,4 +210,11 @@ class ScriptTest {
         assertEquals("Exit code 1 (line 1 of the input)\n",
                 printed.toString(StandardCharsets.UTF_8));
     }
+
+    @Test
+    void theLinesAfterALongQuoteAreCommandsOfTheirOwn() {
+        assertEquals(128, run("put a \"" + "\\\"\n".repeat(1_000) + "\"\nput b 1\nput", false));
+        assertEquals(List.of("a=" + "\"\n".repeat(1_000), "b=1"), sent);
+        assertTrue(printed.toString(StandardCharsets.UTF_8).contains("(line 1003 of the input)"));
+    }
 }

@@ -33,7 +33,7 @@ public record Command(List<String> words, Optional<String> input, String program
     /// @throws IllegalArgumentException if an operator is misused, a variable is empty, or JSON of
     ///     several lines is malformed
     public static Command at(String line, int start, Map<String, String> variables, boolean typed) {
-        List<Word> all = Words.from(line, start, variables, typed).list();
+        List<Word> all = Words.toSeparator(line, start, variables, typed).list();
         List<String> words = new ArrayList<>();
         Optional<String> input = Optional.empty();
         Set<QuotingLoss> losses = EnumSet.noneOf(QuotingLoss.class);

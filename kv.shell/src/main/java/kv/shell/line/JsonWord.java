@@ -1,6 +1,5 @@
 package kv.shell.line;
 
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,25 +12,15 @@ import java.util.regex.Pattern;
 public record JsonWord(int end, int depth) {
 
     private static final String STRING = "\"(?:[^\"\\\\\n]|\\\\.)*+\"";
-    /// A brace needs a name and a colon after it, because `{"a b"}` is a shell's quoting.
-    private static final Pattern TOKEN = Pattern.compile(STRING + "|[\\[\\]},:]|\\s++"
-            + "|\\{(?=\\s*+(?:}|\\z|" + STRING + "\\s*+(?::|\\z)))"
-            + "|-?\\d[\\d.eE+-]*+|true|false|null|\\$\\w++|\\$\\{\\w++}");
-    private static final Pattern WORD_END = Pattern.compile(";?(?:[ \t\r\n]|\\z)");
+    static final Pattern TOKEN = token("\\s", "\\z");
+    /// The tokens if a line feed is the end of the text.
+    static final Pattern TOKEN_IN_LINE = token("[\\s&&[^\n]]", "\n|\\z");
 
-    /// Returns the object or array that is a whole word at an index.
-    ///
-    /// @param value whether a value is expected. Elsewhere the word needs a quote and has one line,
-    ///     so that `get [ ]` stays a range
-    public static Optional<String> at(String text, int start, boolean value) {
-        if (!isBracket(text.charAt(start))) {
-            return Optional.empty();
-        }
-        JsonWord json = scan(text, start, 0);
-        boolean whole = json.depth == 0 && json.end > start
-                && WORD_END.matcher(text).region(json.end, text.length()).lookingAt();
-        return Optional.of(text.substring(start, json.end))
-                .filter(word -> whole && (value || word.contains("\"") && !word.contains("\n")));
+    /// A brace needs a name and a colon after it, because `{"a b"}` is a shell's quoting.
+    private static Pattern token(String blank, String end) {
+        return Pattern.compile(STRING + "|[\\[\\]},:]|" + blank + "++"
+                + "|\\{(?=" + blank + "*+(?:}|" + end + "|" + STRING + blank + "*+(?::|" + end
+                + ")))|-?\\d[\\d.eE+-]*+|true|false|null|\\$\\w++|\\$\\{\\w++}");
     }
 
     /// Reads tokens until all brackets are closed, or something else follows.

@@ -2,7 +2,6 @@ package kv.shell.line;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import kv.shell.session.Draft;
 import org.jline.reader.CompletingParsedLine;
@@ -102,7 +101,7 @@ public final class LineParser implements Parser {
         /// Escapes such as `\xff` have their meaning only in quotes that are closed.
         private static Words closed(String before, int begin, Words found) {
             String quote = found.open() == '\'' || found.open() == '"' ? "" + found.open() : "";
-            Words closed = Words.from(before + quote, begin, Map.of(), true);
+            Words closed = Words.from(before + quote, begin, true);
             return closed.open() == 0 ? closed : found;
         }
 

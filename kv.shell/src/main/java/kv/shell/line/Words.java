@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// The words of one line, split with the quoting rules of a POSIX shell:
 ///
@@ -72,14 +71,24 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
     /// Splits the command that begins at an index. `$` has no special meaning.
     public static Words from(String text, int start) {
-        return from(text, start, Map.of(), false);
+        return from(text, start, false);
     }
 
-    /// Splits the command that begins at an index.
+    /// Like [#from(String, int)].
     ///
     /// @param typed whether a user has typed it, who may copy a binary key from the screen
-    static Words from(String text, int start, Map<String, String> variables, boolean typed) {
-        return new Scanner(text, start, variables, typed).scan();
+    static Words from(String text, int start, boolean typed) {
+        return new Scanner(text, start, Map.of(), typed).scan();
+    }
+
+    /// Splits a line from an index up to the first separator of commands, unless a redirection
+    /// comes before that.
+    ///
+    /// @param typed whether a user has typed it, who may copy a binary key from the screen
+    static Words toSeparator(String text, int start, Map<String, String> variables, boolean typed) {
+        var scanner = new Scanner(text, start, variables, typed);
+        scanner.stopsAtSeparator = true;
+        return scanner.scan();
     }
 
     /// Splits a text into commands, one for each line. There is at least one.
@@ -108,6 +117,15 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         private final List<Word> words = new ArrayList<>();
         private final StringBuilder word = new StringBuilder();
         private final Set<QuotingLoss> losses = EnumSet.noneOf(QuotingLoss.class);
+        private final JsonFinder jsonFinder;
+        private boolean stopsAtSeparator;
+        private boolean stopped;
+        /// The index in `words` at which the current command, or its redirection, has begun.
+        private int commandStart;
+        private boolean putHasKey;
+        private boolean wordHasBracket;
+        /// The line feed after which [#JSON_LINE] was last tried in vain.
+        private int lineFeedBeforeCommand = -1;
         private int brackets;
         private int at;
         /// Start of the current word; -1 between words.
@@ -119,11 +137,12 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             this.text = text;
             this.typed = typed;
             this.variables = new Variables(variables);
+            this.jsonFinder = new JsonFinder(text);
             this.at = start;
         }
 
         Words scan() {
-            while (at < text.length() && !endsHere()) {
+            while (at < text.length() && !endsHere() && !stopped) {
                 if (!takeJson() && !takeEscaped(text.charAt(at))) {
                     step(text.charAt(at));
                 }
@@ -139,14 +158,17 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         /// Reads a JSON object or array, if it begins here.
         private boolean takeJson() {
-            if (quote != NONE || !JsonWord.isBracket(text.charAt(at))
-                    || start >= 0 && !(plain && isFirst() && ASSIGNED.matcher(word).matches())) {
+            if (quote != NONE || !JsonWord.isBracket(text.charAt(at)) || wordHasBracket) {
+                return false;
+            }
+            wordHasBracket = true;
+            if (start >= 0 && !(plain && isFirst() && ASSIGNED.matcher(word).matches())) {
                 return false;
             }
             boolean value = start >= 0 || isValue();
-            Optional<String> json = JsonWord.at(text, at, value);
+            Optional<String> json = jsonFinder.wordAt(at, value);
             if (json.isEmpty() && value) {
-                brackets = Math.max(brackets, JsonWord.scan(text, at, 0).openBracketCount(text));
+                brackets = Math.max(brackets, jsonFinder.at(at, false).openBracketCount(text));
                 if (continuesBelow()) {
                     losses.add(QuotingLoss.LINES);
                     json = Optional.of(text.substring(at));
@@ -162,10 +184,13 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         /// Whether the rest of this line begins JSON, and the next line seems to belong to it.
         private boolean continuesBelow() {
-            int lineFeed = text.indexOf('\n', at);
-            String rest = lineFeed < 0 ? "" : text.substring(at, lineFeed);
-            return JsonWord.scan(rest, 0, 0).openBracketCount(rest) > 0
-                    && JSON_LINE.matcher(text).region(lineFeed, text.length()).lookingAt();
+            JsonWord json = jsonFinder.at(at, true);
+            if (json.depth() == 0 || !text.startsWith("\n", json.end())
+                    || json.end() == lineFeedBeforeCommand) {
+                return false;
+            }
+            lineFeedBeforeCommand = json.end();
+            return JSON_LINE.matcher(text).region(json.end(), text.length()).lookingAt();
         }
 
         /// Reads quotes with [BackslashEscapes], if they begin here.
@@ -187,11 +212,22 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         /// Whether `put` has its key already. Its value is stored as it is typed.
         private boolean isValue() {
-            List<String> before = words.reversed().stream()
-                    .takeWhile(one -> !isSeparator(one) && !one.isRedirection())
-                    .map(Word::text).toList().reversed();
-            return before.indexOf("put") == 0 && IntStream.range(1, before.size()).anyMatch(i ->
-                    !before.get(i).startsWith("-") && !before.get(i - 1).equals("--lease"));
+            return putHasKey;
+        }
+
+        private void add(Word next) {
+            String previous = words.size() > commandStart ? words.getLast().text() : null;
+            words.add(next);
+            if (isSeparator(next) || next.isRedirection()) {
+                stopsAtSeparator &= !next.isRedirection();
+                // After `<`, an ampersand may name a file.
+                stopped |= stopsAtSeparator
+                        && (next.text().equals(";") || typed && !"<".equals(previous));
+                commandStart = words.size();
+                putHasKey = false;
+            } else if (previous != null && words.get(commandStart).text().equals("put")) {
+                putHasKey |= !next.text().startsWith("-") && !previous.equals("--lease");
+            }
         }
 
         private void step(char c) {
@@ -199,7 +235,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
                 endWord();
             } else if (quote == NONE && c == ';' && isLast()) {
                 endWord();
-                words.add(new Word(";", at, true, Set.of()));
+                add(new Word(";", at, true, Set.of()));
             } else if (quote == NONE && c == '#' && start < 0 && isFirst()) {
                 comment();
             } else if (quote != NONE && c == quote) {
@@ -293,9 +329,10 @@ public record Words(List<Word> list, int end, char open, int brackets) {
                         && !BARE_QUOTE.matcher(text).region(start, text.length()).lookingAt()) {
                     losses.remove(QuotingLoss.QUOTES);
                 }
-                words.add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
+                add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
                 losses.clear();
                 word.setLength(0);
+                wordHasBracket = false;
                 start = -1;
             }
         }

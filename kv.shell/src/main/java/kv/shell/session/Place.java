@@ -69,17 +69,13 @@ public final class Place {
             return typed;
         }
         String base = prefix;
-        String rest = typed;
-        while (true) {
-            if (rest.startsWith(UP) || rest.equals("..")) {
-                base = parent(base);
-                rest = rest.substring(Math.min(UP.length(), rest.length()));
-            } else if (rest.startsWith(HERE) || rest.equals(".")) {
-                rest = rest.substring(Math.min(HERE.length(), rest.length()));
-            } else {
-                return base + rest;
-            }
+        String path = typed + SEPARATOR; // so that a last `.` or `..` looks like the others
+        int at = 0;
+        while (path.startsWith(UP, at) || path.startsWith(HERE, at)) {
+            base = path.startsWith(UP, at) ? parent(base) : base;
+            at = path.indexOf(SEPARATOR, at) + 1;
         }
+        return base + typed.substring(Math.min(at, typed.length()));
     }
 
     private static String parent(String folder) {

@@ -44,11 +44,15 @@ public interface UserInput {
     default Optional<List<String>> write(Draft draft) {
         List<String> lines = new ArrayList<>();
         while (!draft.isComplete(lines)) {
-            Optional<String> line = line(draft.prompt(lines));
-            if (line.isEmpty()) {
-                return Optional.empty();
-            }
-            lines.add(line.get());
+            // Only an empty line changes the prompt or completes a draft.
+            String prompt = draft.prompt(lines);
+            do {
+                Optional<String> line = line(prompt);
+                if (line.isEmpty()) {
+                    return Optional.empty();
+                }
+                lines.add(line.get());
+            } while (!lines.getLast().isBlank());
         }
         return Optional.of(lines);
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
 import kv.api.pb.etcdserverpb.Compare.CompareTarget;
-import kv.shell.line.JsonWord;
+import kv.shell.line.JsonFinder;
 import kv.shell.line.TypedBytes;
 import kv.shell.line.Variables;
 import kv.shell.render.GoText;
@@ -100,9 +100,10 @@ public final class TxnText {
     public static List<String> words(String line, UnaryOperator<String> expand) {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(line);
+        var finder = new JsonFinder(line);
         int next = 0;
         while (matcher.find(next)) {
-            Optional<String> json = JsonWord.at(line, matcher.start(), words.size() > 1)
+            Optional<String> json = finder.wordAt(matcher.start(), words.size() > 1)
                     .filter(word -> word.length() > matcher.group().length());
             next = matcher.start() + json.orElseGet(matcher::group).length();
             if (json.isPresent()) {
