@@ -308,4 +308,23 @@ class AdminConsoleTest {
         assertTrue(get("/api/status?_=1&flag").startsWith("HTTP/1.1 200 "));
         assertTrue(get("/api/v1/status?_=1").startsWith("HTTP/1.1 400 "));
     }
+
+    /// Javalin would answer 500, and log a stack trace.
+    @Test
+    void refusesCutAndMalformedBodies() throws IOException {
+        String login = "POST /api/v1/login HTTP/1.1\r\nHost: localhost\r\n";
+        assertTrue(sayAndLeave(login + "Content-Length: 9\r\n\r\n{").contains(" 400 "));
+        assertTrue(sayAndLeave(login + "Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\nx\r\n")
+                .startsWith("HTTP/1.1 400 "));
+        assertTrue(sayAndLeave(login + "Content-Type: application/json; charset=none\r\n"
+                + "Content-Length: 2\r\n\r\n{}").startsWith("HTTP/1.1 415 "));
+    }
+
+    private String sayAndLeave(String request) throws IOException {
+        try (var socket = new Socket(console.address().getHost(), console.address().getPort())) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
 }

@@ -1,10 +1,8 @@
 package kv.admin.frame;
 
 import com.google.protobuf.ByteString;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Keys whose values a page must not show until the user reveals one. This protects against glances
@@ -21,8 +19,14 @@ public record Masks(List<Pattern> patterns) {
     }
 
     private static Pattern pattern(String text) {
-        return Pattern.compile(Arrays.stream(text.split("\\*", -1)).map(Pattern::quote)
-                .collect(Collectors.joining(".*")), Pattern.DOTALL);
+        String[] parts = text.split("\\*", -1);
+        var regex = new StringBuilder(Pattern.quote(parts[0]));
+        for (int i = 1; i < parts.length; i++) {
+            // The first occurrence of an inner part is the best one, so no other is tried.
+            String part = Pattern.quote(parts[i]);
+            regex.append(i < parts.length - 1 ? "(?>.*?" + part + ")" : ".*" + part);
+        }
+        return Pattern.compile(regex.toString(), Pattern.DOTALL);
     }
 
     /// Whether the values of a key are hidden.

@@ -3,6 +3,9 @@ package kv.admin.web;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpResponseException;
+import java.io.IOException;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,15 +55,24 @@ record Endpoint(Signature signature, EventStreams streams,
         if (!signature.hasBody()) {
             return Values.ofQuery(signature.parameters(), context.queryParamMap());
         }
+        try {
+            return Values.ofBody(signature.parameters(), body(context));
+        } catch (HttpResponseException tooLarge) {
+            throw new Refusal(tooLarge.getStatus(), "The request is larger than 4 MiB. Use kvsh.");
+        } catch (UnsupportedCharsetException | IllegalCharsetNameException e) {
+            throw new Refusal(415, "The request's charset is unknown. Use UTF-8.");
+        } catch (IOException e) {
+            throw new Refusal(400, "The request's body is incomplete or malformed.");
+        }
+    }
+
+    /// @throws IOException if the connection is cut; Javalin throws it without declaring it
+    private static String body(Context context) throws IOException {
         String type = context.contentType();
         if (type != null && !type.startsWith("application/json")) {
             throw new Refusal(415, "The request must be JSON (Content-Type: application/json).");
         }
-        try {
-            return Values.ofBody(signature.parameters(), context.body());
-        } catch (HttpResponseException tooLarge) {
-            throw new Refusal(tooLarge.getStatus(), "The request is larger than 4 MiB. Use kvsh.");
-        }
+        return context.body();
     }
 
     private void send(Context context, Object answer) throws Exception {

@@ -2,6 +2,7 @@ package kv.admin.web;
 
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -37,10 +38,18 @@ final class LargeRequests {
                 turn.release();
             }
         } else {
-            // A client that is still sending would see a reset instead of the response.
-            context.bodyInputStream().transferTo(OutputStream.nullOutputStream());
+            discardBody(context);
             Answers.refuse(context, new Refusal(503,
                     "The console is busy with other large requests, and did nothing. Try again."));
+        }
+    }
+
+    /// A client that is still sending would see a reset instead of the response.
+    private static void discardBody(Context context) {
+        try {
+            context.bodyInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // The client has left, or its body is malformed. It is refused anyway.
         }
     }
 }

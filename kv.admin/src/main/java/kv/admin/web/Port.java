@@ -165,10 +165,15 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
         public void handshakeFailed(Event event, Throwable failure) {
             // Browsers open connections in advance, and close those that they do not need.
             boolean refused = failure instanceof SSLException
+                    && !isCut(failure.getCause())
                     && !String.valueOf(failure.getMessage()).startsWith("Closed");
             String line = "rejected connection on console endpoint: " + failure.getMessage();
             LOG.log(refused && log.isNew(line)
                     ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG, line);
+        }
+
+        private static boolean isCut(Throwable cause) {
+            return cause instanceof IOException && !(cause instanceof SSLException);
         }
     }
 

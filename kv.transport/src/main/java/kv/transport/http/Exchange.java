@@ -24,10 +24,9 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import kv.api.spi.http.OpenBody;
 import kv.api.spi.http.WebSocket;
 import kv.transport.netty.ReadGate;
@@ -93,8 +92,11 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     @Override
     public Map<String, List<String>> headers() {
-        return head.headers().names().stream().collect(Collectors.toMap(
-                Function.identity(), head.headers()::getAll, (one, same) -> one));
+        // One pass, because Netty's lookup of a name takes time in proportion to all fields.
+        Map<String, List<String>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        head.headers().forEach(field -> byName
+                .computeIfAbsent(field.getKey(), name -> new ArrayList<>()).add(field.getValue()));
+        return byName;
     }
 
     @Override

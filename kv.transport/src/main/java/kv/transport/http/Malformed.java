@@ -6,13 +6,16 @@ import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The reason why a request is invalid. As Go's server does, the response contains the reason in
 /// the status line and in the body, has no length, and closes the connection.
@@ -23,8 +26,15 @@ record Malformed(int code, String reason) {
 
     static final Malformed TOO_LARGE = new Malformed(413, "Request Entity Too Large");
 
+    private static final Pattern HOST = Pattern.compile("[\\w!$%&'()*+,.:;=\\[\\]~-]*");
+
     /// Checks the request line and the header fields; empty if they are valid.
     static Optional<Malformed> of(HttpRequest request) {
+        List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+        if (!codings.isEmpty() && request.protocolVersion().equals(HttpVersion.HTTP_1_1)
+                && !String.join(",", codings).equalsIgnoreCase("chunked")) {
+            return Optional.of(new Malformed(501, "Not Implemented"));
+        }
         DecoderResult read = request.decoderResult();
         if (read.isFailure()) {
             return Optional.of(of(read.cause()));
@@ -62,11 +72,15 @@ record Malformed(int code, String reason) {
         if (hosts == 0 && request.protocolVersion().equals(HttpVersion.HTTP_1_1)) {
             return Optional.of(badRequest(": missing required Host header"));
         }
-        return hosts > 1 ? Optional.of(badRequest(": too many Host headers")) : Optional.empty();
+        if (hosts > 1) {
+            return Optional.of(badRequest(": too many Host headers"));
+        }
+        return HOST.matcher(request.headers().get(HttpHeaderNames.HOST, "")).matches()
+                ? Optional.empty() : Optional.of(badRequest(": malformed Host header"));
     }
 
     private static Optional<Malformed> targetFault(HttpRequest request) {
-        if (request.uri().equals("*")) {
+        if (request.uri().equals("*") && request.method().equals(HttpMethod.OPTIONS)) {
             return Optional.empty();
         }
         try {

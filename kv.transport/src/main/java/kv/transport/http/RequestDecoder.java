@@ -28,10 +28,13 @@ final class RequestDecoder extends HttpRequestDecoder {
     /// The unread bytes that are known to have no line feed; 0 unless Netty waits for one.
     private int searchedBytes;
     private int folds;
+    /// The length of the line that Netty is reading, with its end.
+    private int lineBytes;
 
     RequestDecoder(int maxHeaderBytes) {
         super(new HttpDecoderConfig().setMaxInitialLineLength(maxHeaderBytes)
-                .setMaxHeaderSize(maxHeaderBytes).setMaxChunkSize(CHUNK_BYTES));
+                .setMaxHeaderSize(maxHeaderBytes).setMaxChunkSize(CHUNK_BYTES)
+                .setAllowDuplicateContentLengths(true));
         maxLineBytes = maxHeaderBytes;
     }
 
@@ -61,11 +64,23 @@ final class RequestDecoder extends HttpRequestDecoder {
             throws Exception {
         int end = in.writerIndex();
         in.writerIndex(limit);
+        lineBytes = in.readableBytes();
         try {
             super.decode(ctx, in, out);
         } finally {
             in.writerIndex(end);
         }
+    }
+
+    /// Refuses the request lines that only Netty accepts: with other blanks than one space between
+    /// the words, or with the version in lower case.
+    @Override
+    protected HttpMessage createMessage(String[] words) throws Exception {
+        int wordBytes = words[0].length() + words[1].length() + words[2].length();
+        if (lineBytes != wordBytes + "  \r\n".length() || !words[2].startsWith("HTTP/")) {
+            throw new IllegalArgumentException("malformed request line");
+        }
+        return super.createMessage(words);
     }
 
     private static boolean isBlank(byte first) {

@@ -293,6 +293,22 @@ class HttpProtocolTest {
         }
 
         @Test
+        void haveTheStatusOfEtcd() throws IOException {
+            try (TestPort port = new TestPort().httpOnly().open()) {
+                for (String codings : List.of("gzip", "gzip, chunked", "chunked, chunked")) {
+                    assertStatus("501",
+                            ask(port, request("GET /", "Transfer-Encoding: " + codings)));
+                }
+                assertStatus("400", ask(port, "GET / HTTP/1.1\r\nHost: a b\r\n\r\n"));
+                assertStatus("400", ask(port, "GET / http/1.1\r\nHost: h\r\n\r\n"));
+                assertStatus("400", ask(port, get(" /")));
+                assertStatus("400", ask(port, get("*")));
+                assertStatus("404", ask(port, request("GET /", "Content-Length: 0",
+                        "Content-Length: 0", "Connection: close")));
+            }
+        }
+
+        @Test
         void meetHeadersOverTheLimitWhileTheClientStillSends() throws IOException {
             var small = new HttpConfig(1024, 4096, 60_000, 60_000, 2_000, AccessControl.none());
             try (TestPort port = new TestPort().with(small).open()) {

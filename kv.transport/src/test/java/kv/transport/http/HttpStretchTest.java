@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import kv.api.spi.http.HttpExchange;
@@ -26,6 +27,7 @@ class HttpStretchTest {
             List.of(TestPort.handler("/a/b", HttpStretchTest::answer)), MetricRegistry.none());
 
     private static void answer(HttpExchange exchange) {
+        ((ForwardableExchange) exchange).headers();
         if (exchange.webSocket("").isEmpty()) {
             TestPort.says("ok").accept(exchange);
         }
@@ -38,7 +40,7 @@ class HttpStretchTest {
     private void serve(String request, int readBytes) {
         var channel = new EmbeddedChannel(new ReadGate());
         protocol.adopt(channel, Unpooled.EMPTY_BUFFER);
-        ByteBuf bytes = Unpooled.wrappedBuffer(Answer.bytes(request));
+        ByteBuf bytes = Unpooled.wrappedBuffer(request.getBytes(StandardCharsets.ISO_8859_1));
         while (bytes.isReadable() && channel.isActive()) {
             channel.writeInbound(
                     bytes.readRetainedSlice(Math.min(readBytes, bytes.readableBytes())));
@@ -77,6 +79,14 @@ class HttpStretchTest {
                 chunked + "0\r\nA: b\r\n<< c\r\n>>\r\n",
                 chunked + "1\r\na\r\n0\r\nA: b\r\n<< c\r\n>>\r\n",
                 chunked + "0\r\n<<a{n}: b\r\n>>\r\n");
+    }
+
+    @Test
+    void aWebSocketMessageOfManyFrames() {
+        // A text frame, continuation frames and a final one, each masked and with one byte.
+        Stretch.upTo(CONFIG.maxHeaderBytes(), this::serve).check("GET /a/b" + HOST
+                + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                + "Sec-WebSocket-Key: a\r\n\r\n\1\201\0\0\0\0a<<\0\201\0\0\0\0a>>\200\201\0\0\0\0a");
     }
 
     @Test

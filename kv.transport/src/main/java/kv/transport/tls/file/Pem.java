@@ -27,7 +27,8 @@ import org.bouncycastle.util.io.pem.PemWriter;
 record Pem(String label, byte[] bytes) {
 
     private static final Pattern BLOCK = Pattern.compile("(?dm)^-----BEGIN (?<label>.*)-----"
-            + "[ \\t]*\\r?\\n(?<headers>(?:[^:\\n]*+:.*\\n)*+)(?<base64>[A-Za-z0-9+/= \\t\\r\\n]*+)"
+            + "[ \\t]*\\r?\\n(?<headers>(?:(?!-----BEGIN )[^:\\n]*+:.*\\n)*+)"
+            + "(?<base64>[A-Za-z0-9+/= \\t\\r\\n]*+)"
             + "^-----END \\k<label>-----[ \\t]*\\r?$");
     private static final Pattern BOUNDARY = Pattern.compile("(?dm)^(?!#).*-----(BEGIN|END)");
     private static final Pattern TEXT = Pattern.compile("(?dm)^(?!#).*\\S");

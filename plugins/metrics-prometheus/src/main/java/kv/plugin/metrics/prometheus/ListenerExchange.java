@@ -26,21 +26,26 @@ final class ListenerExchange implements HttpExchange, Executor {
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final com.sun.net.httpserver.HttpExchange jdk;
-    private final byte[] body;
+    private byte[] body;
     private final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
     private final AtomicBoolean answered = new AtomicBoolean();
     private final List<Runnable> onClose = new ArrayList<>();
     private boolean done;
     private boolean gone;
 
-    ListenerExchange(com.sun.net.httpserver.HttpExchange jdk) throws IOException {
+    ListenerExchange(com.sun.net.httpserver.HttpExchange jdk) {
         this.jdk = jdk;
-        this.body = jdk.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
     }
 
-    /// Whether the request body exceeds the limit.
-    boolean tooLarge() {
-        return body.length > MAX_BODY_BYTES;
+    /// Reads the body; returns the refusal if that is too large, cut or malformed.
+    Optional<MalformedRequest> readBody() {
+        try {
+            body = jdk.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        } catch (IOException e) {
+            return Optional.of(MalformedRequest.BAD);
+        }
+        return body.length <= MAX_BODY_BYTES ? Optional.empty()
+                : Optional.of(new MalformedRequest(413, "Request Entity Too Large"));
     }
 
     /// Runs the steps of the response until it is complete or the client has disconnected.
@@ -125,6 +130,8 @@ final class ListenerExchange implements HttpExchange, Executor {
                 // In the JDK's API, length 0 means unknown length, and -1 means no body.
                 jdk.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
                 jdk.getResponseBody().write(answer);
+                // Closing reads the rest of the request first, and sends nothing if that fails.
+                jdk.getResponseBody().flush();
             }
             done = true;
         });

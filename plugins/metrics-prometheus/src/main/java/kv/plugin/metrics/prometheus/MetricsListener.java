@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,16 +80,15 @@ final class MetricsListener implements AutoCloseable {
         return byPrefix;
     }
 
-    private static void serve(HttpExchange request, Map<String, HttpHandler> byPrefix)
-            throws IOException {
+    private static void serve(HttpExchange request, Map<String, HttpHandler> byPrefix) {
         var exchange = new ListenerExchange(request);
-        Optional<HttpHandler> handler = find(byPrefix, request.getRequestURI().getPath());
-        if (exchange.tooLarge()) {
-            exchange.refuse(413, "413 Request Entity Too Large\n");
-        } else if (handler.isEmpty()) {
-            exchange.refuse(404, "404 page not found\n");
+        Optional<MalformedRequest> malformed = MalformedRequest.of(request).or(exchange::readBody);
+        if (malformed.isPresent()) {
+            request.getResponseHeaders().set("Connection", "close");
+            exchange.refuse(malformed.get().status(), malformed.get().text());
         } else {
-            handle(handler.get(), exchange);
+            find(byPrefix, exchange.path()).ifPresentOrElse(handler -> handle(handler, exchange),
+                    () -> exchange.refuse(404, "404 page not found\n"));
         }
         exchange.runUntilAnswered();
     }
@@ -102,12 +102,10 @@ final class MetricsListener implements AutoCloseable {
         }
     }
 
-    private static Optional<HttpHandler> find(Map<String, HttpHandler> byPrefix, String path) {
-        String prefix = path;
-        while (!prefix.isEmpty() && !byPrefix.containsKey(prefix)) {
-            prefix = prefix.substring(0, Math.max(0, prefix.lastIndexOf('/')));
-        }
-        return Optional.ofNullable(byPrefix.get(prefix));
+    static Optional<HttpHandler> find(Map<String, HttpHandler> byPrefix, String path) {
+        return byPrefix.keySet().stream()
+                .filter(prefix -> path.equals(prefix) || path.startsWith(prefix + "/"))
+                .max(Comparator.comparingInt(String::length)).map(byPrefix::get);
     }
 
     URI url() {

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,9 +21,12 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.testing.Stretch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class MetricsListenerTest {
@@ -146,5 +150,38 @@ class MetricsListenerTest {
         assertTrue(six.getPort() > 0);
         var request = (HttpURLConnection) six.resolve("/metrics").toURL().openConnection();
         assertEquals(200, request.getResponseCode());
+    }
+
+    private String say(String request) throws IOException {
+        try (var socket = new Socket(url.getHost(), url.getPort())) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400|GET / HTTP/1.1
+            400|G(T / HTTP/1.1~Host: h
+            400|GET / FOO/1.1~Host: h
+            505|GET / HTTP/3.0~Host: h
+            400|GET / HTTP/1.1~Host: h~Host: h
+            400|GET / HTTP/1.1~Host: a b
+            400|GET / HTTP/1.1~Host: h~A: b\1c
+            400|GET / HTTP/1.1~Host: h~Content-Length: +0
+            400|GET / HTTP/1.1~Host: h~Transfer-Encoding: chunked~~x
+            417|GET / HTTP/1.1~Host: h~Expect: other
+            404|GET / HTTP/1.0
+            """)
+    void malformedRequestsGetEtcdsStatus(int status, String lines) throws IOException {
+        String answer = say(lines.replace("~", "\r\n") + "\r\n\r\n");
+        assertTrue(answer.startsWith("HTTP/1.1 " + status), answer);
+    }
+
+    @Test
+    void aLongPathCostsNoMoreThanItsSize() {
+        Map<String, HttpHandler> handlers = Map.of("/a/b", new Health("/a/b"));
+        Stretch.upTo(1 << 18, path -> MetricsListener.find(handlers, path)).check("<</a>>");
     }
 }

@@ -30,6 +30,8 @@ final class Gateway implements HttpHandler {
             new KvException(StatusCode.NOT_FOUND, "Not Found");
     private static final KvException WRONG_METHOD =
             new KvException(StatusCode.UNIMPLEMENTED, "Method Not Allowed");
+    private static final KvException BAD_HANDSHAKE =
+            new KvException(StatusCode.INVALID_ARGUMENT, "Bad Request");
 
     private final Dispatcher dispatcher;
     private final MemoryBudget memory;
@@ -62,7 +64,9 @@ final class Gateway implements HttpHandler {
         } else if (exchange.method().equals("POST")) {
             call(exchange, method);
         } else if (!SocketExchange.open(exchange, socket -> call(socket, method))) {
-            Responses.refuse(exchange, WRONG_METHOD);
+            boolean handshake = exchange.method().equals("GET")
+                    && exchange.header("Upgrade").filter("websocket"::equalsIgnoreCase).isPresent();
+            Responses.refuse(exchange, handshake ? BAD_HANDSHAKE : WRONG_METHOD);
         }
     }
 

@@ -12,6 +12,7 @@ import kv.api.spi.http.WebSocket;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.gateway.call.SocketExchange;
+import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.Test;
 
 class SocketCallTest {
@@ -32,5 +33,13 @@ class SocketCallTest {
                 MetricRegistry.none()).handle(
                 new SocketExchange(handshake, recording(WebSocket.class), handshake.body()));
         assertEquals(List.of("read", "onClose", "lock"), called);
+    }
+
+    @Test
+    void refusesAnInvalidHandshakeAsEtcdDoes() {
+        TestExchange handshake = TestExchange.get("/v3/watch").withHeader("Upgrade", "websocket");
+        new Gateway(new Dispatcher(Services.none()), ClientMemory.small().responses(),
+                MetricRegistry.none()).handle(handshake);
+        assertEquals(400, handshake.status());
     }
 }
