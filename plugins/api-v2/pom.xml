@@ -36,5 +36,10 @@
       <artifactId>kv.tck</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,5 +1,7 @@
 package kv.plugin.api.v2.command;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import kv.plugin.api.v2.tree.Draft;
 import kv.plugin.api.v2.tree.Event;
@@ -11,6 +13,11 @@ import kv.plugin.api.v2.tree.V2Failure;
 
 /// Adds a node, and the directories in its path that do not exist yet. Stateless.
 final class NewNode {
+
+    /// Each directory is stored with its whole path, so the cost of a key is its length times its
+    /// depth. A listing also needs stack for each level.
+    private static final int MAX_DEPTH = 128;
+    private static final int MAX_DIRECTORY_CHARS = 1 << 20;
 
     private NewNode() {
     }
@@ -28,6 +35,10 @@ final class NewNode {
         }
         if (before != null && before.dir()) {
             throw new V2Failure(V2Error.NOT_A_FILE, key, draft.index());
+        }
+        if (before == null && key.chars().filter(c -> c == '/').count() > MAX_DEPTH) {
+            throw new V2Failure(V2Error.INVALID_FIELD,
+                    "the key has more than " + MAX_DEPTH + " levels", draft.index());
         }
         long index = draft.nextIndex();
         addDirectories(draft, key, index);
@@ -52,10 +63,16 @@ final class NewNode {
     }
 
     private static void addDirectories(Draft draft, String key, long index) {
-        String parent = Keys.parent(key);
-        if (draft.find(parent) == null) {
-            addDirectories(draft, parent, index);
-            draft.put(Node.directory(parent, 0, index));
+        Deque<String> missing = new ArrayDeque<>();
+        long chars = 0;
+        for (String path = Keys.parent(key); draft.find(path) == null; path = Keys.parent(path)) {
+            chars += path.length();
+            if (chars > MAX_DIRECTORY_CHARS) {
+                throw new V2Failure(V2Error.INVALID_FIELD,
+                        "the paths of the key's new directories exceed 1 MiB", draft.index());
+            }
+            missing.push(path);
         }
+        missing.forEach(path -> draft.put(Node.directory(path, 0, index)));
     }
 }
