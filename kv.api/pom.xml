@@ -32,6 +32,11 @@
       <artifactId>gson</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

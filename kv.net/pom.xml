@@ -23,5 +23,10 @@
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

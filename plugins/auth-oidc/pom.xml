@@ -31,5 +31,10 @@
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -83,5 +83,10 @@
       <artifactId>kv.plugin.protocol.grpc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

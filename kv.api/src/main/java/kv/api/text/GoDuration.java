@@ -24,6 +24,8 @@ public final class GoDuration {
             "ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L, "ms", 1_000_000L,
             "s", 1_000_000_000L, "m", 60_000_000_000L, "h", 3_600_000_000_000L,
             "d", 86_400_000_000_000L);
+    /// A longer text is refused, because the patterns and `BigInteger` are not linear.
+    private static final int MAX_CHARS = 200;
     private static final long SECOND_NS = 1_000_000_000L;
 
     private GoDuration() {
@@ -31,7 +33,8 @@ public final class GoDuration {
 
     /// Parses a duration.
     ///
-    /// @return nanoseconds; empty if the text is not a duration or does not fit into 64 bits
+    /// @return nanoseconds; empty if the text is not a duration, has more than 200 characters, or
+    ///     does not fit into 64 bits
     public static OptionalLong parseNs(String text) {
         return text.contains("d") ? OptionalLong.empty() : parseParts(text);
     }
@@ -51,7 +54,7 @@ public final class GoDuration {
         if (text.matches("[+-]?0")) {
             return OptionalLong.of(0);
         }
-        if (!WHOLE.matcher(text).matches()) {
+        if (text.length() > MAX_CHARS || !WHOLE.matcher(text).matches()) {
             return OptionalLong.empty();
         }
         BigInteger sumNs = BigInteger.ZERO;
@@ -70,7 +73,7 @@ public final class GoDuration {
     public static String explain(String text) {
         String rest = text.replaceFirst("^[+-]", "");
         String invalid = "time: invalid duration \"" + text + "\"";
-        while (!rest.isEmpty()) {
+        while (!rest.isEmpty() && text.length() <= MAX_CHARS) {
             Matcher part = LOOSE_PART.matcher(rest);
             if (!part.lookingAt() || tooLarge(part.group(1))) {
                 return invalid;

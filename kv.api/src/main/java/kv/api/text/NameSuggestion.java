@@ -15,10 +15,15 @@ public final class NameSuggestion {
     /// Returns the most similar name; empty if its distance is more than a third of the given
     /// name's length.
     public static Optional<String> closest(String given, Collection<String> names) {
-        return names.stream()
+        // The difference in length alone rules out a name, and saves the work for a long word.
+        return names.stream().filter(name -> given.length() - name.length() <= maxEdits(given))
                 .min(Comparator.<String>comparingInt(name -> editDistance(given, name))
                         .thenComparing(Comparator.naturalOrder()))
-                .filter(name -> editDistance(given, name) <= Math.max(1, given.length() / 3));
+                .filter(name -> editDistance(given, name) <= maxEdits(given));
+    }
+
+    private static int maxEdits(String given) {
+        return Math.max(1, given.length() / 3);
     }
 
     static int editDistance(String a, String b) {

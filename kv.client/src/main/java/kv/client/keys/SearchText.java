@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 
 /// Turns the text of a search into a test for keys and values. Patterns have the syntax of RE2,
@@ -25,9 +24,7 @@ public final class SearchText {
     public static Predicate<ByteString> matcher(
             ByteString text, boolean ignoreCase, boolean isPattern) {
         if (!ignoreCase && !isPattern) {
-            // In ISO 8859-1 each byte is one character, so binary values are compared exactly.
-            String wanted = text.toString(StandardCharsets.ISO_8859_1);
-            return bytes -> bytes.toString(StandardCharsets.ISO_8859_1).contains(wanted);
+            return new ByteSearch(text);
         }
         if (!text.isValidUtf8() || text.size() > MAX_PATTERN_BYTES) {
             throw new IllegalArgumentException("a pattern, or a text whose case is ignored, must be"

@@ -20,7 +20,7 @@ public final class Scrape {
             "^([a-zA-Z_:][a-zA-Z0-9_:]*)(?:\\{(.*)})? ([-+.0-9a-zA-Z]+)(?: [0-9]+)?$",
             Pattern.MULTILINE);
     private static final Pattern LABEL = Pattern.compile(
-            "([a-zA-Z_][a-zA-Z0-9_]*)=\"((?:[^\"\\\\]|\\\\.)*)\"");
+            "(?<!\\w)([a-zA-Z_]\\w*+)=\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
     private final Map<String, List<Series>> byName = new HashMap<>();
 

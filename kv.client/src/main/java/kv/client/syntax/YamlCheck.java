@@ -24,9 +24,6 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 public final class YamlCheck {
 
     private static final int MAX_DEPTH = 255;
-    /// With a small buffer, the parser would copy a long word thousands of times.
-    private static final LoadSettings SETTINGS = LoadSettings.builder()
-            .setBufferSize(1 << 15).setCodePointLimit(Integer.MAX_VALUE).build();
 
     private final Deque<OpenCollection> open = new ArrayDeque<>();
     private final Set<Anchor> anchors = new HashSet<>();
@@ -66,7 +63,10 @@ public final class YamlCheck {
     /// Returns whether the parser has reached the end.
     private boolean parse(String text) {
         try {
-            var parser = new ParserImpl(SETTINGS, new StreamReader(SETTINGS, text));
+            // One buffer for all, because the reader copies a long token with each refill.
+            LoadSettings settings = LoadSettings.builder().setBufferSize(text.length() + 1)
+                    .setCodePointLimit(Integer.MAX_VALUE).build();
+            var parser = new ParserImpl(settings, new StreamReader(settings, text));
             while (parser.hasNext() && open.size() <= MAX_DEPTH) {
                 onEvent(parser.next());
             }

@@ -31,7 +31,7 @@ public final class ValueForms {
     private static final int MAX_DIGITS = 1_000;
     /// A line that begins with a name and a colon, or with a dash.
     private static final Pattern FIELD_OR_ITEM =
-            Pattern.compile("^[ \\t]*(?:- |[^\\s#][^:\n]*:)", Pattern.MULTILINE);
+            Pattern.compile("^[ \\t]*(?:- |[^\\s#][^:\\v]*+:)", Pattern.MULTILINE);
 
     private static final Gson GSON = new GsonBuilder().setPrettyPrinting().serializeNulls()
             .disableHtmlEscaping().create();

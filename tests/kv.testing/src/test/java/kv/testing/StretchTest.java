@@ -3,6 +3,8 @@ package kv.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import org.junit.jupiter.api.Test;
 
 class StretchTest {
@@ -24,7 +26,7 @@ class StretchTest {
 
     @Test
     void findsQuadraticAllocation() {
-        assertFound(Stretch.upTo(40_000, text -> {
+        assertFound(Stretch.upTo(16_000, text -> {
             String rest = text;
             while (!rest.isEmpty()) {
                 rest = rest.substring(1);
@@ -34,7 +36,13 @@ class StretchTest {
 
     @Test
     void findsQuadraticTime() {
-        assertFound(Stretch.upTo(80_000, text -> text.replaceFirst("a+b", "")));
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        assertFound(Stretch.upTo(64_000, text -> {
+            long endNs = threads.getCurrentThreadCpuTime() + (long) text.length() * text.length();
+            while (threads.getCurrentThreadCpuTime() < endNs) {
+                Thread.onSpinWait();
+            }
+        }));
     }
 
     @Test

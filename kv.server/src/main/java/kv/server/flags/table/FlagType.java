@@ -106,6 +106,8 @@ public enum FlagType {
     };
 
     private static final String OUT_OF_RANGE = "value out of range";
+    /// A longer number is not read, because `BigInteger` takes quadratic time.
+    private static final int MAX_NUMBER_CHARS = 400;
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
@@ -120,6 +122,9 @@ public enum FlagType {
     }
 
     private static BigInteger number(String text, BigInteger least, BigInteger most) {
+        if (text.length() > MAX_NUMBER_CHARS) {
+            throw new BadValue(OUT_OF_RANGE);
+        }
         BigInteger value;
         try {
             value = unprefixed(text.replace("_", ""));

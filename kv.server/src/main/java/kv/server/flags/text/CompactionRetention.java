@@ -13,7 +13,7 @@ import kv.member.config.RefusedStart;
 /// are taken as a number of revisions.
 public final class CompactionRetention {
 
-    private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]+");
+    private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,400}");
     private static final BigInteger LARGEST = BigInteger.valueOf(Long.MAX_VALUE);
 
     private CompactionRetention() {

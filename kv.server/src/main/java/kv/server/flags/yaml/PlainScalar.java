@@ -17,8 +17,11 @@ final class PlainScalar {
     private static final Pattern WHOLE = Pattern.compile(
             "[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)");
     private static final Pattern DECIMAL =
-            Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]{1,4})?");
+            Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]{1,3})?");
     private static final Pattern UNREAL = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
+
+    /// Anything longer is text, because big numbers take quadratic time.
+    private static final int MAX_NUMBER_CHARS = 400;
 
     private PlainScalar() {
     }
@@ -38,10 +41,11 @@ final class PlainScalar {
             return new Scalar(line, Kind.NUMBER, text);
         }
         String digits = text.replace("_", "");
-        if (!text.startsWith("_") && WHOLE.matcher(digits).matches()) {
+        boolean mayBeNumber = !text.startsWith("_") && text.length() <= MAX_NUMBER_CHARS;
+        if (mayBeNumber && WHOLE.matcher(digits).matches()) {
             return new Scalar(line, Kind.NUMBER, whole(digits).toString());
         }
-        if (!text.startsWith("_") && DECIMAL.matcher(digits).matches()) {
+        if (mayBeNumber && DECIMAL.matcher(digits).matches()) {
             String plain = new BigDecimal(digits).stripTrailingZeros().toPlainString();
             return new Scalar(line, Kind.NUMBER, plain);
         }

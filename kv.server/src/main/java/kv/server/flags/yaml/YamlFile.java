@@ -29,8 +29,9 @@ public final class YamlFile {
         String text = text(bytes);
         Node root;
         try {
+            // One buffer for all, because the reader copies a long token with each refill.
             LoadSettings settings = LoadSettings.builder().setCodePointLimit(bytes.length + 1)
-                    .build();
+                    .setBufferSize(text.length() + 1).build();
             root = new YamlTree(new ParserImpl(settings, new StreamReader(settings, text)))
                     .read().orElse(new Node.Section(1, List.of()));
         } catch (MarkedYamlEngineException e) {

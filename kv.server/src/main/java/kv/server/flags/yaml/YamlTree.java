@@ -26,11 +26,21 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 final class YamlTree {
 
     private static final int MAX_DEPTH = 16;
+    /// Limits what aliases may add to a file, because aliases of aliases multiply. The size of a
+    /// value is the length of its texts, and a fixed amount for each node.
+    private static final long MAX_ALIASED_SIZE = 1 << 20;
+    private static final int NODE_SIZE = 100;
     private static final String MERGE = "<<";
     private static final String TEXT_TAG = "tag:yaml.org,2002:str";
 
     private final Iterator<Event> events;
-    private final Map<Anchor, Node> anchors = new HashMap<>();
+    private final Map<Anchor, Anchored> anchors = new HashMap<>();
+    /// The size of all values so far, and the part of it that aliases have added.
+    private long size;
+    private long aliasedSize;
+
+    private record Anchored(Node node, long size) {
+    }
 
     YamlTree(Iterator<Event> events) {
         this.events = events;
@@ -51,6 +61,8 @@ final class YamlTree {
         if (depth > MAX_DEPTH) {
             throw new BadYaml(line(event), "values are nested more than " + MAX_DEPTH + " deep");
         }
+        long sizeBefore = size;
+        size += NODE_SIZE + (event instanceof ScalarEvent text ? text.getValue().length() : 0);
         Node node = switch (event) {
             case AliasEvent alias -> target(alias);
             case ScalarEvent scalar -> scalar(scalar);
@@ -59,18 +71,24 @@ final class YamlTree {
             default -> throw new BadYaml(line(event), "unexpected " + event.getEventId());
         };
         if (!(event instanceof AliasEvent)) {
-            ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
+            ((NodeEvent) event).getAnchor().ifPresent(
+                    anchor -> anchors.put(anchor, new Anchored(node, size - sizeBefore)));
         }
         return node;
     }
 
     private Node target(AliasEvent alias) {
-        Node target = anchors.get(alias.getAlias());
+        Anchored target = anchors.get(alias.getAlias());
         if (target == null) {
             throw new BadYaml(line(alias), "there is no complete value with the anchor &"
                     + alias.getAlias().getValue() + " above");
         }
-        return target;
+        size += target.size();
+        aliasedSize += target.size();
+        if (aliasedSize > MAX_ALIASED_SIZE) {
+            throw new BadYaml(line(alias), "aliases repeat too many values; write them out");
+        }
+        return target.node();
     }
 
     private static Scalar scalar(ScalarEvent event) {
@@ -94,6 +112,7 @@ final class YamlTree {
         for (Event event = events.next(); event.getEventId() != Event.ID.MappingEnd;
                 event = events.next()) {
             String key = key(event);
+            size += key.length();
             Node value = node(events.next(), depth + 1);
             if (key.equals(MERGE)) {
                 merged.addAll(merged(value));

@@ -29,6 +29,7 @@ import kv.api.KvException;
 import kv.api.spi.authentication.Identity;
 import kv.member.config.AuthConfig;
 import kv.member.config.RefusedStart;
+import kv.testing.Stretch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -300,5 +301,12 @@ class SignedTokensTest {
                 clock, new Random(1), 0));
         assertEquals(reason, refusal.reason());
         assertTrue(refusal.nextStep().orElseThrow().contains("ttl=24h"));
+    }
+
+    @Test
+    void longTokensCostNoMoreThanTheirSize() throws IOException {
+        Tokens tokens = tokens("sign-method=HS256,priv-key=" + file("secret", "a secret"));
+        Stretch.upTo(1 << 20, token -> tokens.find(token, at(1)))
+                .check("<<a>>.<<b>>.<<c>>", "<<a.>>", "<<a>>");
     }
 }

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionException;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.authentication.Credential;
 import kv.api.spi.authentication.Verdict;
+import kv.testing.Stretch;
 import kv.transport.tls.file.OwnCertificate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -311,5 +312,15 @@ class OidcTest {
                     assertThrows(IllegalArgumentException.class,
                             () -> new OidcProvider().create(new FakePluginContext(wrong)), key);
                 });
+    }
+
+    @Test
+    void longTokensCostNoMoreThanTheirSize() {
+        start();
+        Stretch.upTo(1 << 20, this::check).check("<<a>>.<<b>>.<<c>>", "<<a.>>");
+        String claims = "{\"iss\":\"" + issuer.url + "\",";
+        Stretch.upTo(1 << 17, json -> check(Base64URL.encode("{\"alg\":\"RS256\"}") + "."
+                + Base64URL.encode(json) + ".AAAA")).check(claims + "\"exp\":<<1>>}",
+                        claims + "\"a\":<<[>><<]>>}", claims + "<<\"a{n}\":1,>>\"b\":1}");
     }
 }
