@@ -14,6 +14,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import kv.api.text.SecretRedactor;
+import kv.member.loop.Clock;
 
 /// Formats every record on the thread that logs it, and passes the line on. Thread-safe.
 final class RecordHandler extends Handler {
@@ -29,7 +30,7 @@ final class RecordHandler extends Handler {
     private final Consumer<LogLine> outputs;
     private final Runnable flush;
     private final SimpleFormatter messages = new SimpleFormatter();
-    private final RecordThrottle throttle = new RecordThrottle(System::nanoTime);
+    private final RecordThrottle throttle = new RecordThrottle(Clock.SYSTEM::nowNs);
 
     /// @param flush waits, for a limited time, until the lines so far are written
     RecordHandler(RecordForm form, Consumer<LogLine> outputs, Runnable flush) {

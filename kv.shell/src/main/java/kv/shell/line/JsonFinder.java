@@ -13,11 +13,15 @@ import java.util.regex.Pattern;
 public final class JsonFinder {
 
     private static final Pattern WORD_END = Pattern.compile(";?(?:[ \t\r\n]|\\z)");
+    /// The beginning of a line that can continue JSON, well-formed or not, but is no command.
+    private static final Pattern JSON_LINE =
+            Pattern.compile("\\s*+(?:[\"'\\[\\]{}/,\\d]|\\w++:|true|false|null)");
 
     private final String text;
     /// The results by the index of their bracket, with and without line feeds as blanks.
     private final Map<Integer, Span> acrossLines = new HashMap<>();
     private final Map<Integer, Span> inLine = new HashMap<>();
+    private final Map<Integer, Boolean> continuedAfterLineFeed = new HashMap<>();
 
     /// @param quoted whether the JSON has a string
     private record Span(JsonWord json, boolean quoted) {
@@ -43,11 +47,17 @@ public final class JsonFinder {
         return whole ? Optional.of(text.substring(start, end)) : Optional.empty();
     }
 
-    /// Reads tokens from a bracket until it is closed, or something else follows.
-    ///
-    /// @param oneLine whether a line feed ends the tokens
-    JsonWord at(int start, boolean oneLine) {
-        return span(start, oneLine).json();
+    /// The number of brackets, from the one at an index on, that a further line can close.
+    int openBracketCount(int start) {
+        return span(start, false).json().openBracketCount(text);
+    }
+
+    /// Whether the rest of a line begins JSON, and the next line seems to belong to it.
+    boolean continuesBelow(int start) {
+        JsonWord json = span(start, true).json();
+        return json.depth() > 0 && text.startsWith("\n", json.end())
+                && continuedAfterLineFeed.computeIfAbsent(json.end(), lineFeed ->
+                        JSON_LINE.matcher(text).region(lineFeed, text.length()).lookingAt());
     }
 
     private Span span(int start, boolean oneLine) {

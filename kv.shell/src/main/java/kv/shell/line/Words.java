@@ -33,9 +33,6 @@ public record Words(List<Word> list, int end, char open, int brackets) {
     private static final char NONE = 0;
     private static final Pattern ASSIGNED = Pattern.compile("[A-Za-z_]\\w*=");
     private static final Pattern BARE_QUOTE = Pattern.compile("[^\\\\'\"]*+\"");
-    /// The beginning of a line that can continue JSON, well-formed or not, but is no command.
-    private static final Pattern JSON_LINE =
-            Pattern.compile("\\s*+(?:[\"'\\[\\]{}/,\\d]|\\w++:|true|false|null)");
 
     /// One word.
     ///
@@ -78,7 +75,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
     ///
     /// @param typed whether a user has typed it, who may copy a binary key from the screen
     static Words from(String text, int start, boolean typed) {
-        return new Scanner(text, start, Map.of(), typed).scan();
+        return new Scanner(text, start, Map.of(), new WordList(typed, false)).scan();
     }
 
     /// Splits a line from an index up to the first separator of commands, unless a redirection
@@ -86,9 +83,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
     ///
     /// @param typed whether a user has typed it, who may copy a binary key from the screen
     static Words toSeparator(String text, int start, Map<String, String> variables, boolean typed) {
-        var scanner = new Scanner(text, start, variables, typed);
-        scanner.stopsAtSeparator = true;
-        return scanner.scan();
+        return new Scanner(text, start, variables, new WordList(typed, true)).scan();
     }
 
     /// Splits a text into commands, one for each line. There is at least one.
@@ -113,19 +108,11 @@ public record Words(List<Word> list, int end, char open, int brackets) {
 
         private final String text;
         private final Variables variables;
-        private final boolean typed;
-        private final List<Word> words = new ArrayList<>();
+        private final WordList words;
         private final StringBuilder word = new StringBuilder();
         private final Set<QuotingLoss> losses = EnumSet.noneOf(QuotingLoss.class);
         private final JsonFinder jsonFinder;
-        private boolean stopsAtSeparator;
-        private boolean stopped;
-        /// The index in `words` at which the current command, or its redirection, has begun.
-        private int commandStart;
-        private boolean putHasKey;
         private boolean wordHasBracket;
-        /// The line feed after which [#JSON_LINE] was last tried in vain.
-        private int lineFeedBeforeCommand = -1;
         private int brackets;
         private int at;
         /// Start of the current word; -1 between words.
@@ -133,23 +120,23 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         private boolean plain;
         private char quote = NONE;
 
-        Scanner(String text, int start, Map<String, String> variables, boolean typed) {
+        Scanner(String text, int start, Map<String, String> variables, WordList words) {
             this.text = text;
-            this.typed = typed;
+            this.words = words;
             this.variables = new Variables(variables);
             this.jsonFinder = new JsonFinder(text);
             this.at = start;
         }
 
         Words scan() {
-            while (at < text.length() && !endsHere() && !stopped) {
+            while (at < text.length() && !endsHere() && !words.isComplete()) {
                 if (!takeJson() && !takeEscaped(text.charAt(at))) {
                     step(text.charAt(at));
                 }
                 at++;
             }
             endWord();
-            return new Words(List.copyOf(words), Math.min(at, text.length()), quote, brackets);
+            return new Words(words.toList(), Math.min(at, text.length()), quote, brackets);
         }
 
         private boolean endsHere() {
@@ -162,14 +149,15 @@ public record Words(List<Word> list, int end, char open, int brackets) {
                 return false;
             }
             wordHasBracket = true;
-            if (start >= 0 && !(plain && isFirst() && ASSIGNED.matcher(word).matches())) {
+            if (start >= 0 && !(plain && words.expectsCommand()
+                    && ASSIGNED.matcher(word).matches())) {
                 return false;
             }
-            boolean value = start >= 0 || isValue();
+            boolean value = start >= 0 || words.expectsValue();
             Optional<String> json = jsonFinder.wordAt(at, value);
             if (json.isEmpty() && value) {
-                brackets = Math.max(brackets, jsonFinder.at(at, false).openBracketCount(text));
-                if (continuesBelow()) {
+                brackets = Math.max(brackets, jsonFinder.openBracketCount(at));
+                if (jsonFinder.continuesBelow(at)) {
                     losses.add(QuotingLoss.LINES);
                     json = Optional.of(text.substring(at));
                 }
@@ -182,20 +170,10 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             return json.isPresent();
         }
 
-        /// Whether the rest of this line begins JSON, and the next line seems to belong to it.
-        private boolean continuesBelow() {
-            JsonWord json = jsonFinder.at(at, true);
-            if (json.depth() == 0 || !text.startsWith("\n", json.end())
-                    || json.end() == lineFeedBeforeCommand) {
-                return false;
-            }
-            lineFeedBeforeCommand = json.end();
-            return JSON_LINE.matcher(text).region(json.end(), text.length()).lookingAt();
-        }
-
         /// Reads quotes with [BackslashEscapes], if they begin here.
         private boolean takeEscaped(char c) {
-            if (quote != NONE || c != '$' && !(typed && c == '"' && !isValue())) {
+            if (quote != NONE || c != '$'
+                    && !(words.isTyped() && c == '"' && !words.expectsValue())) {
                 return false;
             }
             Matcher found =
@@ -210,33 +188,13 @@ public record Words(List<Word> list, int end, char open, int brackets) {
             return true;
         }
 
-        /// Whether `put` has its key already. Its value is stored as it is typed.
-        private boolean isValue() {
-            return putHasKey;
-        }
-
-        private void add(Word next) {
-            String previous = words.size() > commandStart ? words.getLast().text() : null;
-            words.add(next);
-            if (isSeparator(next) || next.isRedirection()) {
-                stopsAtSeparator &= !next.isRedirection();
-                // After `<`, an ampersand may name a file.
-                stopped |= stopsAtSeparator
-                        && (next.text().equals(";") || typed && !"<".equals(previous));
-                commandStart = words.size();
-                putHasKey = false;
-            } else if (previous != null && words.get(commandStart).text().equals("put")) {
-                putHasKey |= !next.text().startsWith("-") && !previous.equals("--lease");
-            }
-        }
-
         private void step(char c) {
             if (quote == NONE && (c == ' ' || c == '\t' || c == '\r')) {
                 endWord();
             } else if (quote == NONE && c == ';' && isLast()) {
                 endWord();
-                add(new Word(";", at, true, Set.of()));
-            } else if (quote == NONE && c == '#' && start < 0 && isFirst()) {
+                words.add(new Word(";", at, true, Set.of()));
+            } else if (quote == NONE && c == '#' && start < 0 && words.expectsCommand()) {
                 comment();
             } else if (quote != NONE && c == quote) {
                 quote = NONE;
@@ -253,7 +211,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         }
 
         private void openQuote(char c) {
-            if (!word.isEmpty() && JsonWord.isBracket(word.charAt(0)) && isValue()) {
+            if (!word.isEmpty() && JsonWord.isBracket(word.charAt(0)) && words.expectsValue()) {
                 losses.add(QuotingLoss.QUOTES);
             }
             begin(false);
@@ -270,15 +228,6 @@ public record Words(List<Word> list, int end, char open, int brackets) {
         /// Whether a word ends after the current character.
         private boolean isLast() {
             return at + 1 == text.length() || " \t\r\n".indexOf(text.charAt(at + 1)) >= 0;
-        }
-
-        /// Whether a word here is the first of a command.
-        private boolean isFirst() {
-            return words.isEmpty() || isSeparator(words.getLast());
-        }
-
-        private static boolean isSeparator(Word word) {
-            return word.plain() && List.of(";", "&").contains(word.text());
         }
 
         /// Reads up to the end of the line. Quotes have no meaning there.
@@ -329,7 +278,7 @@ public record Words(List<Word> list, int end, char open, int brackets) {
                         && !BARE_QUOTE.matcher(text).region(start, text.length()).lookingAt()) {
                     losses.remove(QuotingLoss.QUOTES);
                 }
-                add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
+                words.add(new Word(word.toString(), start, plain, Set.copyOf(losses)));
                 losses.clear();
                 word.setLength(0);
                 wordHasBracket = false;

@@ -86,7 +86,8 @@ class HttpStretchTest {
         // A text frame, continuation frames and a final one, each masked and with one byte.
         Stretch.upTo(CONFIG.maxHeaderBytes(), this::serve).check("GET /a/b" + HOST
                 + "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
-                + "Sec-WebSocket-Key: a\r\n\r\n\1\201\0\0\0\0a<<\0\201\0\0\0\0a>>\200\201\0\0\0\0a");
+                + "Sec-WebSocket-Key: a\r\n\r\n"
+                + "\1\201\0\0\0\0a<<\0\201\0\0\0\0a>>\200\201\0\0\0\0a");
     }
 
     @Test

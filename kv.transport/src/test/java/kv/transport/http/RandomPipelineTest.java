@@ -58,8 +58,8 @@ class RandomPipelineTest {
     private static Request valid(Random random, int number) {
         String line = " /" + number + " HTTP/1.1\r\nHost: h\r\n";
         if (random.nextInt(4) == 0) {
-            return new Request("HEAD" + line + "A: b\r\n" + " c\r\n".repeat(RequestDecoder.MAX_FOLDS)
-                    + "\r\n", List.of("HTTP/1.1 200"));
+            return new Request("HEAD" + line + "A: b\r\n"
+                    + " c\r\n".repeat(RequestDecoder.MAX_FOLDS) + "\r\n", List.of("HTTP/1.1 200"));
         }
         String half = "b".repeat(1 + random.nextInt(random.nextInt(8) == 0 ? 5_000 : 5));
         String chunk = Integer.toHexString(half.length()) + "\r\n" + half + "\r\n";
