@@ -25,8 +25,8 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import kv.api.spi.http.WebSocket;
-import kv.net.RefusalLog;
 import kv.transport.http.websocket.Handshake;
 import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.LingeringClose;
@@ -42,7 +42,6 @@ import kv.transport.netty.ReadGate;
 final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(HttpConnection.class.getName());
-    private static final RefusalLog FAILURES = new RefusalLog(LOG);
 
     /// Time to send the response after the client has half-closed the connection, in milliseconds.
     private static final long HALF_CLOSED_MS = 10_000;
@@ -326,8 +325,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (cause instanceof Error broken) {
             Thread loop = Thread.currentThread();
             loop.getUncaughtExceptionHandler().uncaughtException(loop, broken);
-        } else if (!(cause instanceof IOException)
-                && FAILURES.isNew("HTTP connection failed: " + cause.getClass().getName())) {
+        } else if (!(cause instanceof IOException || cause.getCause() instanceof SSLException)) {
+            // Neither a cut connection nor an invalid TLS record, so the fault is ours.
             LOG.log(System.Logger.Level.WARNING, "HTTP connection failed", cause);
         }
     }

@@ -13,6 +13,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.net.ssl.SSLException;
 import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.testing.LogCapture;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
 import kv.transport.netty.ReadGate;
@@ -153,6 +156,17 @@ class HttpConnectionTest {
                 running.take().onCancel(cancelled::countDown);
             }
             cancelled.await();
+        }
+    }
+
+    @Test
+    void anInvalidTlsRecordEndsTheConnectionQuietly() {
+        var channel = new EmbeddedChannel(new ReadGate());
+        protocol.adopt(channel, bytes("GET /"));
+        try (LogCapture log = LogCapture.start()) {
+            channel.pipeline().fireExceptionCaught(new DecoderException(new SSLException("bad")));
+            assertFalse(channel.isActive());
+            assertEquals(List.of(), log.stackTraces());
         }
     }
 }

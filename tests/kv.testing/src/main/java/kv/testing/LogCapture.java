@@ -23,12 +23,6 @@ public final class LogCapture extends Handler implements AutoCloseable {
         return capture;
     }
 
-    /// The messages so far that contain a text.
-    public List<String> containing(String text) {
-        return records.stream().map(LogRecord::getMessage)
-                .filter(message -> String.valueOf(message).contains(text)).toList();
-    }
-
     /// The messages so far that have a stack trace, each with its exception.
     public List<String> stackTraces() {
         return records.stream().filter(line -> line.getThrown() != null)

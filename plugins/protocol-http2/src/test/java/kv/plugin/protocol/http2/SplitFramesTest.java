@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
+import java.util.List;
 import java.util.SplittableRandom;
+import javax.net.ssl.SSLException;
 import kv.api.service.Services;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.protocol.ProtocolLimits;
+import kv.testing.LogCapture;
 import org.junit.jupiter.api.Test;
 
 /// Tests frames that arrive in several reads.
@@ -57,5 +62,15 @@ class SplitFramesTest {
         EmbeddedClient.Call call = client.call("KV/Unknown", new byte[5]);
         assertTrue(call.ended);
         assertFalse(client.receivedGoAway);
+    }
+
+    @Test
+    void anInvalidTlsRecordEndsTheConnectionQuietly() {
+        EmbeddedChannel channel = client.channel;
+        try (LogCapture log = LogCapture.start()) {
+            channel.pipeline().fireExceptionCaught(new DecoderException(new SSLException("bad")));
+            assertFalse(channel.isActive());
+            assertEquals(List.of(), log.stackTraces());
+        }
     }
 }

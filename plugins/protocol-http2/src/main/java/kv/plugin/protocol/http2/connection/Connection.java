@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
@@ -371,7 +372,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         if (cause instanceof Error broken) {
             Thread loop = Thread.currentThread();
             loop.getUncaughtExceptionHandler().uncaughtException(loop, broken);
-        } else if (!(cause instanceof IOException)) {
+        } else if (!(cause instanceof IOException || cause.getCause() instanceof SSLException)) {
+            // Neither a cut connection nor an invalid TLS record, so the fault is ours.
             LOG.log(System.Logger.Level.WARNING, "HTTP/2 connection failed", cause);
         }
     }
