@@ -29,6 +29,8 @@ final class EmbeddedClient {
     private final ByteBuf inbound = Unpooled.buffer();
     private final Map<Integer, Call> calls = new HashMap<>();
     private int initialWindow;
+    /// The stream of each received DATA frame.
+    final List<Integer> dataStreamIds = new ArrayList<>();
     boolean receivedGoAway;
     boolean socketFull;
 
@@ -126,7 +128,10 @@ final class EmbeddedClient {
     private void onFrame(int type, int flags, int stream, ByteBuf payload) {
         Call call = calls.getOrDefault(stream, new Call());
         switch (type) {
-            case 0 -> call.receivedBytes += payload.readableBytes();
+            case 0 -> {
+                call.receivedBytes += payload.readableBytes();
+                dataStreamIds.add(stream);
+            }
             case 1 -> call.ended = (flags & 1) != 0;
             case 3 -> call.reset = payload.readInt() != 0;
             case 4 -> initialWindow = flags == 0 ? payload.getInt(2) : initialWindow;

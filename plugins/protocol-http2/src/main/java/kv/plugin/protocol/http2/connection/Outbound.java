@@ -5,8 +5,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.codec.http2.Http2FrameTypes;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
 import kv.plugin.protocol.http2.header.Fields;
 import kv.plugin.protocol.http2.header.HeaderWriter;
 
@@ -15,8 +13,8 @@ import kv.plugin.protocol.http2.header.HeaderWriter;
 ///
 /// Fairness: a body that fits one frame and the flow-control windows is written at once. Larger
 /// ones are queued in their stream ([Sending]), and streams with queued bytes send one frame each
-/// in turn, only while the socket's queue is short. So a large response neither delays small ones
-/// nor fills the socket's queue.
+/// in turn ([SendOrder]), only while the socket's queue is short. So a large response neither
+/// delays small ones nor fills the socket's queue.
 ///
 /// Confined to the connection's event loop.
 final class Outbound implements Runnable {
@@ -33,7 +31,7 @@ final class Outbound implements Runnable {
     /// Streams that have queued bytes and an open window, in the order in which they send. A stream
     /// that ends is removed immediately. Otherwise a client that keeps the connection's window
     /// closed could add ended streams without limit.
-    private final SequencedSet<Stream> waiting = new LinkedHashSet<>();
+    private final SendOrder waiting = new SendOrder();
     private ByteBuf turn;
     private int bufferBytes = SMALLEST_BUFFER;
     private long window = 0xFFFF;
@@ -194,7 +192,7 @@ final class Outbound implements Runnable {
     /// Discards the queued bytes of a stream.
     void discard(Stream stream) {
         if (!stream.sending().isEmpty()) {
-            waiting.remove(stream);
+            waiting.onGivenUp(stream);
         }
         int bytes = stream.sending().bytes();
         stream.sending().discard();
@@ -251,7 +249,7 @@ final class Outbound implements Runnable {
             room((int) bytes).ensureWritable((int) bytes);
         }
         while (maySendFrame()) {
-            Stream stream = waiting.removeFirst();
+            Stream stream = waiting.removeNext();
             sendFrame(stream);
             list(stream);
         }
