@@ -2,16 +2,17 @@ package kv.member.loop;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// A queue in which the client that has used the least comes next (start-time fair queuing). The
-/// items of one client keep their order. Not thread-safe.
+/// items of one client keep their order, unless the caller chooses among them. Not thread-safe.
 ///
 /// A client is a connection, named by its address such as `10.0.0.7:41022`. The waiting connections
 /// of a host together get as much service as one client, so a host gains nothing by opening more. A
@@ -38,7 +39,7 @@ public final class FairQueue<T> {
     private final class Client {
         private final String host;
         private final long sequence = nextClientSequence++;
-        private final Queue<T> items = new ArrayDeque<>(1);
+        private final Deque<T> items = new ArrayDeque<>(1);
         private long usedCost;
 
         Client(String address) {
@@ -48,14 +49,24 @@ public final class FairQueue<T> {
 
     /// Adds an item behind the other items of its client.
     public void add(String address, T item) {
+        enqueue(address).addLast(item);
+    }
+
+    /// Adds an item in front of the other items of its client.
+    public void addFirst(String address, T item) {
+        enqueue(address).addFirst(item);
+    }
+
+    /// Counts one more item of a client, and returns its items for the caller to add it.
+    private Deque<T> enqueue(String address) {
         Client client = client(address);
         if (client.items.isEmpty()) {
             client.usedCost = Math.max(client.usedCost, virtualTime);
             waiting.add(client);
             waitingByHost.merge(client.host, 1, Integer::sum);
         }
-        client.items.add(item);
         size++;
+        return client.items;
     }
 
     private Client client(String address) {
@@ -68,13 +79,18 @@ public final class FairQueue<T> {
     /// Removes the next item; null if there is none. The caller then calls [#charge], as soon as it
     /// knows the item's cost.
     public T poll() {
+        return poll(Deque::removeFirst);
+    }
+
+    /// Like [#poll()], but `choice` removes one of the items of the client whose turn it is.
+    public T poll(Function<Deque<T>, T> choice) {
         Client client = waiting.pollFirst();
         if (client == null) {
             return null;
         }
         virtualTime = Math.max(virtualTime, client.usedCost);
         client.usedCost++; // so that a new client comes before the next item of this one
-        T item = client.items.remove();
+        T item = choice.apply(client.items);
         size--;
         if (client.items.isEmpty()) {
             stopWaiting(client);

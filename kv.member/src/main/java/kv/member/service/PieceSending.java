@@ -4,7 +4,6 @@ import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.service.CallContext;
@@ -85,16 +84,14 @@ final class PieceSending<M extends MessageLite> implements StallCheck.Response {
     /// cancelled, and after each piece.
     private void resume() {
         if ((call.cancelled() || reply.ready()) && producing.compareAndSet(false, true)) {
-            pool.memory().read(call, pieces.lane(), this::produce, this::fail);
+            pool.memory().readPiece(call, pieces.lane(), this::produce, this::fail);
         }
     }
 
-    /// Sends one piece. The next one is queued behind the other reads, because otherwise a client
-    /// that reads fast would occupy the thread until the end of the range.
+    /// Sends one piece. The next one is queued behind the reads of other clients, because otherwise
+    /// a client that reads fast would occupy the thread until the end of the range.
     private void produce(ReadBudget budget) {
-        if (call.cancelled()) {
-            fail(new KvException(ErrorCode.CANCELED));
-        } else if (reply.ready()) {
+        if (reply.ready()) {
             send(budget);
         }
         if (!ended) {

@@ -90,7 +90,7 @@ public final class PrefixQuotaCheck {
     private void requireRoom(CallContext call, TxnRequest request) {
         // First, so that only a caller who may write learns the usage.
         ReadView view = context.viewFor(call, access -> access.txn(request));
-        view.netGrowth(counter.table(), request).forEach(this::requireRoom);
+        view.until(call::cancelled).netGrowth(counter.table(), request).forEach(this::requireRoom);
     }
 
     private void requireRoom(PrefixQuota quota, Growth growth) {

@@ -1,6 +1,8 @@
 package kv.member.service;
 
 import java.util.concurrent.Executor;
+import kv.api.service.CallContext;
+import kv.member.call.InternalCall;
 import kv.store.memory.MemoryPlan;
 import kv.store.range.RangeSize;
 
@@ -63,10 +65,23 @@ public enum ReadLane {
     /// A task with its lane, so that [ReadThreads] can choose the threads. Any other executor runs
     /// it like a plain task.
     ///
-    /// @param client the address of the client; [#OWN] for work of the member
-    public record Task(ReadLane lane, String client, Runnable work) implements Runnable {
+    /// @param call the call that waits for the work; [#OWN] for work of the member
+    /// @param begun whether the work continues a response
+    public record Task(ReadLane lane, CallContext call, boolean begun, Runnable work)
+            implements Runnable {
 
-        static final String OWN = "member";
+        static final CallContext OWN = new InternalCall();
+
+        /// Creates a task of the member.
+        Task(ReadLane lane, Runnable work) {
+            this(lane, OWN, false, work);
+        }
+
+        /// The name under which the task is queued. All passwords share one queue: a client logs
+        /// in once, so a queue for each would let the latest clients overtake the others.
+        String client() {
+            return call == OWN || lane == PASSWORD ? "member" : call.peer();
+        }
 
         @Override
         public void run() {
@@ -76,7 +91,7 @@ public enum ReadLane {
 
     /// Creates an executor that assigns this lane to its tasks before it passes them on.
     Executor over(Executor threads) {
-        return task -> threads.execute(new Task(this, Task.OWN, task));
+        return task -> threads.execute(new Task(this, task));
     }
 
     String threads() {

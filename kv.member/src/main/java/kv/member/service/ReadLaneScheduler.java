@@ -12,6 +12,9 @@ import kv.member.loop.FairQueue;
 ///
 /// One extra thread is kept for a client that has no task in the lane while all other threads are
 /// busy. So a client that floods the lane does not delay another's occasional read.
+///
+/// Among the tasks of one client, those that continue a response come first. [ReadOrder] chooses
+/// among the others.
 final class ReadLaneScheduler {
 
     /// A client with fewer waiting tasks than this may still add tasks when other clients have
@@ -25,6 +28,7 @@ final class ReadLaneScheduler {
     /// The tasks that wait for a thread. This object's lock guards this field and the following
     /// ones.
     private final FairQueue<ReadLane.Task> waiting = new FairQueue<>();
+    private final ReadOrder order = new ReadOrder();
     /// The client of each running task.
     private final List<String> runningClients = new ArrayList<>();
     private boolean closed;
@@ -58,7 +62,11 @@ final class ReadLaneScheduler {
             runningClients.add(client);
             return true;
         }
-        waiting.add(client, task);
+        if (task.begun()) {
+            waiting.addFirst(client, task);
+        } else {
+            waiting.add(client, task);
+        }
         return false;
     }
 
@@ -76,10 +84,13 @@ final class ReadLaneScheduler {
         if (waiting.size() > 0) {
             waiting.charge(finished.client(), tookNs);
         }
+        if (waiting.size(finished.client()) > 0 && finished.call().cancelled()) {
+            order.onGivenUp(finished.client());
+        }
         if (closed || runningClients.size() >= threadCount) {
             return null;
         }
-        ReadLane.Task next = waiting.poll();
+        ReadLane.Task next = waiting.poll(order::takeNext);
         if (next != null) {
             runningClients.add(next.client());
         }

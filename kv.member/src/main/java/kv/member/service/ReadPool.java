@@ -48,15 +48,20 @@ public final class ReadPool {
         run(ReadLane.Task.OWN, lane, task, refusal);
     }
 
-    /// Runs a read for a client, in its turn; see [#run(ReadLane, Runnable, Consumer)].
+    /// Runs a read for a client, in its turn; see [#run(ReadLane, Runnable, Consumer)]. If the
+    /// client has left by then, `refusal` receives `request canceled` instead.
     public void run(
             CallContext call, ReadLane lane, Runnable task, Consumer<KvException> refusal) {
-        run(call.peer(), lane, task, refusal);
+        run(call, lane, false, task, refusal);
     }
 
-    private void run(String client, ReadLane lane, Runnable task, Consumer<KvException> refusal) {
+    /// The same, for a read that may continue a response.
+    ///
+    /// @param begun whether the read goes before those of its client that have not begun
+    void run(CallContext call, ReadLane lane, boolean begun, Runnable task,
+            Consumer<KvException> refusal) {
         try {
-            threads.execute(new ReadLane.Task(lane, client, () -> guard(task, refusal)));
+            threads.execute(new ReadLane.Task(lane, call, begun, () -> guard(call, task, refusal)));
         } catch (RejectedExecutionException full) {
             refusal.accept(new KvException(ErrorCode.TOO_MANY_REQUESTS));
         }
@@ -77,7 +82,11 @@ public final class ReadPool {
         return stalls;
     }
 
-    private static void guard(Runnable task, Consumer<KvException> refusal) {
+    private static void guard(CallContext call, Runnable task, Consumer<KvException> refusal) {
+        if (call.cancelled()) {
+            refusal.accept(new KvException(ErrorCode.CANCELED));
+            return;
+        }
         try {
             task.run();
         } catch (KvException refused) {

@@ -53,10 +53,10 @@ public final class ReadThreads implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable task) {
         ReadLane.Task read = task instanceof ReadLane.Task given
-                ? given : new ReadLane.Task(ReadLane.SHORT, ReadLane.Task.OWN, task);
+                ? given : new ReadLane.Task(ReadLane.SHORT, task);
         try {
             lanes.get(read.lane()).execute(
-                    new ReadLane.Task(read.lane(), read.client(), () -> guard(task)));
+                    new ReadLane.Task(read.lane(), read.call(), read.begun(), () -> guard(task)));
         } catch (OutOfMemoryError noThread) {
             onFailure.accept(noThread); // the task has taken a place, and others may wait for it
             throw new RejectedExecutionException(noThread);

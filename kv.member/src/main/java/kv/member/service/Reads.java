@@ -133,6 +133,10 @@ public final class Reads implements CallAuthorizer.Linearizer {
 
         @Override
         public void run() {
+            if (call.cancelled()) {
+                refuse(new KvException(ErrorCode.CANCELED));
+                return;
+            }
             TrackedCall.of(call).stages().enter(CallStage.READ);
             read.run();
         }

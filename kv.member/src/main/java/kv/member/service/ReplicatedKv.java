@@ -119,7 +119,8 @@ public final class ReplicatedKv implements KvService {
         long readNs = limits.meters().start();
         RangeAnswer result = null;
         try {
-            result = viewFor(call, request).answer(request, WHOLE_BYTES, budget);
+            result = viewFor(call, request).until(call::cancelled)
+                    .answer(request, WHOLE_BYTES, budget);
             // Check the permission again: after a compaction, the read may have switched to a newer
             // view.
             viewFor(call, request);
@@ -157,7 +158,8 @@ public final class ReplicatedKv implements KvService {
         limits.meters().counts().range();
         Runnable begin = () -> new PieceSending<>(
                 call, reply, context.pool(), new Pieces.OfStream(
-                        viewFor(call, request).rangeStream(request, limits.maxRequestBytes()),
+                        viewFor(call, request).until(call::cancelled)
+                                .rangeStream(request, limits.maxRequestBytes()),
                         context.headers(), () -> viewFor(call, request))).start();
         Runnable stream = () -> context.pool().run(call, ReadLane.SHORT, begin, reply::fail);
         if (request.getSerializable()) {
@@ -229,7 +231,7 @@ public final class ReplicatedKv implements KvService {
         ReadLane lane = ReadLane.of(context.view().get().size(request));
         context.pool().memory().read(call, lane, budget -> {
             TxnResponse response = context.viewFor(call, access -> access.txn(request))
-                    .txn(request, context.headers(), budget);
+                    .until(call::cancelled).txn(request, context.headers(), budget);
             context.checkPermissions(call, request);
             reply.complete(response);
             limits.meters().txn(request, response, startNs);

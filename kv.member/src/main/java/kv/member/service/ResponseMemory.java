@@ -79,7 +79,13 @@ public final class ResponseMemory {
     /// @param refusal see [ReadPool#run(ReadLane, Runnable, Consumer)]
     public void read(CallContext call, ReadLane lane, Consumer<ReadBudget> read,
             Consumer<KvException> refusal) {
-        attempt(newWaitingCall(call, refusal), lane, read);
+        attempt(newWaitingCall(call, refusal), lane, false, read);
+    }
+
+    /// Like [#read], for the next piece of a response.
+    void readPiece(CallContext call, ReadLane lane, Consumer<ReadBudget> read,
+            Consumer<KvException> refusal) {
+        attempt(newWaitingCall(call, refusal), lane, true, read);
     }
 
     private WaitingCall newWaitingCall(CallContext call, Consumer<KvException> refusal) {
@@ -90,9 +96,10 @@ public final class ResponseMemory {
         });
     }
 
-    private void attempt(WaitingCall call, ReadLane lane, Consumer<ReadBudget> read) {
+    private void attempt(
+            WaitingCall call, ReadLane lane, boolean begun, Consumer<ReadBudget> read) {
         TrackedCall.of(call.call).stages().enter(CallStage.WAITING);
-        pool.run(call.call, lane, () -> {
+        pool.run(call.call, lane, begun, () -> {
             TrackedCall.of(call.call).stages().enter(CallStage.READ);
             try {
                 read.accept(call.budget);
@@ -101,7 +108,7 @@ public final class ResponseMemory {
                     call.call.loop().execute(call.budget::close);
                 }
             } catch (ReadBudget.MustWaitForMemory e) {
-                await(call, Runnable::run, () -> attempt(call, lane, read));
+                await(call, Runnable::run, () -> attempt(call, lane, true, read));
             }
         }, call.refusal);
     }

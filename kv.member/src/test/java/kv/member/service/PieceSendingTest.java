@@ -92,4 +92,10 @@ class PieceSendingTest {
         }
         return client.failures;
     }
+
+    @Test
+    void aPieceGoesBeforeTheNewReadsOfItsClient() {
+        assertEquals(List.of(true),
+                threads.stream().map(task -> ((ReadLane.Task) task).begun()).toList());
+    }
 }

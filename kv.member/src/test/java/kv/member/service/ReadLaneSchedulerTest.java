@@ -3,12 +3,14 @@ package kv.member.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
+import kv.api.service.CallContext;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +38,15 @@ class ReadLaneSchedulerTest implements Clock {
         throw new AssertionError("a lane never pauses");
     }
 
+    private static CallContext callOf(String client) {
+        return (CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
+                new Class<?>[] {CallContext.class},
+                (proxy, method, arguments) -> method.getName().equals("peer") ? client : false);
+    }
+
     private void read(String client, long tookNs, int count) {
         for (int i = 0; i < count; i++) {
-            lane.execute(new ReadLane.Task(ReadLane.LARGE, client, () -> {
+            lane.execute(new ReadLane.Task(ReadLane.LARGE, callOf(client), false, () -> {
                 nowNs += tookNs;
                 served.add(client);
             }));
@@ -87,7 +95,8 @@ class ReadLaneSchedulerTest implements Clock {
     void twoPasswordsAreHashedAtATimeAndAThousandWait() {
         var passwords = new ReadLaneScheduler(ReadLane.PASSWORD, 2, threads::add, this);
         Runnable hash = () -> passwords.execute(
-                new ReadLane.Task(ReadLane.PASSWORD, ReadLane.Task.OWN, () -> served.add("hash")));
+                new ReadLane.Task(ReadLane.PASSWORD, callOf("a:" + nowNs++), false,
+                        () -> served.add("hash")));
         for (int i = 0; i < 1_002; i++) {
             hash.run();
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
@@ -31,6 +32,7 @@ import kv.store.range.RangeResult;
 import kv.store.range.RangeSize;
 import kv.store.range.ReadBudget;
 import kv.store.range.ResponseSizeEstimator;
+import kv.store.range.VisitedKeys;
 import kv.store.rows.RowSource;
 import kv.store.rows.TableRows;
 
@@ -64,6 +66,15 @@ public final class ReadView {
         this.users = users;
         this.lessor = lessor;
         this.newest = newest;
+    }
+
+    /// Returns the same state for one client's read, which ends with `request canceled` at its next
+    /// key or batch of rows once `givenUp` is true.
+    public ReadView until(BooleanSupplier givenUp) {
+        Supplier<ReadView> states = newest; // a response that waits must not keep this view
+        return new ReadView(applied, new KeyReads(reads.index(), reads.revision(),
+                reads.compactRevision(), reads.rows(), reads.pins(), reads.responses(), givenUp),
+                tables, users, lessor, () -> states.get().until(givenUp));
     }
 
     /// Raft index of the last entry in this state.
@@ -207,6 +218,11 @@ public final class ReadView {
     /// Estimates the responses to writes.
     public ResponseSizeEstimator expectedRows() {
         return new ResponseSizeEstimator(reads);
+    }
+
+    /// Estimates the work of writes.
+    public VisitedKeys visitedKeys() {
+        return new VisitedKeys(reads);
     }
 
     /// See [WriteGrowth#ofPuts]. Too high if a compaction has passed this view.

@@ -2,6 +2,7 @@ package kv.store.mvcc;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -29,6 +30,7 @@ public final class StateSnapshot implements AutoCloseable {
     private final CompactionHashes hashes;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final AtomicBoolean pinned = new AtomicBoolean(true);
+    private BooleanSupplier givenUp = () -> false;
 
     /// Which state a snapshot contains.
     ///
@@ -57,6 +59,11 @@ public final class StateSnapshot implements AutoCloseable {
     /// All rows of the state.
     public StorageSnapshot rows() {
         return rows;
+    }
+
+    /// Makes the hashes of this snapshot end with `request canceled` once `condition` is true.
+    public void giveUpWhen(BooleanSupplier condition) {
+        givenUp = condition;
     }
 
     /// Computes the hash that etcd's `HashKV` request returns. If a compaction computed a hash at
@@ -110,7 +117,8 @@ public final class StateSnapshot implements AutoCloseable {
         return StateHash.hash(untilStopped());
     }
 
-    /// The rows for a long scan. If the member stops, the scan ends with an exception.
+    /// The rows for a long scan. It ends with an exception if the member stops, or if the scan is
+    /// given up.
     private StorageReads untilStopped() {
         return new StorageReads() {
             @Override
@@ -120,9 +128,12 @@ public final class StateSnapshot implements AutoCloseable {
 
             @Override
             public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-                rows.scan(table, from, to,
-                        (key, value) -> !pins.stopped() && visitor.row(key, value));
+                rows.scan(table, from, to, (key, value) ->
+                        !pins.stopped() && !givenUp.getAsBoolean() && visitor.row(key, value));
                 pins.requireRunning();
+                if (givenUp.getAsBoolean()) {
+                    throw new KvException(ErrorCode.CANCELED);
+                }
             }
         };
     }

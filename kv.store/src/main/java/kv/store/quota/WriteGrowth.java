@@ -133,7 +133,7 @@ public final class WriteGrowth {
         long keys = 0;
         IndexCursor cursor = reads.index().cursor(range.from(), range.to());
         while (keys < requestBytes && cursor.next()) {
-            reads.pins().requireRunning();
+            reads.requireWanted();
             Hit hit = cursor.at(reads.revision());
             if (hit != null && !isFreed(hit.key())) {
                 bytes += PrefixUsage.sizeOf(hit);

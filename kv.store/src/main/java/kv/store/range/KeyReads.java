@@ -1,7 +1,9 @@
 package kv.store.range;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
@@ -29,8 +31,9 @@ import kv.store.rows.RowSource;
 /// @param rows finds the rows with the values
 /// @param pins keeps compaction from removing history that is being read
 /// @param responses the memory of all responses of the member
+/// @param givenUp whether nobody waits for the result any longer
 public record KeyReads(IndexRoot index, long revision, long compactRevision, RowSource rows,
-        Pins pins, MemoryBudget responses) {
+        Pins pins, MemoryBudget responses, BooleanSupplier givenUp) {
 
     /// Maximum number of keys in a response that is produced on an event loop.
     private static final int LOOP_KEYS = 64;
@@ -38,6 +41,22 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     /// Maximum number of index entries examined on an event loop. Deleted keys are still in the
     /// index, so this can exceed the number of keys found.
     private static final int LOOP_STEPS = 1024;
+
+    /// Creates reads that are never given up.
+    public KeyReads(IndexRoot index, long revision, long compactRevision, RowSource rows,
+            Pins pins, MemoryBudget responses) {
+        this(index, revision, compactRevision, rows, pins, responses, () -> false);
+    }
+
+    /// Called for each key or batch of rows of a read that may take long.
+    ///
+    /// @throws KvException if the member stops, or the read was given up
+    public void requireWanted() {
+        pins.requireRunning();
+        if (givenUp.getAsBoolean()) {
+            throw new KvException(ErrorCode.CANCELED);
+        }
+    }
 
     /// Returns the revision that a request reads. If the request contains zero or less, this is the
     /// newest one.
@@ -78,7 +97,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         }
         IndexCursor cursor = index.cursor(range.from(), range.to());
         while (hits.size() < max && cursor.next()) {
-            pins.requireRunning();
+            requireWanted();
             Hit hit = cursor.at(at);
             if (hit != null) {
                 hits.add(hit);
@@ -95,7 +114,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         }
         IndexCursor cursor = index.cursor(range.from(), range.to());
         while (!range.empty() && cursor.next()) {
-            pins.requireRunning();
+            requireWanted();
             Hit hit = cursor.at(revision);
             if (hit != null && !test.test(hit)) {
                 return false;
@@ -118,6 +137,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         long count = 0;
         IndexCursor cursor = index.cursor(range.from(), range.to());
         while (cursor.next()) {
+            requireWanted();
             count += cursor.existsAt(at) ? 1 : 0;
         }
         return count;
@@ -131,7 +151,7 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
     }
 
     Slice row(long main, long sub) {
-        pins.requireRunning();
+        requireWanted();
         return requireFound(rows.find(main, sub), main, sub);
     }
 
@@ -176,14 +196,22 @@ public record KeyReads(IndexRoot index, long revision, long compactRevision, Row
         if (range.single() || range.empty()) {
             return RangeSize.SMALL;
         }
-        long keys = index.count(range.from(), range.to(), revision);
-        if (request.getRevision() > 0) {
-            // The range may contain more keys than the limit, and all of them are counted.
-            return RangeSize.of(keys).or(RangeSize.LARGE);
-        }
-        boolean limited = request.getLimit() > 0 && RangeOrder.keyOrder(request)
-                && !RangeFilter.asked(request);
-        return RangeSize.of(limited ? Math.min(keys, request.getLimit()) : keys);
+        RangeSize size = RangeSize.of(visitedKeyCount(request));
+        return request.getRevision() > 0 ? size.or(RangeSize.LARGE) : size;
+    }
+
+    /// Estimates how many keys a range request visits. Fast.
+    long visitedKeyCount(RangeRequest request) {
+        long keys = rangeKeyCount(request.getKey(), request.getRangeEnd());
+        // At an older revision, the keys beyond the limit are visited too, to count them.
+        boolean limited = request.getLimit() > 0 && request.getRevision() <= 0
+                && RangeOrder.keyOrder(request) && !RangeFilter.asked(request);
+        return limited ? Math.min(keys, request.getLimit()) : keys;
+    }
+
+    /// The number of keys in a range in the newest state; 0 for a single key. Fast.
+    long rangeKeyCount(ByteString key, ByteString rangeEnd) {
+        return rangeEnd.isEmpty() ? 0 : count(Interval.of(key, rangeEnd), revision);
     }
 
     /// Executes a range request with all its options, at a revision from [#resolve]. May read from

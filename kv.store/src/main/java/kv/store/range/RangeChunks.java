@@ -113,7 +113,7 @@ public final class RangeChunks {
         IndexCursor cursor = reads.index().cursor(next, range.end());
         long bytes = 0;
         while (!range.empty() && cursor.next()) {
-            reads.pins().requireRunning();
+            reads.requireWanted();
             Hit hit = cursor.at(at);
             if (hit == null) {
                 continue;

@@ -30,7 +30,7 @@ record RangeSelection(SelectedRows rows, long rowCount, long rowBytes, long coun
         int longestRow = 0;
         IndexCursor cursor = reads.index().cursor(range.from(), range.end());
         while (!(early && kept > limit) && !range.empty() && cursor.next()) {
-            reads.pins().requireRunning();
+            reads.requireWanted();
             Hit hit = cursor.at(at);
             found += hit == null ? 0 : 1;
             if (hit != null && filter.keeps(hit)) {

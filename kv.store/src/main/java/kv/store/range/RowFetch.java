@@ -47,7 +47,7 @@ final class RowFetch {
         if (rowKeys.isEmpty()) {
             return;
         }
-        reads.pins().requireRunning();
+        reads.requireWanted();
         Slice[] rows = reads.rows().findAll(rowKeys, responseBytes);
         for (int i = 0; i < rows.length; i++) {
             byte[] key = rowKeys.get(i);

@@ -92,7 +92,7 @@ final class SortedRows implements SelectedRows {
         RangeFilter filter = RangeFilter.of(request);
         IndexCursor cursor = reads.index().cursor(firstKey, null);
         for (long i = 0; i < selected; i++) {
-            reads.pins().requireRunning();
+            reads.requireWanted();
             following.add(filter.findAgain(cursor, at));
         }
         return following.sorted();

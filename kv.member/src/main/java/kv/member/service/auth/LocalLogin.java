@@ -64,7 +64,7 @@ public record LocalLogin(CallAuthorizer access, Logins logins, ClientLimits limi
         if (basic.isPresent() && users().enabled()) {
             return identifyByPassword(
                     basic.get().readings(name -> users().account(name).isPresent()),
-                    exchange.peer());
+                    exchange.peer(), exchange.caller());
         }
         CallContext call = exchange.caller();
         if (CallerIdentifier.token(call).isEmpty()
@@ -82,13 +82,13 @@ public record LocalLogin(CallAuthorizer access, Logins logins, ClientLimits limi
     }
 
     private CompletableFuture<Identity> identifyByPassword(List<AuthenticateRequest> tries,
-            String peer) {
+            String peer, CallContext call) {
         Runnable right = limits.admitPassword(peer);
         CompletableFuture<Optional<String>> found =
                 CompletableFuture.completedFuture(Optional.empty());
         for (AuthenticateRequest login : tries) {
             found = found.exceptionally(e -> Optional.empty()).thenCompose(user -> user.isPresent()
-                    ? CompletableFuture.completedFuture(user) : logins.checkLocally(login));
+                    ? CompletableFuture.completedFuture(user) : logins.checkLocally(call, login));
         }
         return found.thenApply(user -> {
             if (user.isEmpty()) {

@@ -12,8 +12,10 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
 import kv.member.call.TrackedCall;
+import kv.member.call.traffic.CallStage;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.log.Log;
+import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;
 import kv.member.service.auth.plugin.PluginCallerIdentifier;
 import kv.member.service.auth.plugin.PluginLogin;
@@ -65,9 +67,11 @@ public final class Logins {
     /// Checks a password against this member's own state, and issues no token. So it needs no
     /// quorum, but may not know the newest password.
     ///
-    /// @return the user; empty if the password is wrong
-    /// @throws KvException if the user has no password, or too many logins wait
-    public CompletableFuture<Optional<String>> checkLocally(AuthenticateRequest request) {
+    /// @return the user; empty if the password is wrong. Fails if too many logins wait, or if the
+    ///     client has left
+    /// @throws KvException if the user has no password
+    public CompletableFuture<Optional<String>> checkLocally(
+            CallContext call, AuthenticateRequest request) {
         Optional<PluginLogin> login = plugins.flatMap(callers -> callers.login(request));
         if (login.isPresent()) {
             return login.get().check().get();
@@ -76,6 +80,8 @@ public final class Logins {
         var user = new CompletableFuture<Optional<String>>();
         passwords.check(given.password(),
                 account(context.view().get().users(), given.name()).passwordHash(),
+                task -> context.pool().run(
+                        call, ReadLane.PASSWORD, task, user::completeExceptionally),
                 right -> user.complete(Optional.of(given.name()).filter(unused -> right)));
         return user;
     }
@@ -116,9 +122,11 @@ public final class Logins {
     private void checkPassword(
             CallContext call, Credentials credentials, Reply<AuthenticateResponse> reply) {
         AuthState users = context.view().get().users();
+        TrackedCall.of(call).stages().enter(CallStage.WAITING);
         try {
             passwords.check(credentials.password(),
                     account(users, credentials.name()).passwordHash(),
+                    task -> context.pool().run(call, ReadLane.PASSWORD, task, reply::fail),
                     right -> call.loop().execute(() -> {
                         if (right) {
                             propose(call, credentials.name(), reply, users,

@@ -70,7 +70,7 @@ public final class Passwords {
         if (bytes.length > Bcrypt.MAX_PASSWORD_BYTES) {
             throw new KvException(StatusCode.UNKNOWN, "bcrypt: password length exceeds 72 bytes");
         }
-        run(() -> hashed.accept(Base64.getEncoder().encodeToString(
+        run(threads, () -> hashed.accept(Base64.getEncoder().encodeToString(
                 Bcrypt.hash(bytes, cost, randomBytes(Bcrypt.SALT_BYTES)))));
     }
 
@@ -82,6 +82,12 @@ public final class Passwords {
     ///         otherwise on one of `threads`
     /// @throws KvException if the queue is full
     public void check(ByteString password, ByteString stored, Consumer<Boolean> checked) {
+        check(password, stored, threads, checked);
+    }
+
+    /// The same with another way to the threads, such as one that drops the work if its client has
+    /// left.
+    void check(ByteString password, ByteString stored, Executor lane, Consumer<Boolean> checked) {
         byte[] bytes = Arrays.copyOf(password.toByteArray(),
                 Math.min(password.size(), Bcrypt.MAX_PASSWORD_BYTES));
         ByteString digest = digest(bytes);
@@ -89,7 +95,7 @@ public final class Passwords {
             checked.accept(true);
             return;
         }
-        run(() -> {
+        run(lane, () -> {
             boolean right = Bcrypt.matches(bytes, stored.toByteArray());
             if (right) {
                 remember(stored, digest);
@@ -120,9 +126,9 @@ public final class Passwords {
         }
     }
 
-    private void run(Runnable task) {
+    private static void run(Executor lane, Runnable task) {
         try {
-            threads.execute(task);
+            lane.execute(task);
         } catch (RejectedExecutionException full) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }

@@ -23,6 +23,7 @@ import kv.api.service.Reply;
 /// @param <R> the response of the call
 abstract class QueuedCall<R extends MessageLite> {
 
+    private final CallContext call;
     private final LocalServices services;
     private final KeyQueue queue;
     private final Reply<R> reply;
@@ -40,6 +41,7 @@ abstract class QueuedCall<R extends MessageLite> {
     }
 
     QueuedCall(LocalServices.Backend backend, CallContext call, ByteString name, Reply<R> reply) {
+        this.call = call;
         services = new LocalServices(backend, call, this::onRefused);
         queue = new KeyQueue(services, name);
         this.reply = reply;
@@ -165,9 +167,10 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
+    /// A step may fail because of the cancellation before [#onCancelled] runs.
     private void onRefused(KvException refusal) {
         boolean accessLost = Optional.ofNullable(entry).flatMap(services::denial).isPresent();
-        if (end(accessLost || removesKeyAfterError())) {
+        if (end(call.cancelled() || accessLost || removesKeyAfterError())) {
             reply.fail(refusal);
         }
     }

@@ -74,6 +74,7 @@ public final class StateHashes {
         }
         Consumer<KvException> refuse = reply::fail;
         apply.run(() -> store.orderSnapshot(snapshot -> context.pool().run(ReadLane.HASH, () -> {
+            snapshot.giveUpWhen(call::cancelled);
             M message = compute(snapshot, stopwatch, response);
             free.release();
             call.loop().execute(() -> reply.complete(message));

@@ -81,4 +81,16 @@ class PasswordsTest {
         runThreads();
         assertEquals(List.of(true, false), checked);
     }
+
+    @Test
+    void areCheckedOnTheThreadsOfTheirCall() {
+        ByteString stored = hash("pw");
+        List<Runnable> ofCall = new ArrayList<>();
+        passwords.check(ByteString.copyFromUtf8("pw"), stored, ofCall::add, checked::add);
+        runThreads();
+        assertEquals(List.of(), checked);
+
+        ofCall.getFirst().run();
+        assertEquals(List.of(true), checked);
+    }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,11 @@ class StateHashesTest {
     private final List<Optional<ErrorCode>> refusals = new ArrayList<>();
 
     private void request() {
-        hashes.hashKv(ClientCall.unlimited(), HashKVRequest.getDefaultInstance(), new Reply<>() {
+        request(ClientCall.unlimited());
+    }
+
+    private void request(ClientCall call) {
+        hashes.hashKv(call, HashKVRequest.getDefaultInstance(), new Reply<>() {
             @Override
             public void complete(HashKVResponse response) {
                 responses.add(response);
@@ -95,5 +100,22 @@ class StateHashesTest {
         assertEquals(MAX_PENDING, responses.size());
         request();
         assertEquals(1, refusals.size());
+    }
+
+    @Test
+    void computesNoHashForClientsThatHaveLeft() {
+        for (int i = 0; i < MAX_PENDING; i++) {
+            ClientCall call = ClientCall.unlimited();
+            request(call);
+            call.cancel();
+        }
+        apply.doWork(0);
+        while (store.committer().doWork(() -> 0) > 0 || !readThreads.isEmpty()) {
+            readThreads.forEach(Runnable::run);
+            readThreads.clear();
+        }
+        request();
+
+        assertEquals(Collections.nCopies(MAX_PENDING, Optional.of(ErrorCode.CANCELED)), refusals);
     }
 }

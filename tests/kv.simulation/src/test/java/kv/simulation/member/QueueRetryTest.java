@@ -39,6 +39,19 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
+    void aReadThatFailsBecauseTheClientHasLeftIsFollowedByTheCleanUp(CallType kind) {
+        queue.holdNext((_, request) -> request instanceof RangeRequest);
+        ServedCall call = askAndExpectWait(kind);
+        HeldRequest read = queue.takeHeld();
+
+        call.leaveUnnoticed();
+        read.delivery().run();
+
+        assertEquals(List.of("k/1"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aLateCleanUpSparesTheKeyThatTheRetryWasGranted(CallType kind) {
         HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         queue.delete("k/1");

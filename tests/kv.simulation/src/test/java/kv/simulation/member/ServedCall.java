@@ -83,6 +83,11 @@ final class ServedCall implements StreamCall {
         return this;
     }
 
+    /// Called when the client has disconnected, but the call's event loop has yet to notice.
+    void leaveUnnoticed() {
+        left = true;
+    }
+
     /// Called when the client disconnects.
     void leave() {
         left = true;
