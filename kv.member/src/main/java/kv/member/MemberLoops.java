@@ -354,6 +354,11 @@ public final class MemberLoops {
         }
 
         @Override
+        public long applyWaitNs() {
+            return apply.waitNs(consensus.commitIndex() + 1);
+        }
+
+        @Override
         public ErrorCode timeout(long startNs) {
             return timeouts.of(startNs, consensus);
         }

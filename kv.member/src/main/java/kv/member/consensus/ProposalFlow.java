@@ -32,7 +32,7 @@ final class ProposalFlow {
         this.outputs = outputs;
         this.state = state;
         this.outbox = outbox;
-        this.queue = new ProposalQueue(wakeup, outputs::engineBehind);
+        this.queue = new ProposalQueue(wakeup, outputs::engineBehind, this::dropIfHopeless);
         this.waiting = new WaitingProposals(registry, outputs::timeout);
         this.selfId = node.status().id();
     }
@@ -64,8 +64,7 @@ final class ProposalFlow {
     /// @return the number of proposals that no longer wait
     private int offer(List<PendingProposal> batch, long nowNs) {
         int taken = batch.size();
-        batch.removeIf(proposal -> proposal.answered()
-                || waiting.failIfGivenUp(proposal, nowNs, this::onProposalFailed)
+        batch.removeIf(proposal -> dropIfHopeless(proposal, outputs.applyWaitNs(), nowNs)
                 || refuseIfDeposed(proposal));
         if (batch.isEmpty() || submit(batch)) {
             return taken;
@@ -74,8 +73,19 @@ final class ProposalFlow {
         return taken - batch.size();
     }
 
-    /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch
-    /// must wait.
+    /// See [LargeProposalWindow.Admission#drops].
+    private boolean dropIfHopeless(PendingProposal proposal, long expectedNs, long nowNs) {
+        if (proposal.answered() || waiting.failIfGivenUp(proposal, nowNs, this::onProposalFailed)) {
+            return true;
+        }
+        if (proposal.lacksTime(expectedNs, nowNs)) {
+            takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS);
+        }
+        return proposal.answered();
+    }
+
+    /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch,
+    /// or what is left of it, must wait.
     private boolean submit(List<PendingProposal> batch) {
         PendingProposal first = batch.getFirst();
         boolean commands = first.change() == null;
@@ -99,7 +109,10 @@ final class ProposalFlow {
             // A membership change is never repeated: its quorum check would be stale.
             batch.forEach(proposal -> proposal.handOver(term, commands && leader == selfId));
         } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && commands) {
-            batch.forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
+            batch.stream().filter(proposal -> !proposal.relieves())
+                    .forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
+            batch.removeIf(PendingProposal::answered);
+            return false;
         } else {
             return false;
         }
@@ -134,7 +147,7 @@ final class ProposalFlow {
         if (isCutOffFromLeader()) {
             waiting.failCleanUps(this::onProposalFailed);
         }
-        queue.removeTimedOut();
+        queue.removeHopeless(nowNs);
     }
 
     /// Whether an entry of the current term has been applied.

@@ -21,16 +21,16 @@ final class ProposalQueue {
 
     private static final int MAX_BATCH_PROPOSALS = 4096;
     private static final long MAX_BATCH_BYTES = 8L << 20;
-    private static final int MAX_SMALL_BYTES = 4 << 10;
 
     private final Mailbox<PendingProposal> arrived;
     private final LargeProposalWindow large;
     private final Deque<PendingProposal> commands = new ArrayDeque<>();
     private final Deque<PendingProposal> confChanges = new ArrayDeque<>();
 
-    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind) {
+    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind,
+            LargeProposalWindow.Admission admission) {
         this.arrived = new Mailbox<>(wakeup);
-        this.large = new LargeProposalWindow(engineBehind);
+        this.large = new LargeProposalWindow(engineBehind, admission);
     }
 
     /// Adds a proposal. Any thread.
@@ -48,8 +48,7 @@ final class ProposalQueue {
     int collectArrived(long nowNs) {
         large.releaseFinished(nowNs);
         return arrived.drain(MAX_BATCH_PROPOSALS, proposal -> {
-            if (proposal.change() == null && proposal.client() != null
-                    && proposal.payload().sizeBytes() > MAX_SMALL_BYTES) {
+            if (LargeProposalWindow.isLarge(proposal)) {
                 large.add(proposal);
             } else {
                 queueFor(proposal).add(proposal);
@@ -87,11 +86,12 @@ final class ProposalQueue {
         batch.reversed().forEach(proposal -> queueFor(proposal).addFirst(proposal));
     }
 
-    /// Removes the proposals that have timed out, because their memory is no longer counted.
-    void removeTimedOut() {
+    /// Removes the proposals that have timed out, because their memory is no longer counted, and
+    /// the large ones that can no longer succeed.
+    void removeHopeless(long nowNs) {
         commands.removeIf(PendingProposal::answered);
         confChanges.removeIf(PendingProposal::answered);
-        large.removeTimedOut();
+        large.removeHopeless(nowNs);
     }
 
     /// Whether the Raft loop must be woken as soon as a proposal is applied.

@@ -62,6 +62,10 @@ public interface RaftOutputs {
     /// Whether the storage engine is so far behind that large entries would soon stop kvd-apply.
     boolean engineBehind();
 
+    /// An estimate of how long kvd-apply needs for the committed entries and one more; 0 unless it
+    /// has been behind for a while.
+    long applyWaitNs();
+
     /// Chooses the error for a proposal that has timed out.
     ///
     /// @param startNs the time at which the proposal was made, from the member's clock

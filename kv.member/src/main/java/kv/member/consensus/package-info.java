@@ -3,8 +3,8 @@
 ///
 /// A proposed write takes this path:
 ///
-/// 1. [ProposalFlow] takes a batch from the [ProposalQueue], drops what clients have given up, and
-///    passes the rest to the node, or at a follower to the leader.
+/// 1. [ProposalFlow] takes a batch from the [ProposalQueue], drops what clients have given up or
+///    what would end too late, and passes the rest to the node, or at a follower to the leader.
 /// 2. [LogWrites] holds the resulting log write until it is durable.
 /// 3. [WalLoop] appends it to the log and syncs the file (fsync).
 /// 4. When a quorum has the entries on disk, [RaftLoop] passes them on to be applied.

@@ -6,13 +6,16 @@ import kv.api.service.CallContext;
 import kv.member.consensus.command.PendingProposal;
 import kv.store.range.ReadBudget;
 import kv.store.range.ResponseSizeEstimator;
+import kv.store.range.VisitedKeys;
 
-/// A write whose response contains rows. Their memory is reserved before the write is proposed,
-/// because kvd-apply never waits for a client.
+/// A write of keys, with what it needs of kvd-apply. The memory for the rows of its response is
+/// reserved before the write is proposed, because kvd-apply never waits for a client.
 ///
-/// @param responseBudget the reserved memory, held until the protocol counts the response
+/// @param responseBudget the reserved memory, held until the protocol counts the response; null if
+///     the response has no rows
+/// @param visitedKeyCount see [VisitedKeys]
 /// @param waiter sends the response
-record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
+record ReservedWrite(ReadBudget responseBudget, long visitedKeyCount, PendingProposal.Waiter waiter)
         implements PendingProposal.Waiter {
 
     /// Proposes a command when there is memory for its response.
@@ -20,12 +23,15 @@ record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
     /// @param rowBytes a result of [ResponseSizeEstimator]
     static void propose(ServiceContext context, CallContext call,
             InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
+        VisitedKeys keys = context.view().get().visitedKeys();
+        long keyCount =
+                command.hasTxn() ? keys.of(command.getTxn()) : keys.of(command.getDeleteRange());
         if (rowBytes == ResponseSizeEstimator.NO_ROWS) {
-            context.proposer().propose(call, command, waiter);
+            context.proposer().propose(call, command, new ReservedWrite(null, keyCount, waiter));
             return;
         }
         context.pool().memory().reserve(call, rowBytes, budget -> context.proposer().propose(
-                call, command, new ReservedWrite(budget, waiter)), waiter::refused);
+                call, command, new ReservedWrite(budget, keyCount, waiter)), waiter::refused);
     }
 
     @Override
@@ -37,7 +43,9 @@ record ReservedWrite(ReadBudget responseBudget, PendingProposal.Waiter waiter)
 
     @Override
     public void refused(KvException refusal) {
-        responseBudget.close();
+        if (responseBudget != null) {
+            responseBudget.close();
+        }
         waiter.refused(refusal);
     }
 }

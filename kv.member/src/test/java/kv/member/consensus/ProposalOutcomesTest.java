@@ -97,9 +97,13 @@ class ProposalOutcomesTest {
         leader.put("b").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
         limited.member(2).put("forwarded");
         leader.addLearner(4);
+        InternalRaftRequest.Builder revocation = ScriptedMember.command("revocation", 0);
+        revocation.getLeaseRevokeBuilder().setID(1);
+        leader.submit(write -> leader.proposer.propose(ClientCall.unlimited(), revocation, write));
         limited.deliverDelayed();
+        limited.tick(1);
 
-        assertEquals(List.of("a", "learner 4"), leader.appliedWrites());
+        assertEquals(List.of("a", "learner 4", "revocation"), leader.appliedWrites());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.stream.Stream;
+import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
@@ -22,12 +23,36 @@ class ProposalQueueTest {
     private static final CommandPayload LARGE = CommandPayload.ofBytes(new byte[1 << 20]);
 
     private boolean engineBehind;
-    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind);
+    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind,
+            (proposal, expectedNs, atNs) -> proposal.answered());
     private long nowNs;
 
+    private record Visiting(long visitedKeyCount) implements PendingProposal.Waiter {
+
+        @Override
+        public void applied(Object result) {
+            throw new AssertionError("the queue completes nothing");
+        }
+
+        @Override
+        public void refused(KvException refusal) {
+            throw refusal;
+        }
+    }
+
     private PendingProposal put(String client, CommandPayload payload) {
-        var proposal = new PendingProposal(
-                0, payload, nowNs, Long.MAX_VALUE, Runnable::run, PendingProposal.Waiter.NONE);
+        return put(client, payload, PendingProposal.Waiter.NONE);
+    }
+
+    private List<PendingProposal> floodVisiting(long keyCount, int count) {
+        return Stream.generate(() -> put("a:1", SMALL, new Visiting(keyCount)))
+                .limit(count).toList();
+    }
+
+    private PendingProposal put(
+            String client, CommandPayload payload, PendingProposal.Waiter waiter) {
+        var proposal =
+                new PendingProposal(0, payload, nowNs, Long.MAX_VALUE, Runnable::run, waiter);
         if (client != null) {
             proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
                     new Class<?>[] {CallContext.class}, (proxy, method, given) -> client));
@@ -104,7 +129,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.forEach(PendingProposal::claim);
-        queue.removeTimedOut();
+        queue.removeHopeless(nowNs);
         nowNs += 600 * MS;
         assertEquals(1, batch().size());
         batch();
@@ -135,7 +160,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.subList(0, 2).forEach(PendingProposal::claim);
-        queue.removeTimedOut();
+        queue.removeHopeless(nowNs);
 
         assertEquals(flood.subList(2, 3), batch());
     }
@@ -177,5 +202,20 @@ class ProposalQueueTest {
         batch().forEach(PendingProposal::claim);
 
         assertEquals(40, batch().stream().filter(one -> one.payload() == MEDIUM).count());
+    }
+
+    @Test
+    void aSmallRequestThatVisitsManyKeysIsLarge() {
+        List<PendingProposal> flood = floodVisiting(4_096, 40);
+        assertEquals(flood.subList(0, 16), batch());
+        assertEquals(floodVisiting(256, 1), batch());
+
+        flood.subList(0, 16).forEach(PendingProposal::claim);
+        assertEquals(flood.subList(16, 32), batch());
+    }
+
+    @Test
+    void aRequestTakesAtMostAQuarterOfTheWindowForItsKeys() {
+        assertEquals(floodVisiting(1_000_000, 10).subList(0, 4), batch());
     }
 }

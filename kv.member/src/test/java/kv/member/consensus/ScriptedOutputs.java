@@ -20,6 +20,8 @@ final class ScriptedOutputs implements RaftOutputs {
 
     /// While set, the disk completes nothing.
     boolean diskStalled;
+    /// How long the state machine claims to need for its backlog.
+    long applyWaitNs;
     /// If false, the member forwards commands without a term, as to a leader that runs etcd.
     TermProposalResult forwardResult = TermProposalResult.TAKEN;
     /// The members to which there is no connection.
@@ -124,6 +126,11 @@ final class ScriptedOutputs implements RaftOutputs {
     @Override
     public boolean engineBehind() {
         return machine.engineBehind;
+    }
+
+    @Override
+    public long applyWaitNs() {
+        return applyWaitNs;
     }
 
     @Override

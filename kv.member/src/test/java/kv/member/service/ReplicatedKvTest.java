@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.TextFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,8 @@ import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClientCall;
 import kv.api.service.Reply;
@@ -31,7 +34,10 @@ import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
 import kv.store.mvcc.WriteTxn;
+import kv.store.range.ResponseSizeEstimator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicatedKvTest {
 
@@ -120,5 +126,31 @@ class ReplicatedKvTest {
         new RangeDeletion(keys.context(null, threads), ClientCall.unlimited(), all(true), response)
                 .applied(keys.delete(all(true)));
         return response;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            compare { key: '0' } success { request_put { key: '0' } }                       | 0
+            compare { key: '0' range_end: 'a' } compare { key: '0' range_end: '2' }         | 10
+            success { request_delete_range { key: '0' range_end: '3' } }                    | 3
+            success { request_txn { compare { key: '0' range_end: '3' } } }                 | 3
+            success { request_range { key: '0' range_end: 'a' limit: 2 } }                  | 2
+            success { request_range { key: '0' range_end: 'a' limit: 2 revision: 2 } }      | 8
+            success { request_range { key: '0' range_end: 'a' count_only: true } }          | 0
+            failure { request_range { range_end: '3' } } success { request_put {} }         | 3
+            """)
+    void aTransactionTellsHowManyKeysItVisits(String txn, long keyCount) throws Exception {
+        ReservedWrite.propose(context, ClientCall.unlimited(),
+                InternalRaftRequest.newBuilder().setTxn(TextFormat.parse(txn, TxnRequest.class)),
+                ResponseSizeEstimator.NO_ROWS, PendingProposal.Waiter.NONE);
+
+        assertEquals(keyCount, proposed.getFirst().visitedKeyCount());
+    }
+
+    @Test
+    void aDeletionTellsHowManyKeysItVisits() {
+        new ReplicatedKv(context, null).deleteRange(ClientCall.unlimited(), all(true), reply);
+
+        assertEquals(KEYS, proposed.getFirst().visitedKeyCount());
     }
 }

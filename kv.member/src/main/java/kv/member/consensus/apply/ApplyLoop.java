@@ -33,12 +33,14 @@ import kv.store.mvcc.WriteTxn;
 /// Owns all replicated state, on `kvd-apply`. Each turn applies committed entries in log order,
 /// publishes the new state, and then sends the responses.
 ///
-/// A turn applies a bounded number of entries, and ends when their changes fill a batch. While the
-/// storage engine is too far behind to take that batch, further entries stay queued. So does an
-/// entry that adds data, while [MvccStore#compactionFirst] is true.
+/// A turn applies a bounded number of entries. It also ends when their changes fill a batch, or
+/// when their responses have waited for some milliseconds. While the storage engine is too far
+/// behind to take that batch, further entries stay queued. So does an entry that adds data, while
+/// [MvccStore#compactionFirst] is true.
 public final class ApplyLoop implements Loop {
 
     private static final int MAX_ENTRIES = 1024;
+    private static final long MAX_TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long SEAL_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MIN_SEAL_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -134,6 +136,12 @@ public final class ApplyLoop implements Loop {
         return store.nearlyFull();
     }
 
+    /// An estimate of the time until an index is applied; 0 unless this loop has been behind for a
+    /// while. Any thread.
+    public long waitNs(long index) {
+        return committed.waitNs(index - store.view().appliedIndex());
+    }
+
     @Override
     public int doWork(long nowNs) {
         int work = applyEntries(nowNs);
@@ -189,7 +197,7 @@ public final class ApplyLoop implements Loop {
             sealIfDue(nowNs); // kvd-engine was behind when the batch became full
         }
         int count = 0;
-        while (count < MAX_ENTRIES && !store.batchFull()) {
+        while (count < MAX_ENTRIES && !store.batchFull() && responses.turnAgeNs() < MAX_TURN_NS) {
             Entry entry =
                     store.compactionFirst() ? committed.pollUnlessAddsData() : committed.poll();
             if (entry == null) {
@@ -202,6 +210,7 @@ public final class ApplyLoop implements Loop {
         if (count > 0) {
             store.publish();
             raft.accept(new RaftEvent.Applied(store.appliedIndex()));
+            committed.onTurnEnd(store.appliedIndex(), nowNs + responses.turnAgeNs());
             responses.release(!committed.isEmpty());
             if (!unsealed) {
                 unsealed = true;

@@ -20,13 +20,28 @@ final class ApplyQueue {
     private Iterator<Entry> currentBatch = Collections.emptyIterator();
     /// The next entry, if it is known to add data; otherwise null.
     private Entry nextDataAddingEntry;
+    private final ApplyPace pace = new ApplyPace();
+    private volatile long queuedIndex;
 
     ApplyQueue(Wakeup wakeup) {
         batches = new Mailbox<>(wakeup);
     }
 
     void put(List<Entry> entries) {
-        batches.put(entries);
+        if (!entries.isEmpty()) {
+            queuedIndex = entries.getLast().index();
+            batches.put(entries);
+        }
+    }
+
+    /// Called after a turn that has applied entries.
+    void onTurnEnd(long appliedIndex, long nowNs) {
+        pace.onTurnEnd(appliedIndex, queuedIndex, nowNs);
+    }
+
+    /// See [ApplyPace#waitNs].
+    long waitNs(long entryCount) {
+        return pace.waitNs(entryCount);
     }
 
     boolean isEmpty() {

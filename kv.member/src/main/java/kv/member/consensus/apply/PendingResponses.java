@@ -32,6 +32,11 @@ final class PendingResponses {
         }
     }
 
+    /// How long the current turn has been running; 0 between two turns.
+    long turnAgeNs() {
+        return turn == null ? 0 : nowNs.getAsLong() - lastStartNs;
+    }
+
     /// Adds a completed proposal.
     void add(PendingProposal proposal) {
         proposal.appliedIn(turn);

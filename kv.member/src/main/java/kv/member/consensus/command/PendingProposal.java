@@ -88,6 +88,29 @@ public final class PendingProposal implements Runnable {
                 || call.deadlineNs() != Long.MAX_VALUE && nowNs - call.deadlineNs() >= 0);
     }
 
+    /// Whether the proposal should be refused, because it would end too late. The estimate is
+    /// raised by half: a write that times out in the log costs as much as one that succeeds.
+    ///
+    /// Only a client's write that Raft has never seen is refused, so it is certainly not applied. A
+    /// login is not, because clients do not repeat it.
+    ///
+    /// @param expectedNs how long the proposal would take if it started now
+    public boolean lacksTime(long expectedNs, long nowNs) {
+        return overdue(nowNs + expectedNs + expectedNs / 2) && handing == Handing.NONE
+                && !relieves() && !payload.decoded().hasAuthenticate();
+    }
+
+    /// Whether a client's proposal is exempt from all refusals for overload.
+    public boolean relieves() {
+        return call != null && (call.isCleanUp() || change() != null
+                || ReliefCommands.includes(payload.decoded()));
+    }
+
+    /// See [Waiter#visitedKeyCount].
+    public long visitedKeyCount() {
+        return waiter.visitedKeyCount();
+    }
+
     /// Whether the client has cancelled its call.
     public boolean cancelled() {
         return call != null && call.cancelled();
@@ -233,6 +256,11 @@ public final class PendingProposal implements Runnable {
         /// The memory that was reserved for the rows of the response; null if it has none.
         default ReadBudget responseBudget() {
             return null;
+        }
+
+        /// An estimate of how many keys the ranges of the command visit when it is applied.
+        default long visitedKeyCount() {
+            return 0;
         }
 
         /// Called on kvd-apply just before a command revokes a lease.

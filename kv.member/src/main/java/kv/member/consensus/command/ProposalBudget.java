@@ -34,6 +34,13 @@ public final class ProposalBudget {
         return take(bytes, clientBytes);
     }
 
+    /// Reserves bytes for one of a client's [ReliefCommands], which may take half of the reserve.
+    ///
+    /// @return false if the limit is reached
+    boolean admitRelief(long bytes) {
+        return take(bytes, clientBytes + (allBytes - clientBytes) / 2);
+    }
+
     /// Reserves bytes for a proposal of the member itself.
     ///
     /// @return false if the limit is reached

@@ -11,13 +11,15 @@ import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.member.call.CallerIdentifier;
+import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.raft.model.ConfChange;
 
 /// Passes commands to consensus. Any thread.
 ///
 /// Refuses a client's command with `too many requests` when more than [#MAX_BACKLOG] entries are
-/// committed and not yet applied, or when [ProposalBudget] has no bytes left.
+/// committed and not yet applied, or when [ProposalBudget] has no bytes left. [ReliefCommands] and
+/// the clean-ups after clients are exempt from the first limit, and have a reserve in the second.
 public final class Proposer {
 
     /// etcd's limit of entries that are committed and not yet applied.
@@ -67,7 +69,7 @@ public final class Proposer {
     ///     member is overloaded
     public void propose(CallContext call, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
-        if (limits.backlog().getAsLong() > MAX_BACKLOG) {
+        if (limits.backlog().getAsLong() > MAX_BACKLOG && !relieves(call, command)) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         long id = ids.next();
@@ -75,12 +77,17 @@ public final class Proposer {
         if (payload.sizeBytes() > limits.maxRequestBytes()) {
             throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
         }
-        if (!budget.admit(payload.sizeBytes())) {
+        if (!budget.admit(payload.sizeBytes())
+                && !(relieves(call, command) && budget.admitRelief(payload.sizeBytes()))) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
         proposal.madeBy(call);
         raft.accept(proposal);
+    }
+
+    private static boolean relieves(CallContext call, InternalRaftRequest.Builder command) {
+        return TrackedCall.of(call).isCleanUp() || ReliefCommands.includes(command);
     }
 
     /// Proposes a command of the member itself, which may use the reserved memory.

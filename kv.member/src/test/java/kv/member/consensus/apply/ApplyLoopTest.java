@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 class ApplyLoopTest {
 
     private static final int ENTRY_COUNT = 100;
+    private static final long MS = 1_000_000;
 
     private final MetricRegistry metrics = MetricRegistry.none();
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
@@ -57,14 +58,36 @@ class ApplyLoopTest {
             revision -> ResponseHeader.getDefaultInstance());
     private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1));
     private final AtomicInteger engineWakeups = new AtomicInteger();
+    private long queuedIndex;
+    private final EntryClock clock = new EntryClock();
     private final ApplyLoop apply = new ApplyLoop(new ApplyLoop.Parts(store,
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),
             new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0),
             registry,
-            new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
+            new CommandMeter(metrics, new RequestMeters(clock, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
             event -> { }, engineWakeups::incrementAndGet, Wakeup.NONE);
+
+    /// A clock by which each applied entry takes a given time.
+    private final class EntryClock implements Clock {
+
+        private long nsPerEntry;
+        private long countedIndex;
+        private long nowNs;
+
+        @Override
+        public long nowNs() {
+            nowNs += (store.appliedIndex() - countedIndex) * nsPerEntry;
+            countedIndex = store.appliedIndex();
+            return nowNs;
+        }
+
+        @Override
+        public long unixMs() {
+            return 0;
+        }
+    }
 
     /// The first entry stores 1 MiB. Each other one has a few bytes, and stores that value again.
     private static Entry put(long index) {
@@ -225,5 +248,45 @@ class ApplyLoopTest {
         public void refused(KvException refusal) {
             results.add(refusal.status());
         }
+    }
+
+    /// Adds entries that take a time each, and runs one turn.
+    private void turn(int addedCount, long msPerEntry) {
+        apply.apply(LongStream.rangeClosed(queuedIndex + 1, queuedIndex + addedCount)
+                .mapToObj(ApplyLoopTest::put).toList());
+        queuedIndex += addedCount;
+        clock.nsPerEntry = msPerEntry * MS;
+        apply.doWork(clock.nowNs());
+    }
+
+    @Test
+    void publishesSlowEntriesBeforeItAppliesMore() {
+        turn(10, 4);
+
+        assertEquals(3, store.view().appliedIndex());
+    }
+
+    @Test
+    void estimatesTheWaitOnlyWhileItStaysBehind() {
+        turn(2, 20);
+        turn(1, 5_000);
+        assertEquals(0, apply.waitNs(queuedIndex), "one slow backlog may be a pause");
+
+        turn(2, 20);
+        assertEquals(2 * 20 * MS, apply.waitNs(queuedIndex));
+        assertEquals(4 * 20 * MS, apply.waitNs(1_000), "a sudden crowd may be cheap");
+
+        applyAllThatIsPossible();
+        assertEquals(0, apply.waitNs(1_000));
+    }
+
+    @Test
+    void aRunOfSlowEntriesWithinABacklogDoesNotSetItsPace() {
+        turn(10, 20);
+        turn(0, 20);
+        turn(0, 20);
+        turn(0, 20);
+
+        assertEquals(0, apply.waitNs(queuedIndex));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import kv.member.loop.Clock;
 import kv.raft.model.ConfChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposerTest {
 
@@ -140,5 +143,35 @@ class ProposerTest {
         }
         proposer.proposeAsLeader(1, Runnable::run, checkpoints, Waiter.NONE);
         assertEquals(1, proposed.size());
+    }
+
+    private void propose(String text) throws TextFormat.ParseException {
+        proposer.propose(ClientCall.unlimited(),
+                TextFormat.parse(text, InternalRaftRequest.class).toBuilder(), Waiter.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lease_revoke {}", "compaction {}", "alarm {}",
+        "delete_range { key: 'a' }",
+        "txn { compare { key: 'a' } success { request_delete_range { key: 'a' } } }"})
+    void admitsReliefInAnOverloadWithHalfOfTheReserve(String command) throws Exception {
+        backlog = Proposer.MAX_BACKLOG + 1;
+        assertTrue(registry.budget().admit(7 << 17));
+        propose(command);
+        assertEquals(1, proposed.size());
+
+        assertTrue(registry.budget().admitInternal(1 << 16));
+        assertOverloaded(() -> propose(command));
+        putOwn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lease_grant {}", "delete_range { key: 'a' range_end: 'b' }",
+        "txn { compare { range_end: 'b' } success { request_delete_range { key: 'a' } } }",
+        "txn { success { request_delete_range { key: 'a' range_end: 'b' } } }",
+        "txn { success { request_delete_range { key: 'a' } } failure { request_put {} } }"})
+    void otherCommandsAreNoRelief(String command) {
+        backlog = Proposer.MAX_BACKLOG + 1;
+        assertOverloaded(() -> propose(command));
     }
 }

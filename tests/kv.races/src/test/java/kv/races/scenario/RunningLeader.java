@@ -149,6 +149,11 @@ final class RunningLeader implements AutoCloseable {
         }
 
         @Override
+        public long applyWaitNs() {
+            return 0;
+        }
+
+        @Override
         public ErrorCode timeout(long startNs) {
             return ErrorCode.TIMEOUT;
         }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kv.api.service.Services;
 import kv.member.Member;
 import kv.member.consensus.RaftOutputs;
 import kv.raft.model.HardState;
@@ -54,6 +55,11 @@ final class SlowDisks implements PlantedBug {
     public RaftOutputs outputs(RaftOutputs real) {
         newestDisk = new Disk(real);
         return bug.outputs(newestDisk);
+    }
+
+    @Override
+    public Services services(Services real) {
+        return bug.services(real);
     }
 
     @Override
