@@ -655,7 +655,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, resource: leases, severity: warning}
             exp_annotations:
-              summary: Clients are refused for lack of room. kvsh status names the largest holder.
+              summary: Clients are refused for lack of room or time. kvsh status names one of them.
               runbook: docs/alerts.md#kvdclientsrefused
 
   - interval: 1m

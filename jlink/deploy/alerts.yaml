@@ -106,7 +106,7 @@ groups:
         expr: increase(kvd_client_capacity_refused_total{job=~"kvd|.*etcd.*"}[10m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: Clients are refused for lack of room. kvsh status names the largest holder.
+          summary: Clients are refused for lack of room or time. kvsh status names one of them.
           runbook: docs/alerts.md#kvdclientsrefused
 
       # Adds the clients of the busiest other member to each member's own. The second comparison

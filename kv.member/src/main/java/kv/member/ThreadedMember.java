@@ -2,6 +2,7 @@ package kv.member;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
@@ -19,6 +20,7 @@ import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
 import kv.api.spi.backup.BackupTarget;
+import kv.api.spi.memory.Refusals;
 import kv.member.backup.BackupThreads;
 import kv.member.call.CallOrigin;
 import kv.member.call.audit.AuditRecorder;
@@ -217,6 +219,11 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public LocalCallHandler localCalls() {
         return services.localCalls();
+    }
+
+    /// See [kv.member.call.OverloadRefusals#byKind()].
+    public Map<String, Refusals> overloadRefusals() {
+        return services.gate().failures().overload().byKind();
     }
 
     /// Records an event about this member. Called after [#start()], on any thread.

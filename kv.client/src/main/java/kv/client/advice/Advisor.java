@@ -24,6 +24,7 @@ public final class Advisor {
             TrustRules::unusableFiles,
             ClusterRules::fullPorts,
             ShortageRules::refusedClients,
+            ShortageRules::overloadedMembers,
             FailoverRules::roomForClients,
             StorageRules::dataMemory,
             StorageRules::neverCompacted,

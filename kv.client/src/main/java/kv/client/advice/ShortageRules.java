@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
 
-/// Reports the resources that a member has recently refused to clients. This is only a warning,
-/// because clients that hold little are usually still served. Stateless.
+/// Reports the resources that a member has recently refused to clients, and its overloads. These
+/// are only warnings, because clients that ask for little are usually still served. Stateless.
 final class ShortageRules {
 
     private ShortageRules() {
@@ -18,14 +18,33 @@ final class ShortageRules {
                         ? Optional.of(warning(evidence, member, resource)) : Optional.empty()));
     }
 
+    static Stream<Advice> overloadedMembers(Evidence evidence) {
+        return Stream.of("reads", "writes", "logins").flatMap(kind ->
+                evidence.each((member, metrics) -> hasShortage(metrics, kind)
+                        ? Optional.of(overload(evidence, member, kind)) : Optional.empty()));
+    }
+
+    private static Advice overload(Evidence evidence, MemberView member, String kind) {
+        String example = holder(evidence, member, kind)
+                .map(call -> " One of them was " + call + ".").orElse("");
+        return Advice.of(Advice.Level.WARNING, member.shownName() + " was overloaded in the last"
+                + " ten minutes, and had no time for some " + kind + "." + example,
+                "Find the busiest client and limit it, or add capacity; see"
+                        + " docs/recovery.md#a-member-is-overloaded.", "kvsh top --clients");
+    }
+
+    private static Optional<String> holder(Evidence evidence, MemberView member, String resource) {
+        return Optional.ofNullable(evidence.findings().shortages().get(member.id()))
+                .map(report -> report.largestHolders().get(resource));
+    }
+
     private static boolean hasShortage(Scrape metrics, String resource) {
         return metrics.value("kvd_client_capacity_shortage",
                 labels -> resource.equals(labels.get("resource"))).orElse(0) > 0;
     }
 
     private static Advice warning(Evidence evidence, MemberView member, String resource) {
-        String holder = Optional.ofNullable(evidence.findings().shortages().get(member.id()))
-                .map(report -> report.largestHolders().get(resource))
+        String holder = holder(evidence, member, resource)
                 .map(name -> " The largest holder was " + name + ".").orElse("");
         return Advice.of(Advice.Level.WARNING, member.shownName() + " has refused " + resource
                 + " for lack of room in the last ten minutes." + holder,

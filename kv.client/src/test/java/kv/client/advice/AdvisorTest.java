@@ -121,6 +121,12 @@ class AdvisorTest {
     }
 
     @Test
+    void warnsOfAnOverloadWithTheKindOfRequest() {
+        assertAdvice(Level.WARNING, "m1 was overloaded in the last ten minutes, and had no time for"
+                + " some logins.", local("kvd_client_capacity_shortage{resource=\"logins\"} 1"));
+    }
+
+    @Test
     void doesNotWarnOfClientsThatFitOrOfMembersWithoutAKnownLimit() {
         assertEquals(List.of(), Advisor.advise(ofThreeMembers(capacity("watchers", 90, 100),
                 capacity("watchers", 10, 100), capacity("streams", 110, 100))));

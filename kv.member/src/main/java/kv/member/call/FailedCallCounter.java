@@ -23,6 +23,7 @@ public final class FailedCallCounter {
     /// The counters, by the full name of the gRPC method.
     private final Map<String, Counter> counters = new HashMap<>();
     private final Counter readOnlyTxn;
+    private final OverloadRefusals overload = new OverloadRefusals();
 
     /// Uses the types of [RequestDurationMetrics], which counts the calls that succeed.
     public FailedCallCounter(MetricRegistry metrics) {
@@ -35,6 +36,11 @@ public final class FailedCallCounter {
         return metrics.counter("kvd_server_failed_calls_total",
                 "The number of calls that have failed through no fault of their clients.",
                 Map.of("type", type));
+    }
+
+    /// The failures that an overload has caused.
+    public OverloadRefusals overload() {
+        return overload;
     }
 
     void onRefusal(TrackedUnary<?> call, KvException refusal) {

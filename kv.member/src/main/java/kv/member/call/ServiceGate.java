@@ -52,6 +52,7 @@ public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionC
     void onCallEnd(TrackedCall call, KvException refusal) {
         if (refusal != null) {
             recordInAudit(call, null, refusal);
+            failures.overload().onRefusal(call, refusal);
         }
         if (refusal != null && call instanceof TrackedUnary<?> unary) {
             failures.onRefusal(unary, refusal);

@@ -28,8 +28,10 @@ import kv.api.KvException;
 import kv.api.method.KvMethods;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -49,6 +51,7 @@ import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.audit.AuditRecorder;
 import kv.member.call.limit.ClientLimits;
 import kv.member.call.limit.LimitCalls;
+import kv.member.call.traffic.CallStage;
 import kv.member.call.traffic.TrafficMeter;
 import kv.member.loop.Clock;
 import kv.plugin.storage.heap.HeapEngine;
@@ -515,6 +518,38 @@ class ServiceGateTest {
         public Histogram histogram(
                 String name, String help, Map<String, String> labels, double... buckets) {
             return value -> sums.merge(name + labels, value, Double::sum);
+        }
+    }
+
+    private Map<String, Long> drainOverload() {
+        Map<String, Long> counts = new TreeMap<>();
+        gate.failures().overload().byKind()
+                .forEach((kind, refusals) -> counts.put(kind, refusals.drain().count()));
+        return counts;
+    }
+
+    @Test
+    void collectsTheRefusalsOfAnOverloadByKind() {
+        refusal = new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        put(CallOrigin.CLIENT, ANY);
+        guardedSlowService(KvService.class)
+                .txn(ANY, TxnRequest.getDefaultInstance(), new AwaitedReply<>());
+        guardedSlowService(AuthService.class)
+                .authenticate(ANY, AuthenticateRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertEquals(Optional.of("etcdserverpb.KV/Put from "),
+                gate.failures().overload().byKind().get("writes").drain().largestHolder());
+        assertEquals(Map.of("reads", 1L, "writes", 0L, "logins", 1L), drainOverload());
+    }
+
+    @Test
+    void aGivenUpCallShowsAnOverloadOnlyAfterAWaitInAQueue() {
+        for (CallStage stage : List.of(CallStage.READ, CallStage.CONSENSUS, CallStage.WAITING)) {
+            var call = new TrackedUnary<>(new GateAdapter(gate, CallOrigin.CLIENT), ANY, "Range",
+                    RangeRequest.getDefaultInstance(), new AwaitedReply<>(), null);
+            call.stages().enter(stage);
+            nowNs += SECOND_NS;
+            call.fail(new KvException(ErrorCode.CANCELED));
+            assertEquals(stage == CallStage.WAITING ? 1 : 0, drainOverload().get("reads"));
         }
     }
 }

@@ -306,7 +306,7 @@ final class ServerAssembler {
         new MemoryReport(memory, config.storage().options())
                 .bind(registry(), engines::current);
         var capacity = new ClientCapacity(memory, binding.assembler().clientConnections(),
-                Stream.concat(clients.stream(), http.stream()).toList());
+                Stream.concat(clients.stream(), http.stream()).toList(), member.overloadRefusals());
         capacity.start(registry(), binding.assembler().loops().group());
         member.localCalls().add(capacity.shortagesCall());
     }

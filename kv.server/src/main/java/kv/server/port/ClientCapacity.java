@@ -1,5 +1,6 @@
 package kv.server.port;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import kv.api.report.ShortagesReport;
 import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.memory.Refusals;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.local.LocalCall;
 import kv.store.memory.MemberMemory;
@@ -27,21 +29,24 @@ public final class ClientCapacity {
     private final MemoryBudget watchers;
     private final ConnectionMemory connections;
     private final List<Listener> listeners;
-    private final List<Shortage> shortages;
+    private final List<Shortage> shortages = new ArrayList<>();
     /// The part of the watchers' share that the data occupies.
     private volatile long withheldWatcherBytes;
 
     /// @param listeners all listeners that count their connections in `connections`
-    public ClientCapacity(
-            MemberMemory memory, ConnectionMemory connections, List<Listener> listeners) {
+    /// @param overload the calls that the member had no time for, by their kind
+    public ClientCapacity(MemberMemory memory, ConnectionMemory connections,
+            List<Listener> listeners, Map<String, Refusals> overload) {
         this.memory = memory;
         this.watchers = memory.budget(MemoryShare.WATCHERS);
         this.connections = connections;
         this.listeners = List.copyOf(listeners);
-        this.shortages = List.of(new Shortage("connections", connections.connectionRefusals()),
-                new Shortage("streams", connections.streamRefusals()),
-                new Shortage("watchers", memory.watcherHoldings().refusals()),
-                new Shortage("leases", memory.leaseHoldings().refusals()));
+        shortages.add(Shortage.ofRoom("connections", connections.connectionRefusals()));
+        shortages.add(Shortage.ofRoom("streams", connections.streamRefusals()));
+        shortages.add(Shortage.ofRoom("watchers", memory.watcherHoldings().refusals()));
+        shortages.add(Shortage.ofRoom("leases", memory.leaseHoldings().refusals()));
+        new TreeMap<>(overload).forEach(
+                (kind, refusals) -> shortages.add(Shortage.ofTime(kind, refusals)));
     }
 
     /// Registers the metrics, and adjusts the limits now and every second until `timer` ends.

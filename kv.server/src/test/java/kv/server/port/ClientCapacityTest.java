@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kv.api.report.ShortagesReport;
 import kv.api.spi.memory.MemoryBudget;
+import kv.api.spi.memory.Refusals;
 import kv.member.call.local.LocalCall;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
@@ -21,7 +23,9 @@ class ClientCapacityTest {
 
     private final MemberMemory memory = new MemberMemory(new MemoryPlan(256 * MB, 100 * MB, 1, 12));
     private final ConnectionMemory connections = new ConnectionMemory();
-    private final ClientCapacity capacity = new ClientCapacity(memory, connections, List.of());
+    private final Refusals expiredReads = new Refusals(() -> Optional.of("a list"));
+    private final ClientCapacity capacity =
+            new ClientCapacity(memory, connections, List.of(), Map.of("reads", expiredReads));
 
     private void store(long dataBytes) {
         memory.tenant().measureDataBy(() -> dataBytes);
@@ -89,5 +93,14 @@ class ClientCapacityTest {
         }
         capacity.onSecond();
         assertEquals(new ShortagesReport(Map.of()), call.handler().answer(null, "root"));
+    }
+
+    @Test
+    void anOverloadIsReportedLikeAShortage() {
+        expiredReads.record();
+        capacity.onSecond();
+
+        assertEquals(new ShortagesReport(Map.of("reads", "a list")),
+                capacity.shortagesCall().handler().answer(null, "root"));
     }
 }
