@@ -77,7 +77,7 @@ class FuzzTest {
 
     /// The command comes first, because the summary of a CI run shortens the message.
     private static String describe(Targets target, Path folder, List<String> log) {
-        String report = log.stream().filter(line -> !line.startsWith("INFO: Instrumented"))
+        String report = log.stream().filter(line -> !line.startsWith("INFO: "))
                 .filter(line -> !line.startsWith("#")).collect(Collectors.joining("\n"));
         Path input = folder.resolve(FINDING);
         return !Files.exists(input) ? "Jazzer has failed:\n" + report : """

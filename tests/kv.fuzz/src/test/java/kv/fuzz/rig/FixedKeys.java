@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -21,7 +23,7 @@ import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 
 /// Three keys, each written once. Reads respect range, limit and revision, because callers that
-/// read in pages would otherwise never end.
+/// read in pages, or wait for a revision, would otherwise never end.
 final class FixedKeys {
 
     static final ResponseHeader HEADER = ResponseHeader.newBuilder()
@@ -51,6 +53,9 @@ final class FixedKeys {
     }
 
     static RangeResponse range(RangeRequest request) {
+        if (request.getRevision() > HEADER.getRevision()) {
+            throw new KvException(ErrorCode.FUTURE_REVISION);
+        }
         long revision = request.getRevision() > 0 ? request.getRevision() : Long.MAX_VALUE;
         long limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
         List<KeyValue> found = within(request.getKey(), request.getRangeEnd()).stream()

@@ -21,6 +21,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.net.URI;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +57,11 @@ public final class OidcTarget implements Target {
     /// A header and claims get a valid signature, which the fuzzer could not find.
     private enum Mode { TOKEN, HEADER, CLAIMS, DISCOVERY, KEYS }
 
-    public OidcTarget() throws JOSEException {
-        key = new ECKeyGenerator(Curve.P_256).keyID("a").generate();
+    /// The key is the same in each run, so that a finding can be repeated.
+    public OidcTarget() throws JOSEException, NoSuchAlgorithmException {
+        SecureRandom seeded = SecureRandom.getInstance("SHA1PRNG");
+        seeded.setSeed(1);
+        key = new ECKeyGenerator(Curve.P_256).keyID("a").secureRandom(seeded).generate();
         token = sign(HEADER, CLAIMS);
     }
 
