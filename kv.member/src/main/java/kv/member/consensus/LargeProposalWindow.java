@@ -77,7 +77,7 @@ final class LargeProposalWindow {
         }
         if (!hasWaiting()) {
             lastStartNs = nowNs;
-            pace.onQueueEmpty();
+            pace.clear();
         }
         pace.measure(nowNs);
         nextCheckNs = Long.MAX_VALUE;

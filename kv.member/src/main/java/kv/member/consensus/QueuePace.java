@@ -1,5 +1,6 @@
 package kv.member.consensus;
 
+import java.util.concurrent.TimeUnit;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.loop.SustainedDuration;
 
@@ -11,9 +12,10 @@ final class QueuePace {
     /// The member learns a deadline only when it reads the request, which is late in an overload,
     /// and the response takes time too. So a proposal keeps this part of its wait as a reserve.
     private static final int RESERVE_DIVISOR = 8;
+    private static final long MIN_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SustainedDuration resultTime = new SustainedDuration();
-    /// For how long proposals have been waiting, not counting pauses.
+    /// For how long proposals have been waiting since the last pause or failover.
     private long busyNs;
     /// The proposal that is being timed; null if none.
     private PendingProposal timed;
@@ -29,14 +31,24 @@ final class QueuePace {
 
     /// Called in each turn.
     void measure(long nowNs) {
-        if (timed != null && timed.answered()) {
-            resultTime.add(nowNs - timedStartNs);
+        if (timed == null) {
+            return;
+        }
+        long tookNs = nowNs - timedStartNs;
+        if (nowNs - timed.deadlineNs() >= 0) {
+            clear(); // otherwise the next proposal would measure the same pause again
+        } else if (timed.answered()) {
+            resultTime.add(tookNs);
             busyNs += resultTime.ns();
             timed = null;
         }
+        if (tookNs > 2 * resultTime.ns() + MIN_PAUSE_NS) {
+            busyNs = 0;
+        }
     }
 
-    void onQueueEmpty() {
+    /// Forgets all measurements. Called whenever the queue is empty.
+    void clear() {
         resultTime.clear();
         busyNs = 0;
         timed = null;
