@@ -3,6 +3,8 @@ package kv.member.log;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.stream.Stream;
+import kv.api.spi.plugin.PluginLog;
 import kv.api.spi.program.ProgramLog;
 import kv.api.text.SecretRedactor;
 
@@ -30,6 +32,13 @@ public final class Log implements ProgramLog {
     /// Creates a log with any name, such as that of a plugin.
     public static Log named(String name) {
         return new Log(System.getLogger(name));
+    }
+
+    /// Returns this log for a plugin, whose name becomes the first field. The `caller` of a record
+    /// is the plugin's code, so that each of its messages has its own [rate][RecordThrottle].
+    public PluginLog forPlugin(String name) {
+        return (level, message, fields) -> write(level, message,
+                Stream.concat(Stream.of("plugin", name), Arrays.stream(fields)).toArray());
     }
 
     /// Whether debug records are written, for callers whose fields are expensive to compute.

@@ -105,6 +105,10 @@ public final class Logging {
         return handler != null;
     }
 
+    static boolean debugs() {
+        return OURS.isLoggable(Level.FINE);
+    }
+
     /// Changes the minimum level of kvd's own records. Any thread.
     public static void level(System.Logger.Level level) {
         OURS.setLevel(switch (level) {

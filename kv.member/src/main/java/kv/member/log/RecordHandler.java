@@ -13,6 +13,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
+import kv.api.spi.plugin.PluginLog;
 import kv.api.text.SecretRedactor;
 import kv.member.loop.Clock;
 
@@ -23,8 +24,8 @@ final class RecordHandler extends Handler {
     /// Ends a message whose fields are a map, so that other handlers print the map there.
     private static final String FIELDS_PLACE = " {0}";
     private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
-    private static final Set<String> LOGGING =
-            Set.of(Log.class.getName(), Logging.class.getName(), RecordHandler.class.getName());
+    private static final Set<String> LOGGING = Set.of(Log.class.getName(),
+            PluginLog.class.getName(), Logging.class.getName(), RecordHandler.class.getName());
 
     private final RecordForm form;
     private final Consumer<LogLine> outputs;
@@ -45,8 +46,8 @@ final class RecordHandler extends Handler {
             return;
         }
         RecordForm.Entry entry = entry(record);
-        // Whoever asks for debug records wants them all, and the audit must be complete.
-        boolean unlimited = entry.level().equals("debug") || entry.level().equals("fatal")
+        // Whoever sets the level debug wants all records, and the audit must be complete.
+        boolean unlimited = Logging.debugs() || entry.level().equals("fatal")
                 || Logging.AUDIT_LOGGER.equals(record.getLoggerName());
         (unlimited ? Optional.of(entry) : throttle.admit(entry)).ifPresent(this::write);
     }

@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 import kv.api.text.SecretRedactor;
 
 /// Limits the rate and the size of records, so that no client can fill the log, whichever code it
-/// makes log. Each place in the code, and each logger of a library, has its own rate. Any thread.
+/// makes log. Each place in the code, and each logger of a library, has its own rate for each
+/// level. Any thread.
 final class RecordThrottle {
 
     /// The most characters of a message or a value.
@@ -32,8 +33,8 @@ final class RecordThrottle {
     /// Returns the record to write; empty if its source is over the rate. The next record of that
     /// source says how many were left out.
     Optional<RecordForm.Entry> admit(RecordForm.Entry entry) {
-        Source source = byCaller.computeIfAbsent(
-                entry.caller(), absent -> new Source(new LogRateLimiter(), new AtomicLong()));
+        Source source = byCaller.computeIfAbsent(entry.level() + " " + entry.caller(),
+                absent -> new Source(new LogRateLimiter(), new AtomicLong()));
         if (!source.rate().tryAcquire(clockNs.getAsLong())) {
             source.skipped().incrementAndGet();
             return Optional.empty();

@@ -11,7 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
+import kv.api.spi.plugin.PluginLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RecordThrottleTest {
@@ -19,7 +23,21 @@ class RecordThrottleTest {
     private final List<String> lines = new ArrayList<>();
     private final RecordHandler handler = new RecordHandler(new JsonForm(),
             line -> lines.add(new String(line.bytes(), StandardCharsets.UTF_8)), () -> { });
+    private final Logger ours = Logger.getLogger("kv");
+    private final Level levelBefore = ours.getLevel();
     private long nowNs;
+
+    @BeforeEach
+    void setLevel() {
+        ours.setLevel(Level.INFO);
+    }
+
+    @AfterEach
+    void restoreLogger() {
+        ours.setLevel(levelBefore);
+        ours.setUseParentHandlers(true);
+        ours.removeHandler(handler);
+    }
 
     private int flood(Level level, String logger) {
         lines.clear();
@@ -37,11 +55,37 @@ class RecordThrottleTest {
     }
 
     @Test
-    void limitsAllButDebugRecordsAndTheAudit() {
+    void limitsAllButTheAudit() {
         assertTrue(flood(Level.WARNING, "kv.transport") < 500);
         assertTrue(flood(Level.INFO, "a.library") < 500);
-        assertEquals(1_000, flood(Level.FINE, "kv.transport"));
         assertEquals(1_000, flood(Level.INFO, Logging.AUDIT_LOGGER));
+    }
+
+    /// A slow request is a warning, and the level debug promises a record for every request.
+    @Test
+    void limitsNothingAtLevelDebug() {
+        ours.setLevel(Level.FINE);
+        assertEquals(1_000, flood(Level.FINE, "kv.transport"));
+        assertEquals(1_000, flood(Level.WARNING, "kv.transport"));
+    }
+
+    @Test
+    void theWarningsOfALibraryDoNotHideItsErrors() {
+        flood(Level.WARNING, "a.library");
+        assertTrue(flood(Level.SEVERE, "a.library") >= 100);
+    }
+
+    @Test
+    void aFloodOfAPluginHidesNoOtherMessage() {
+        ours.addHandler(handler);
+        ours.setUseParentHandlers(false);
+        PluginLog log = Log.named("kv.plugin.a").forPlugin("a");
+        for (int i = 0; i < 200; i++) {
+            log.warn("refused a token");
+        }
+        log.warn("cannot fetch keys");
+        assertTrue(lines.getLast().contains("cannot fetch keys"), lines.getLast());
+        assertTrue(lines.getLast().contains("log/RecordThrottleTest.java"), lines.getLast());
     }
 
     @Test

@@ -1,9 +1,7 @@
 package kv.server.plugin;
 
-import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.stream.Stream;
 import kv.api.method.Dispatcher;
 import kv.api.service.Services;
 import kv.api.spi.memory.ClientMemory;
@@ -51,8 +49,7 @@ final class ServerPluginContext implements PluginContext {
 
     @Override
     public PluginLog log() {
-        return (level, message, fields) -> log.write(level, message, Stream.concat(
-                Stream.of("plugin", settings.pluginName()), Arrays.stream(fields)).toArray());
+        return log.forPlugin(settings.pluginName());
     }
 
     @Override
