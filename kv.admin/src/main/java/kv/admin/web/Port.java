@@ -155,7 +155,7 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
     }
 
     /// Logs why a handshake failed, like the other ports.
-    private static final class Rejections implements SslHandshakeListener {
+    static final class Rejections implements SslHandshakeListener {
 
         private static final System.Logger LOG = System.getLogger(Port.class.getName());
 
@@ -163,13 +163,15 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
 
         @Override
         public void handshakeFailed(Event event, Throwable failure) {
-            // Browsers open connections in advance, and close those that they do not need.
-            boolean refused = failure instanceof SSLException
-                    && !isCut(failure.getCause())
-                    && !String.valueOf(failure.getMessage()).startsWith("Closed");
             String line = "rejected connection on console endpoint: " + failure.getMessage();
-            LOG.log(refused && log.isNew(line)
+            LOG.log(isRefusal(failure) && log.isNew(line)
                     ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG, line);
+        }
+
+        /// Browsers open connections in advance, and close those that they do not need.
+        static boolean isRefusal(Throwable failure) {
+            return failure instanceof SSLException && !isCut(failure.getCause())
+                    && !String.valueOf(failure.getMessage()).startsWith("Closed");
         }
 
         private static boolean isCut(Throwable cause) {

@@ -2,13 +2,16 @@ package kv.admin.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLHandshakeException;
 import org.eclipse.jetty.io.AbstractConnection;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -44,6 +47,13 @@ class ConsoleConnectorTest {
             server.stop();
         }
         assertFalse(closeWasCalled.get());
+    }
+
+    @Test
+    void aHandshakeThatTheBrowserHasCutIsNoRefusal() {
+        assertFalse(Port.Rejections.isRefusal(
+                new SSLHandshakeException("Broken pipe", new IOException("Broken pipe"))));
+        assertTrue(Port.Rejections.isRefusal(new SSLHandshakeException("no cipher suites")));
     }
 
     private final class ObservedConnectionFactory extends AbstractConnectionFactory {
