@@ -78,8 +78,7 @@ public record QuotaReview(String usage, List<String> warnings) {
     private static Optional<String> prefixHint(
             KeySpace keys, String prefix, Optional<Long> usedKeys) {
         if (usedKeys.equals(Optional.of(0L))) {
-            String bare = prefix.strip().replaceFirst("^/+", "")
-                    .replaceFirst("(?<![/*])[/*]++$", "");
+            String bare = prefix.strip().replaceAll("^/+|[/*]+$", "");
             for (String similar : List.of("/" + bare + "/", bare + "/")) {
                 if (count(keys, similar).orElse(0L) > 0) {
                     return Optional.of("No key begins with \"" + prefix + "\". Did you mean \""
@@ -90,7 +89,7 @@ public record QuotaReview(String usage, List<String> warnings) {
         if (prefix.contains("*")) {
             return Optional.of("A prefix has no wildcards, so * matches only itself.");
         }
-        if (prefix.matches("[^/]*+/.*\\p{Alnum}")) {
+        if (prefix.matches(".*/.*\\p{Alnum}")) {
             return Optional.of("The prefix does not end with /, so the quota also covers keys"
                     + " such as \"" + prefix + "2/key\".");
         }
