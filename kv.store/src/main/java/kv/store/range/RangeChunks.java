@@ -169,7 +169,8 @@ public final class RangeChunks {
             bytes += kv.length();
         }
         if (bytes < maxBytes / 2) {
-            keys *= 2;
+            // A chunk that has ended early for lack of room must not double the number without end.
+            keys = Math.max(keys, 2L * kvs.size());
         } else if (bytes > 2L * maxBytes) {
             keys = Math.max(1, keys / 2);
         }

@@ -160,6 +160,16 @@ class MvccStoreTest {
     }
 
     @Test
+    void aStreamedResponseIsCompleteIfEveryChunkEndsEarlyForLackOfRoom() {
+        IntStream.range(0, 100).forEach(i -> put("k" + i, "v"));
+        RangeChunks chunks = live.view().rangeStream(ALL, 1_000);
+        for (int i = 0; i < 100; i++) {
+            assertEquals(1, chunks.next(1, UNLIMITED).kvs().size());
+        }
+        assertTrue(chunks.done());
+    }
+
+    @Test
     void aStreamedResponseThatExceedsTheCacheIsNotCopiedIntoIt() {
         MvccOptions options = MvccOptions.defaults().withValueCacheBytes(1 << 16);
         LiveStore cold = new LiveStore(options);
