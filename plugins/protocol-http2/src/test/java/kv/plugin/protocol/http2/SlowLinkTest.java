@@ -58,14 +58,25 @@ class SlowLinkTest {
         int cancelled = list(otherCallFields);
         Map<Integer, String> names = Map.of(list("grpc-timeout", "1H"), "a",
                 list("grpc-timeout", "2H"), "b", list("grpc-timeout", "3H"), "c", list(), "W");
+        answerIntoFullSocket();
+        cancel(cancelled);
+        return receiveAll(names);
+    }
+
+    private void answerIntoFullSocket() {
         client.socketFull = true;
         while (!replies.isEmpty()) {
             replies.remove().complete(RESPONSE);
             client.exchangeFrames();
         }
-        client.send(Frames.frame(3, 0, cancelled, Frames.bytes("00000008")));
-        client.dataStreamIds.clear();
+    }
 
+    private void cancel(int streamId) {
+        client.send(Frames.frame(3, 0, streamId, Frames.bytes("00000008")));
+    }
+
+    private String receiveAll(Map<Integer, String> names) {
+        client.dataStreamIds.clear();
         client.socketFull = false;
         client.channel.unsafe().flush();
         client.exchangeFrames();
@@ -84,6 +95,24 @@ class SlowLinkTest {
 
         assertEquals("cba", lastFrames(order).replace("W", ""), order);
         assertEquals('a', order.charAt(order.length() - 1), "W is not last: " + order);
+    }
+
+    @Test
+    void aNewResponseWaitsForTheOneThatIsBeingSent() {
+        client.send(Frames.frame(4, 0, 0, Frames.bytes(STREAM_WINDOWS_OF_A_MEBIBYTE)));
+        final int newest = list("grpc-timeout", "3H");
+        final Reply<RangeResponse> newestReply = replies.remove();
+        list(); // fills the socket's queue
+        int cancelled = list("grpc-timeout", "1M");
+        final int waiting = list("grpc-timeout", "1H");
+        final int begun = list("grpc-timeout", "2H");
+        answerIntoFullSocket();
+        cancel(cancelled);
+        client.drainSocketOnce(); // makes room for a part of one response
+
+        newestReply.complete(RESPONSE);
+
+        assertEquals("bca", lastFrames(receiveAll(Map.of(waiting, "a", begun, "b", newest, "c"))));
     }
 
     @Test

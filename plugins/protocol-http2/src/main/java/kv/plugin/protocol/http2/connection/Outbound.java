@@ -191,9 +191,7 @@ final class Outbound implements Runnable {
 
     /// Discards the queued bytes of a stream.
     void discard(Stream stream) {
-        if (!stream.sending().isEmpty()) {
-            waiting.onGivenUp(stream);
-        }
+        waiting.onEnd(stream);
         int bytes = stream.sending().bytes();
         stream.sending().discard();
         queued.onStreamChange(stream.sending(), -bytes);

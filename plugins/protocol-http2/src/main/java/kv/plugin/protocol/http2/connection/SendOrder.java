@@ -12,11 +12,16 @@ import java.util.TreeSet;
 /// then advance together, and all miss their deadlines. So when a response has been given up, the
 /// large responses with deadlines are sent one after the other, the latest deadline first, until no
 /// stream waits. The other streams, such as watches, share every second frame.
+///
+/// A new response does not interrupt the one that is being sent: in an overload, one arrives before
+/// any can end.
 final class SendOrder {
 
     private final SequencedSet<Stream> inTurn = new LinkedHashSet<>();
     private final NavigableSet<Stream> byDeadline = new TreeSet<>(
             Comparator.comparingLong(Stream::deadlineNs).thenComparingInt(Stream::id));
+    /// The response of `byDeadline` that goes first whenever it has bytes; null if none.
+    private Stream current;
     private boolean overloaded;
     private boolean lastWentByDeadline;
 
@@ -25,24 +30,45 @@ final class SendOrder {
         if (inTurn.contains(stream) || byDeadline.contains(stream)) {
             return false;
         }
-        boolean mayExpire = stream.deadlineNs() != Long.MAX_VALUE
-                && stream.sending().bytes() > Limits.FRAME_BYTES;
-        return overloaded && mayExpire ? byDeadline.add(stream) : inTurn.add(stream);
+        return overloaded && mayExpire(stream) ? byDeadline.add(stream) : inTurn.add(stream);
     }
 
-    /// Removes a stream that has ended with queued bytes.
-    void onGivenUp(Stream stream) {
+    private static boolean mayExpire(Stream stream) {
+        return stream.deadlineNs() != Long.MAX_VALUE
+                && stream.sending().bytes() > Limits.FRAME_BYTES;
+    }
+
+    /// Removes a stream that has ended. If it still has queued bytes, it was given up.
+    void onEnd(Stream stream) {
+        if (stream == current) {
+            current = null;
+        }
+        if (stream.sending().isEmpty()) {
+            return;
+        }
         inTurn.remove(stream);
         byDeadline.remove(stream);
-        overloaded = !isEmpty() && (overloaded || stream.deadlineNs() != Long.MAX_VALUE);
+        if (!overloaded && stream.deadlineNs() != Long.MAX_VALUE) {
+            overloaded = true;
+            inTurn.stream().filter(SendOrder::mayExpire).forEach(byDeadline::add);
+            inTurn.removeIf(SendOrder::mayExpire);
+        }
+        overloaded &= !isEmpty();
     }
 
     /// Removes the stream that sends next.
     Stream removeNext() {
         lastWentByDeadline = !byDeadline.isEmpty() && (inTurn.isEmpty() || !lastWentByDeadline);
-        Stream next = lastWentByDeadline ? byDeadline.removeLast() : inTurn.removeFirst();
+        Stream next = lastWentByDeadline ? removeByDeadline() : inTurn.removeFirst();
         overloaded &= !isEmpty();
         return next;
+    }
+
+    private Stream removeByDeadline() {
+        if (current == null) {
+            current = byDeadline.last();
+        }
+        return byDeadline.remove(current) ? current : byDeadline.removeLast();
     }
 
     boolean isEmpty() {
