@@ -47,7 +47,8 @@ record RangeDeletion(ServiceContext context, CallContext call, DeleteRangeReques
         if (result instanceof WriteTxn.LargeDeletion deletion) {
             TrackedCall.of(call).auditSuccess(deletion.response());
             ReadLane lane = ReadLane.of(RangeSize.of(deletion.response().getDeleted()));
-            context.pool().run(call, lane, () -> send(deletion), refusal -> {
+            // The keys are gone, so their pairs must not expire behind the client's newer reads.
+            context.pool().run(call, lane, true, () -> send(deletion), refusal -> {
                 deletion.before().close();
                 reply.fail(DeletedPairs.unsent(refusal));
             });

@@ -120,6 +120,13 @@ class ReplicatedKvTest {
                 assertThrows(KvException.class, overloaded::await).getMessage());
     }
 
+    @Test
+    void thePairsOfAnAppliedDeletionGoBeforeNewReads() {
+        List<Boolean> begun = new ArrayList<>();
+        deleteLargeValues(task -> begun.add(((ReadLane.Task) task).begun()));
+        assertEquals(List.of(true), begun);
+    }
+
     private static AwaitedReply<DeleteRangeResponse> deleteLargeValues(Executor threads) {
         var keys = new StoredKeys(KEYS, 200_000);
         var response = new AwaitedReply<DeleteRangeResponse>();
