@@ -256,7 +256,16 @@ class ApplyLoopTest {
                 .mapToObj(ApplyLoopTest::put).toList());
         queuedIndex += addedCount;
         clock.nsPerEntry = msPerEntry * MS;
+        apply.turn(clock.nowNs());
+    }
+
+    @Test
+    void appliesSlowEntriesForAQuarterOfASecondBeforeItsThreadDoesOtherWork() {
+        turn(100, 10);
+
         apply.doWork(clock.nowNs());
+
+        assertEquals(1 + 25, store.view().appliedIndex());
     }
 
     @Test
