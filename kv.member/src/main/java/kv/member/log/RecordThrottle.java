@@ -18,6 +18,8 @@ final class RecordThrottle {
     static final int MAX_TEXT_CHARS = 4_096;
 
     private static final int MAX_STACK_CHARS = 8 * MAX_TEXT_CHARS;
+    /// A start logs the same message for each of its environment variables.
+    private static final int BURST_RECORDS = 1_000;
 
     private final LongSupplier clockNs;
     private final Map<String, Source> byCaller = new ConcurrentHashMap<>();
@@ -34,7 +36,7 @@ final class RecordThrottle {
     /// source says how many were left out.
     Optional<RecordForm.Entry> admit(RecordForm.Entry entry) {
         Source source = byCaller.computeIfAbsent(entry.level() + " " + entry.caller(),
-                absent -> new Source(new LogRateLimiter(), new AtomicLong()));
+                absent -> new Source(new LogRateLimiter(BURST_RECORDS), new AtomicLong()));
         if (!source.rate().tryAcquire(clockNs.getAsLong())) {
             source.skipped().incrementAndGet();
             return Optional.empty();

@@ -41,7 +41,7 @@ class RecordThrottleTest {
 
     private int flood(Level level, String logger) {
         lines.clear();
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 3_000; i++) {
             var line = new LogRecord(level, "refused " + i);
             line.setLoggerName(logger);
             handler.publish(line);
@@ -56,23 +56,23 @@ class RecordThrottleTest {
 
     @Test
     void limitsAllButTheAudit() {
-        assertTrue(flood(Level.WARNING, "kv.transport") < 500);
-        assertTrue(flood(Level.INFO, "a.library") < 500);
-        assertEquals(1_000, flood(Level.INFO, Logging.AUDIT_LOGGER));
+        assertTrue(flood(Level.WARNING, "kv.transport") < 2_000);
+        assertTrue(flood(Level.INFO, "a.library") < 2_000);
+        assertEquals(3_000, flood(Level.INFO, Logging.AUDIT_LOGGER));
     }
 
     /// A slow request is a warning, and the level debug promises a record for every request.
     @Test
     void limitsNothingAtLevelDebug() {
         ours.setLevel(Level.FINE);
-        assertEquals(1_000, flood(Level.FINE, "kv.transport"));
-        assertEquals(1_000, flood(Level.WARNING, "kv.transport"));
+        assertEquals(3_000, flood(Level.FINE, "kv.transport"));
+        assertEquals(3_000, flood(Level.WARNING, "kv.transport"));
     }
 
     @Test
     void theWarningsOfALibraryDoNotHideItsErrors() {
         flood(Level.WARNING, "a.library");
-        assertTrue(flood(Level.SEVERE, "a.library") >= 100);
+        assertTrue(flood(Level.SEVERE, "a.library") >= 1_000);
     }
 
     @Test
@@ -80,7 +80,7 @@ class RecordThrottleTest {
         ours.addHandler(handler);
         ours.setUseParentHandlers(false);
         PluginLog log = Log.named("kv.plugin.a").forPlugin("a");
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 2_000; i++) {
             log.warn("refused a token");
         }
         log.warn("cannot fetch keys");
@@ -91,7 +91,7 @@ class RecordThrottleTest {
     @Test
     void aFloodHidesNoOtherSourceAndIsCounted() {
         var throttle = new RecordThrottle(() -> nowNs);
-        assertEquals(100, Stream.generate(() -> entry("a", "b")).limit(150)
+        assertEquals(1_000, Stream.generate(() -> entry("a", "b")).limit(1_050)
                 .flatMap(next -> throttle.admit(next).stream()).count());
         assertTrue(throttle.admit(entry("other", "b")).isPresent());
         nowNs += TimeUnit.SECONDS.toNanos(1);
