@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.ByteString;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
+import kv.member.call.CleanUpCall;
 import org.junit.jupiter.api.Test;
 
 /// Which writes a member refuses because they would end too late.
@@ -173,6 +176,18 @@ class OverloadedWritesTest {
         writes.add(leader.putInternal("own", 0));
 
         writes.forEach(write -> assertEquals(ScriptedWrite.APPLIED, write.outcome()));
+    }
+
+    @Test
+    void theCleanUpAfterAClientIsNotRefused() {
+        leader.outputs.applyWaitNs = 60_000 * MS;
+        leader.registry.budget().admit(56 << 20);
+        ClientCall call = ClientCall.unlimited();
+        var cleanUp = (CallContext) Proxy.newProxyInstance(CleanUpCall.class.getClassLoader(),
+                new Class<?>[] {CallContext.class, CleanUpCall.class},
+                (proxy, method, arguments) -> method.invoke(call, arguments));
+
+        assertEquals(ScriptedWrite.APPLIED, leader.put("a", 0, cleanUp).outcome());
     }
 
     private static InternalRaftRequest.Builder unlock() {

@@ -95,6 +95,7 @@ class ProposalOutcomesTest {
         leader.put("a");
 
         leader.put("b").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+        leader.putInternal("own", 0).assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
         limited.member(2).put("forwarded");
         leader.addLearner(4);
         InternalRaftRequest.Builder revocation = ScriptedMember.command("revocation", 0);

@@ -218,4 +218,12 @@ class ProposalQueueTest {
     void aRequestTakesAtMostAQuarterOfTheWindowForItsKeys() {
         assertEquals(floodVisiting(1_000_000, 10).subList(0, 4), batch());
     }
+
+    @Test
+    void aDroppedProposalTakesNoRoomInTheWindow() {
+        List<PendingProposal> flood = flood(LARGE, 2);
+        flood.getFirst().claim();
+
+        assertEquals(flood.subList(1, 2), batch());
+    }
 }

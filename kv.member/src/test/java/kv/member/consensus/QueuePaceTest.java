@@ -82,4 +82,16 @@ class QueuePaceTest {
 
         assertEquals(200, expectedMs(0));
     }
+
+    @Test
+    void anEmptyQueueLeavesNoMeasurementBehind() {
+        finishAfter(400, 400, 400);
+        start().claim();
+
+        pace.clear();
+        assertEquals(0, expectedMs(4_000));
+        measureAfter(400);
+        finishAfter(400);
+        assertEquals(0, expectedMs(4_000));
+    }
 }
