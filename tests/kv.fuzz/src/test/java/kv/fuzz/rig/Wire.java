@@ -17,8 +17,31 @@ public final class Wire implements AutoCloseable {
     public static final int READ_SIZE = 0x0f;
 
     private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(false);
-    private final EmbeddedChannel channel = new EmbeddedChannel(new ReadGate());
+    private final EmbeddedChannel channel = new OneTaskAtATime();
     private final List<byte[]> received = new ArrayList<>();
+
+    /// Netty's channel runs the next task inside a write of the current one, which no real event
+    /// loop does. The encoder of responses is not reentrant, and would write a buffer twice.
+    private static final class OneTaskAtATime extends EmbeddedChannel {
+
+        private boolean running;
+
+        OneTaskAtATime() {
+            super(new ReadGate());
+        }
+
+        @Override
+        public void runPendingTasks() {
+            if (!running) {
+                running = true;
+                try {
+                    super.runPendingTasks();
+                } finally {
+                    running = false;
+                }
+            }
+        }
+    }
 
     public Wire() {
         channel.config().setAllocator(buffers);
