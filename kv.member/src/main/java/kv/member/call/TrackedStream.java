@@ -12,6 +12,7 @@ import kv.api.service.AdmittedStream;
 import kv.api.service.CallContext;
 import kv.api.service.EncodedMessage;
 import kv.api.service.ReplyStream;
+import kv.member.call.traffic.CallStage;
 import kv.member.call.traffic.TrafficMeter;
 import kv.member.call.traffic.TrafficSource;
 
@@ -181,6 +182,10 @@ final class TrackedStream<R extends MessageLite> extends TrackedCall implements 
 
     @Override
     public void fail(KvException refusal) {
+        // Only a range waits in the queues of reads, where a long wait shows an overload.
+        if (method().equals(KvMethods.RANGE_STREAM.fullName())) {
+            stages().enter(CallStage.SENDING);
+        }
         gate.onCallEnd(this, refusal);
         reply.fail(gate.authorizer().redactForCaller(this, refusal));
     }

@@ -26,6 +26,7 @@ import java.util.function.DoubleSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.method.KvMethods;
+import kv.api.method.WatchMethods;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
@@ -550,6 +551,18 @@ class ServiceGateTest {
             nowNs += SECOND_NS;
             call.fail(new KvException(ErrorCode.CANCELED));
             assertEquals(stage == CallStage.WAITING ? 1 : 0, drainOverload().get("reads"));
+        }
+    }
+
+    @Test
+    void aGivenUpStreamShowsAnOverloadOnlyIfItIsARange() {
+        String range = KvMethods.RANGE_STREAM.fullName();
+        for (String method : List.of(WatchMethods.WATCH.fullName(), range)) {
+            var call = new TrackedStream<>(
+                    new GateAdapter(gate, CallOrigin.CLIENT), ANY, method, new SlowStream<>(0));
+            nowNs += SECOND_NS;
+            call.fail(new KvException(ErrorCode.CANCELED));
+            assertEquals(method.equals(range) ? 1 : 0, drainOverload().get("reads"), method);
         }
     }
 }
