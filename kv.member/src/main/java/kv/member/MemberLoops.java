@@ -354,6 +354,11 @@ public final class MemberLoops {
         }
 
         @Override
+        public long delayNs(long leader) {
+            return peers.roundTripNs(leader) + wal.syncNs();
+        }
+
+        @Override
         public long applyWaitNs() {
             return apply.waitNs(consensus.commitIndex() + 1);
         }

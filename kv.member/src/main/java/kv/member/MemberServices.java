@@ -168,7 +168,8 @@ public final class MemberServices {
         var times = new LeaseTimes(context, leases);
         LeaderChangeWaits leaderChanges = newLeaderChanges();
         leaseRouting = new LeaseRouting(context, times, loops.raft(),
-                new LeaderRoutes(world.network(), leaderChanges), world.clock(), timeoutNs);
+                new LeaderRoutes(world.network(), leaderChanges, world.clock()), world.clock(),
+                timeoutNs);
         snapshots = new SnapshotStreams(loops.apply(), state.store(),
                 (task, refusal) -> pool.run(ReadLane.SNAPSHOT, task, refusal),
                 MemberMetrics.snapshots(world), loops.snapshotGate());

@@ -5,12 +5,13 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.WindowSize;
 import kv.member.loop.FairQueue;
 
 /// Throttles the large commands of clients, and queues them fairly by their size. A command is also
 /// large if it visits many keys. Confined to kvd-raft. Large commands wait
 ///
-/// - while the window of started but unapplied large commands is full;
+/// - while the [window][WindowSize] of started but unapplied large commands is full;
 /// - while the storage engine is behind, so that the rest of its batches is left for small
 ///   commands. Small commands alone can keep the engine behind, so a window still starts twice a
 ///   second.
@@ -19,19 +20,19 @@ import kv.member.loop.FairQueue;
 /// that the window goes to commands that can still succeed.
 final class LargeProposalWindow {
 
-    private static final long WINDOW_BYTES = 1L << 20;
     private static final int MAX_SMALL_BYTES = 4 << 10;
     /// With this size for each visited key, a window takes some tens of milliseconds to apply.
     private static final int BYTES_PER_VISITED_KEY = 16;
     /// The number of visited keys is an upper bound, so it never takes the whole window.
-    private static final long MAX_VISIT_BYTES = WINDOW_BYTES / 4;
-    /// After this time a started proposal no longer occupies the window, because it may have been
+    private static final long MAX_VISIT_BYTES = WindowSize.MIN_BYTES / 4;
+    /// A started proposal that is this late no longer occupies the window, because it may have been
     /// lost. It is also the longest that proposals wait for the storage engine.
     private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final BooleanSupplier engineBehind;
     private final Admission admission;
+    private final WindowSize size;
     private final FairQueue<PendingProposal> waiting = new FairQueue<>();
     private final Queue<StartedProposal> window = new ArrayDeque<>();
     private long windowBytes;
@@ -50,10 +51,12 @@ final class LargeProposalWindow {
         boolean drops(PendingProposal proposal, long expectedNs, long nowNs);
     }
 
-    private record StartedProposal(PendingProposal proposal, long atNs) {
+    /// @param heldBytes what the window held when the proposal had entered it
+    private record StartedProposal(PendingProposal proposal, long atNs, long heldBytes) {
     }
 
-    LargeProposalWindow(BooleanSupplier engineBehind, Admission admission) {
+    LargeProposalWindow(BooleanSupplier engineBehind, Admission admission, WindowSize size) {
+        this.size = size;
         this.engineBehind = engineBehind;
         this.admission = admission;
     }
@@ -72,8 +75,10 @@ final class LargeProposalWindow {
     /// Removes the answered and the overdue proposals from the window. Called first in each turn.
     void releaseFinished(long nowNs) {
         while (!window.isEmpty() && (window.element().proposal().answered()
-                || nowNs - window.element().atNs() > MAX_WAIT_NS)) {
-            windowBytes -= weightBytes(window.remove().proposal());
+                || nowNs - window.element().atNs() > MAX_WAIT_NS + size.allowedNs())) {
+            StartedProposal oldest = window.remove();
+            windowBytes -= weightBytes(oldest.proposal());
+            size.onFinished(oldest.heldBytes(), nowNs - oldest.atNs());
         }
         if (!hasWaiting()) {
             lastStartNs = nowNs;
@@ -93,12 +98,12 @@ final class LargeProposalWindow {
             nextCheckNs = nowNs + ENGINE_CHECK_NS;
             return;
         }
-        while (hasWaiting() && windowBytes < WINDOW_BYTES) {
+        while (hasWaiting() && windowBytes < size.bytes()) {
             PendingProposal next = waiting.poll();
             if (!drops(next, nowNs)) {
                 waiting.charge(next.client(), weightBytes(next));
                 windowBytes += weightBytes(next);
-                window.add(new StartedProposal(next, nowNs));
+                window.add(new StartedProposal(next, nowNs, windowBytes));
                 pace.onStart(next, nowNs);
                 lastStartNs = nowNs;
                 ready.add(next);

@@ -5,6 +5,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.WindowSize;
 import kv.member.loop.Outbox;
 import kv.member.loop.Wakeup;
 import kv.raft.RaftNode;
@@ -21,6 +22,7 @@ final class ProposalFlow {
     private final RaftOutputs outputs;
     private final ConsensusState state;
     private final Outbox outbox;
+    private final WindowSize windowSize;
     private final ProposalQueue queue;
     private final WaitingProposals waiting;
     private final long selfId;
@@ -32,7 +34,9 @@ final class ProposalFlow {
         this.outputs = outputs;
         this.state = state;
         this.outbox = outbox;
-        this.queue = new ProposalQueue(wakeup, outputs::engineBehind, this::dropIfHopeless);
+        this.windowSize = registry.budget().newWindowSize();
+        this.queue =
+                new ProposalQueue(wakeup, outputs::engineBehind, this::dropIfHopeless, windowSize);
         this.waiting = new WaitingProposals(registry, outputs::timeout);
         this.selfId = node.status().id();
     }
@@ -148,6 +152,7 @@ final class ProposalFlow {
             waiting.failCleanUps(this::onProposalFailed);
         }
         queue.removeHopeless(nowNs);
+        windowSize.setDelay(outputs.delayNs(node.leader()));
     }
 
     /// Whether an entry of the current term has been applied.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.WindowSize;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
 
@@ -28,9 +29,9 @@ final class ProposalQueue {
     private final Deque<PendingProposal> confChanges = new ArrayDeque<>();
 
     ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind,
-            LargeProposalWindow.Admission admission) {
+            LargeProposalWindow.Admission admission, WindowSize windowSize) {
         this.arrived = new Mailbox<>(wakeup);
-        this.large = new LargeProposalWindow(engineBehind, admission);
+        this.large = new LargeProposalWindow(engineBehind, admission, windowSize);
     }
 
     /// Adds a proposal. Any thread.

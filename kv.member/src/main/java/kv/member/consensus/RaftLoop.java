@@ -174,9 +174,9 @@ public final class RaftLoop implements Loop {
         if (readIndex.ask(nowNs, state.commitIndex(), node::readIndex)) {
             state.readAskedAgain();
         }
-        work += drainReady();
+        work += drainReady(nowNs);
         succession.campaignIfDue(nowNs, writes.stalled());
-        work += drainReady();
+        work += drainReady(nowNs);
         writes.acknowledge();
         log.committed(state.commitIndex());
         readBack();
@@ -196,7 +196,7 @@ public final class RaftLoop implements Loop {
 
     @Override
     public long nextDeadlineNs() {
-        return Math.min(nextTickNs,
+        return Math.min(Math.min(nextTickNs, readIndex.nextRequestNs()),
                 Math.min(proposals.nextDeadlineNs(), succession.nextDeadlineNs()));
     }
 
@@ -305,7 +305,8 @@ public final class RaftLoop implements Loop {
                 heldProposals.onForwarded(propose, node);
                 taken.run();
             }
-            case RaftEvent.Received(Message message, Runnable taken) -> received(message, taken);
+            case RaftEvent.Received(Message message, Runnable taken) ->
+                    received(message, taken, nowNs);
             case RaftEvent.Forwarded(TermProposal proposal, Runnable taken) -> {
                 heldProposals.onForwarded(proposal, node);
                 taken.run();
@@ -328,13 +329,13 @@ public final class RaftLoop implements Loop {
         }
     }
 
-    private void received(Message message, Runnable taken) {
+    private void received(Message message, Runnable taken, long nowNs) {
         state.contact().onMessage(message);
         elections.onMessage(message);
         node.step(message);
         taken.run();
         if (message instanceof Message.InstallSnapshot snapshot) {
-            discardIfRejected(snapshot.snapshot());
+            discardIfRejected(snapshot.snapshot(), nowNs);
         }
     }
 
@@ -403,8 +404,8 @@ public final class RaftLoop implements Loop {
 
     /// Discards a received snapshot if the node does not accept it. The node decides that in the
     /// turn in which it gets the snapshot's message.
-    private void discardIfRejected(SnapshotMeta snapshot) {
-        drainReady();
+    private void discardIfRejected(SnapshotMeta snapshot, long nowNs) {
+        drainReady(nowNs);
         if (!writes.holds(snapshot)) {
             outputs.ignore(snapshot);
         }
@@ -423,16 +424,16 @@ public final class RaftLoop implements Loop {
     }
 
     /// Processes the output of the node until it has none left.
-    private int drainReady() {
+    private int drainReady(long nowNs) {
         int spoken = 0;
         while (node.hasReady()) {
-            handleReady(node.ready());
+            handleReady(node.ready(), nowNs);
             spoken++;
         }
         return spoken;
     }
 
-    private void handleReady(Ready ready) {
+    private void handleReady(Ready ready, long nowNs) {
         Ready.Persist write = ready.persist();
         RaftView before = state.view();
         state.observe(ready.softState(), write.hardState());
@@ -445,7 +446,7 @@ public final class RaftLoop implements Loop {
         finishWrites();
         committed.add(ready.committed(), write.hardState());
         for (ReadState read : ready.readStates()) {
-            ReadBatch batch = readIndex.answered(read);
+            ReadBatch batch = readIndex.answered(read, nowNs);
             if (batch != null) {
                 serve(batch);
             }

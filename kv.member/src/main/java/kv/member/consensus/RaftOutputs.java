@@ -66,6 +66,10 @@ public interface RaftOutputs {
     /// has been behind for a while.
     long applyWaitNs();
 
+    /// The time of one round trip to the leader or to a majority, whichever is longer, and of one
+    /// sync of the log. It does not include waits in queues.
+    long delayNs(long leader);
+
     /// Chooses the error for a proposal that has timed out.
     ///
     /// @param startNs the time at which the proposal was made, from the member's clock

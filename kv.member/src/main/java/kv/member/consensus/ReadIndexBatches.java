@@ -1,29 +1,41 @@
 package kv.member.consensus;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import kv.member.loop.RequestOverlap;
 import kv.raft.model.ReadState;
 
 /// Coalesces linearizable reads into read-index requests (thesis §6.4). Confined to kvd-raft.
 ///
 /// - A read joins the next request, never one that was already sent: its response may be older than
 ///   a write that was acknowledged before the read arrived.
-/// - There is one request at a time. It is repeated if the response is late.
-/// - A response to any of the repetitions is accepted. Otherwise reads would never succeed on a
-///   member whose round trip to the leader is longer than the retry interval.
-/// - A response is ignored if its index is below what was committed before the first request. It
+/// - Requests [overlap][RequestOverlap]. A further one is sent if no response comes in time.
+/// - A response confirms the reads of its request and of all earlier ones. So a lost response costs
+///   little, and reads succeed on a member whose round trip is longer than the retry interval.
+/// - A response is ignored if its index is below what was committed before a read's request. It
 ///   comes from a copy of the cluster: a restored etcd has the same ids, and answers any member.
 final class ReadIndexBatches {
 
     private final long retryNs;
     private List<ReadRequest> joining = new ArrayList<>();
-    private List<ReadRequest> asked = List.of();
+    /// Oldest first.
+    private final Deque<Asked> asked = new ArrayDeque<>();
     private long context;
-    private long askedFrom;
-    private long askedNs;
-    private long minReadIndex;
+    private long sentNs;
+    /// Since when a response is expected.
+    private long awaitedNs;
+
+    /// The reads that arrived before the request with the number `context` was sent.
+    private record Asked(long context, long minReadIndex, List<ReadRequest> reads) {
+
+        boolean isConfirmedBy(ReadState answer) {
+            return answer.context() - context >= 0 && answer.index() >= minReadIndex;
+        }
+    }
 
     /// @param retryNs time after which a request without a response is repeated
     /// @param firstContext the number before that of the first request
@@ -37,67 +49,80 @@ final class ReadIndexBatches {
         joining.add(read);
     }
 
-    /// Sends a request if reads are waiting and no request is in progress, or repeats one whose
-    /// response is late.
+    /// Sends a request if reads wait for one and its time has come, or if a response is late.
     ///
     /// @param commitIndex the highest index that this member knows to be committed
     /// @param question sends a request with the given number; returns false if no leader is known
     /// @return true if a response was late
     boolean ask(long nowNs, long commitIndex, LongPredicate question) {
-        boolean overdue = !asked.isEmpty() && nowNs - askedNs >= retryNs;
-        if (asked.isEmpty() && !joining.isEmpty()) {
-            asked = joining;
-            joining = new ArrayList<>();
-            askedFrom = context + 1;
-            minReadIndex = commitIndex;
-        } else if (!overdue) {
+        boolean overdue = !asked.isEmpty() && nowNs - awaitedNs >= retryNs;
+        boolean due = !joining.isEmpty() && (asked.isEmpty() || nowNs - nextRequestNs() >= 0);
+        if (!overdue && !due) {
             return false;
         }
+        if (overdue || asked.isEmpty()) {
+            awaitedNs = nowNs;
+        }
         context++;
-        askedNs = nowNs;
+        sentNs = nowNs;
         if (!question.test(context)) {
-            asked.addAll(joining);
-            joining = asked;
-            asked = List.of();
+            takeBack();
+        } else if (!joining.isEmpty()) {
+            asked.add(new Asked(context, commitIndex, joining));
+            joining = new ArrayList<>();
         }
         return overdue;
     }
 
-    /// Makes the next turn repeat the current request. Called when the leader has changed, because
-    /// the old one will not respond.
+    /// Lets all reads join the next request.
+    private void takeBack() {
+        while (!asked.isEmpty()) {
+            joining.addAll(0, asked.removeLast().reads());
+        }
+    }
+
+    /// When [#ask] must be called even without new input; [Long#MAX_VALUE] for never.
+    long nextRequestNs() {
+        return joining.isEmpty() || asked.isEmpty()
+                ? Long.MAX_VALUE : sentNs + RequestOverlap.pauseNs(asked.size());
+    }
+
+    /// Makes the next turn send a request. Called when the leader has changed, because the old one
+    /// will not respond.
     void askAgain(long nowNs) {
-        askedNs = nowNs - retryNs;
+        awaitedNs = nowNs - retryNs;
     }
 
     /// Returns the reads that a response confirms; null if the response belongs to an earlier
     /// request, or to another cluster.
-    ReadBatch answered(ReadState answer) {
-        boolean older = answer.context() - askedFrom < 0;
-        if (older || answer.context() - context > 0 || asked.isEmpty()) {
+    ReadBatch answered(ReadState answer, long nowNs) {
+        if (answer.context() - context > 0 || !confirmsOldest(answer)) {
             return null;
         }
-        if (answer.index() < minReadIndex) {
-            return null;
+        List<ReadRequest> reads = asked.remove().reads();
+        while (confirmsOldest(answer)) {
+            reads.addAll(asked.remove().reads());
         }
-        ReadBatch batch = new ReadBatch(answer.index(), asked);
-        asked = List.of();
-        return batch;
+        awaitedNs = nowNs;
+        return new ReadBatch(answer.index(), reads);
+    }
+
+    private boolean confirmsOldest(ReadState answer) {
+        return !asked.isEmpty() && asked.element().isConfirmedBy(answer);
     }
 
     /// Removes reads that have timed out.
     void expire(long nowNs, Consumer<ReadRequest> expired) {
         expire(joining, nowNs, expired);
-        if (!asked.isEmpty()) {
-            expire(asked, nowNs, expired);
-        }
+        asked.forEach(batch -> expire(batch.reads(), nowNs, expired));
+        asked.removeIf(batch -> batch.reads().isEmpty());
     }
 
     /// Removes all reads and passes them to `reader`.
     void drain(Consumer<ReadRequest> reader) {
+        takeBack();
         joining.forEach(reader);
-        asked.forEach(reader);
-        joining = new ArrayList<>();
-        asked = List.of();
+        joining.clear();
     }
 
     private static void expire(

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import kv.member.cluster.ConfStates;
 import kv.member.consensus.command.CommandPayload;
+import kv.member.consensus.command.WindowSize;
 import kv.member.log.Log;
 import kv.member.loop.Loop;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Stopwatch;
+import kv.member.loop.SustainedDuration;
 import kv.member.loop.Wakeup;
 import kv.raft.model.Entry;
 import kv.raft.model.EntryKind;
@@ -70,6 +72,8 @@ public final class WalLoop implements Loop {
         private static final long LOG_INTERVAL_NS = Duration.ofSeconds(10).toNanos();
 
         private final Stopwatch syncs;
+        private final SustainedDuration smallSyncs = new SustainedDuration();
+        private long syncedBytes;
         private long logDueNs;
 
         SyncMeter(Stopwatch syncs) {
@@ -77,8 +81,12 @@ public final class WalLoop implements Loop {
             logDueNs = syncs.start();
         }
 
-        void stop(long startNs) {
+        void stop(long startNs, long writtenBytes) {
             long tookNs = syncs.stop(startNs);
+            if (writtenBytes - syncedBytes <= WindowSize.MIN_BYTES) {
+                smallSyncs.add(tookNs);
+            }
+            syncedBytes = writtenBytes;
             long endNs = startNs + tookNs;
             if (tookNs > SLOW.toNanos() && endNs - logDueNs >= 0) {
                 logDueNs = endNs + LOG_INTERVAL_NS;
@@ -149,6 +157,12 @@ public final class WalLoop implements Loop {
     /// Index of the newest durable entry. Any thread.
     public long durableIndex() {
         return durableIndex;
+    }
+
+    /// How long a sync takes at present. Syncs of many bytes do not count, because they measure the
+    /// disk's throughput. Any thread.
+    public long syncNs() {
+        return syncs.smallSyncs.ns();
     }
 
     /// A number for the batch that is being written; 0 between two batches. Any thread.
@@ -222,7 +236,7 @@ public final class WalLoop implements Loop {
             wal.write();
             long writtenNs = startNs + writes.stop(startNs);
             wal.sync();
-            syncs.stop(writtenNs);
+            syncs.stop(writtenNs, wal.writtenBytes());
             mustSync = false;
             durableIndex = wal.lastIndex();
         }

@@ -207,4 +207,18 @@ class OverloadedWritesTest {
 
         assertEquals(ScriptedWrite.APPLIED, write.outcome());
     }
+
+    @Test
+    void theWindowFollowsTheDelayOfTheOutputs() {
+        leader.outputs.delayNs = 200 * MS;
+        cluster.tick(1);
+        long before = leader.loop.commitIndex();
+        leader.stateMachine.pause();
+        for (int i = 0; i < 4; i++) {
+            putLarge("a", 6_000);
+        }
+        finishWindowAfter(100);
+
+        assertEquals(before + 1 + 2, leader.loop.commitIndex());
+    }
 }

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.api.KvException;
 import kv.api.service.CallContext;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.WindowSize;
 import kv.member.loop.Wakeup;
 import kv.raft.model.ConfChange;
 import org.junit.jupiter.api.Test;
@@ -23,8 +25,9 @@ class ProposalQueueTest {
     private static final CommandPayload LARGE = CommandPayload.ofBytes(new byte[1 << 20]);
 
     private boolean engineBehind;
+    private final WindowSize windowSize = new WindowSize(Long.MAX_VALUE);
     private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind,
-            (proposal, expectedNs, atNs) -> proposal.answered());
+            (proposal, expectedNs, atNs) -> proposal.answered(), windowSize);
     private long nowNs;
 
     private record Visiting(long visitedKeyCount) implements PendingProposal.Waiter {
@@ -225,5 +228,21 @@ class ProposalQueueTest {
         flood.getFirst().claim();
 
         assertEquals(flood.subList(1, 2), batch());
+    }
+
+    @Test
+    void behindADelayTheWindowGrowsUntilProposalsQueue() {
+        windowSize.setDelay(340 * MS);
+        nowNs = 5_000 * MS;
+        flood(LARGE, 20);
+        List<Integer> started = new ArrayList<>();
+        for (long tookMs : List.of(400, 400, 1_400, 0)) {
+            List<PendingProposal> batch = batch();
+            started.add(batch.size());
+            nowNs += tookMs * MS;
+            assertEquals(List.of(), batch(), "none is taken for lost");
+            batch.forEach(PendingProposal::claim);
+        }
+        assertEquals(List.of(1, 2, 4, 1), started);
     }
 }

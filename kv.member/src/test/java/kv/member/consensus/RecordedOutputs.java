@@ -102,6 +102,11 @@ final class RecordedOutputs implements RaftOutputs {
     }
 
     @Override
+    public long delayNs(long leader) {
+        return 0;
+    }
+
+    @Override
     public long applyWaitNs() {
         return 0;
     }

@@ -22,6 +22,8 @@ final class ScriptedOutputs implements RaftOutputs {
     boolean diskStalled;
     /// How long the state machine claims to need for its backlog.
     long applyWaitNs;
+    /// How long the network and the disk claim to need.
+    long delayNs;
     /// If false, the member forwards commands without a term, as to a leader that runs etcd.
     TermProposalResult forwardResult = TermProposalResult.TAKEN;
     /// The members to which there is no connection.
@@ -126,6 +128,11 @@ final class ScriptedOutputs implements RaftOutputs {
     @Override
     public boolean engineBehind() {
         return machine.engineBehind;
+    }
+
+    @Override
+    public long delayNs(long leader) {
+        return delayNs;
     }
 
     @Override

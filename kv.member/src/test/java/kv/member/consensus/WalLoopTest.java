@@ -197,6 +197,22 @@ class WalLoopTest {
     }
 
     @Test
+    void onlySmallSyncsMeasureTheDelayOfTheDisk() {
+        var clock = new SteppingClock();
+        var watch = new Stopwatch(clock, value -> { });
+        loop = new WalLoop(wal, event -> { }, watch, watch, Wakeup.NONE);
+        int index = 0;
+        for (int kib : List.of(600, 600, 1_100, 1_100)) {
+            clock.stepNs = kib;
+            loop.write(new Ready.Persist(++index, Ready.HardStateChange.NONE, HardState.EMPTY,
+                    SnapshotMeta.NONE, List.of(new Entry(1, index, EntryKind.NORMAL,
+                            CommandPayload.ofBytes(new byte[kib << 10]))), List.of()));
+            loop.doWork(0);
+        }
+        assertEquals(600, loop.syncNs());
+    }
+
+    @Test
     void theSyncOfAStopIsABatchToo() {
         List<Long> batches = new ArrayList<>();
         var watch = new Stopwatch(Clock.SYSTEM, value -> batches.add(loop.currentBatch()));

@@ -64,7 +64,7 @@ public interface PeerLinks extends AutoCloseable {
     /// The number of reachable members.
     int active();
 
-    /// The smoothed round-trip time of probes in seconds, if the last one was answered.
+    /// The round-trip time of recent probes in seconds, if the last one was answered.
     OptionalDouble roundTripSeconds(long id);
 
     /// Closes all connections.

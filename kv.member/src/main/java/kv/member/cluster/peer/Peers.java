@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.pb.raftpb.MessageType;
@@ -79,6 +80,18 @@ public final class Peers implements PeerEvents, AutoCloseable {
     /// The links that [#open] has set.
     public PeerLinks links() {
         return links;
+    }
+
+    /// The round trip to the leader, or that to a majority of the voters if it is longer. A member
+    /// that does not answer probes counts as near.
+    public long roundTripNs(long leader) {
+        long[] voters =
+                membership.get().voters().stream().mapToLong(this::probedNs).sorted().toArray();
+        return Math.max(probedNs(leader), voters.length == 0 ? 0 : voters[voters.length / 2]);
+    }
+
+    private long probedNs(long id) {
+        return (long) (links.roundTripSeconds(id).orElse(0) * TimeUnit.SECONDS.toNanos(1));
     }
 
     /// Connects to new members and to those whose addresses have changed, and disconnects removed

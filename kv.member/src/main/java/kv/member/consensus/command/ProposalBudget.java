@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class ProposalBudget {
 
     private static final int RESERVED_SHARE = 8;
+    private static final int WINDOW_SHARE = 8;
 
     private final long clientBytes;
     private final long allBytes;
@@ -46,6 +47,12 @@ public final class ProposalBudget {
     /// @return false if the limit is reached
     public boolean admitInternal(long bytes) {
         return take(bytes, allBytes);
+    }
+
+    /// Creates the size of the window for large proposals. It takes at most an eighth of the limit,
+    /// so that it also fits into the queues of the links.
+    public WindowSize newWindowSize() {
+        return new WindowSize(allBytes / WINDOW_SHARE);
     }
 
     /// The bytes of all proposals in flight.

@@ -1,6 +1,7 @@
 /// Commands on their way through consensus.
 ///
 /// - [Proposer] checks commands, encodes them and passes them to kvd-raft.
+/// - [WindowSize] says how many bytes of large proposals may be under way.
 /// - [ProposalCheck] keeps entries out of the log that another member would misread.
 /// - [PendingProposal] is a command together with the callback for its result. [ProposalRegistry]
 ///   finds it when its log entry is applied.

@@ -3,15 +3,18 @@ package kv.member.service.lease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import kv.member.cluster.peer.LeaseRenewalBatch;
+import kv.member.loop.Clock;
 import kv.member.loop.Outbox;
+import kv.member.loop.RequestOverlap;
 import kv.member.service.lease.expiry.Renewal;
 import kv.transport.peer.client.PeerAnswer;
 
 /// Forwards lease renewals in batches to the leader of one term. Any thread.
 ///
 /// A renewal is sent at once if no batch is in flight. Otherwise it joins the next batch, which is
-/// sent when the response arrives, or when it is full.
+/// sent when it [may overlap][RequestOverlap] the others, or when it is full.
 ///
 /// If the leader does not support batches, each renewal gets its own request for the rest of the
 /// term. A member that restarts as another program can lead only in a later term.
@@ -21,8 +24,11 @@ final class RenewalBatcher {
     private static final int FIRST_SERVER_ERROR = 500;
 
     private final LeaseLeaderClient leader;
+    private final Clock clock;
     private List<ForwardedRenewal> nextBatch = new ArrayList<>();
     private int inFlightBatchCount;
+    private long sentNs;
+    private boolean timerRuns;
     private volatile boolean leaderSupportsBatches = true;
 
     /// A renewal with its two fallbacks. Either the renewal gets its result, or exactly one
@@ -33,8 +39,9 @@ final class RenewalBatcher {
     record ForwardedRenewal(Renewal renewal, Runnable sendAlone, Runnable retry) {
     }
 
-    RenewalBatcher(LeaseLeaderClient leader) {
+    RenewalBatcher(LeaseLeaderClient leader, Clock clock) {
         this.leader = leader;
+        this.clock = clock;
     }
 
     void forward(ForwardedRenewal renewal) {
@@ -48,12 +55,31 @@ final class RenewalBatcher {
     /// @return the batch to send now; may be empty
     private synchronized List<ForwardedRenewal> addToBatch(ForwardedRenewal renewal) {
         nextBatch.add(renewal);
-        return inFlightBatchCount == 0 || nextBatch.size() == LeaseRenewalBatch.MAX_LEASES
-                ? startBatch() : List.of();
+        return nextBatch.size() == LeaseRenewalBatch.MAX_LEASES ? startBatch() : startIfDue();
+    }
+
+    private synchronized List<ForwardedRenewal> startIfDue() {
+        long leftNs = sentNs + RequestOverlap.pauseNs(inFlightBatchCount) - clock.nowNs();
+        if (inFlightBatchCount == 0 || leftNs <= 0) {
+            return startBatch();
+        }
+        if (!timerRuns && !nextBatch.isEmpty()) {
+            timerRuns = true;
+            clock.after(TimeUnit.NANOSECONDS.toMillis(leftNs) + 1, () -> send(onTimer()));
+        }
+        return List.of();
+    }
+
+    private synchronized List<ForwardedRenewal> onTimer() {
+        timerRuns = false;
+        return startIfDue();
     }
 
     private synchronized List<ForwardedRenewal> startBatch() {
-        inFlightBatchCount += nextBatch.isEmpty() ? 0 : 1;
+        if (!nextBatch.isEmpty()) {
+            inFlightBatchCount++;
+            sentNs = clock.nowNs();
+        }
         return takeBatch();
     }
 
@@ -67,7 +93,7 @@ final class RenewalBatcher {
     /// @return the renewals that have waited for this response
     private synchronized List<ForwardedRenewal> onBatchEnd(boolean works) {
         inFlightBatchCount--;
-        return works ? startBatch() : takeBatch();
+        return works ? startIfDue() : takeBatch();
     }
 
     private void send(List<ForwardedRenewal> batch) {

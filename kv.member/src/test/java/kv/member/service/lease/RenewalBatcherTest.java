@@ -35,10 +35,12 @@ class RenewalBatcherTest {
     private final ArrayDeque<SentRequest> asked = new ArrayDeque<>();
     private final List<String> results = new ArrayList<>();
     private long term = 1;
-    private final LeaderChangeWaits changes = new LeaderChangeWaits(this::view, new Clock() {
+    private long nowMs;
+    private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
+    private final Clock clock = new Clock() {
         @Override
         public long nowNs() {
-            return 0;
+            return nowMs * 1_000_000;
         }
 
         @Override
@@ -48,9 +50,18 @@ class RenewalBatcherTest {
 
         @Override
         public void after(long delayMs, Runnable task) {
-            task.run();
+            long dueMs = nowMs + delayMs;
+            if (delayMs == 0) {
+                task.run();
+            } else {
+                timers.add(() -> {
+                    nowMs = dueMs;
+                    task.run();
+                });
+            }
         }
-    });
+    };
+    private final LeaderChangeWaits changes = new LeaderChangeWaits(this::view, clock);
     private final LeaderRoutes routes = new LeaderRoutes(new Network() {
         @Override
         public PeerLinks links(PeerIdentity self, PeerEvents events) {
@@ -62,7 +73,7 @@ class RenewalBatcherTest {
             asked.add(new SentRequest(request, new CompletableFuture<>()));
             return asked.getLast().answer();
         }
-    }, changes);
+    }, changes, clock);
 
     private record SentRequest(PeerRequest request, CompletableFuture<PeerAnswer> answer) {
 
@@ -123,6 +134,21 @@ class RenewalBatcherTest {
         assertTrue(asked.isEmpty());
         renew(5);
         assertArrayEquals(new long[] {5}, asked.remove().ids());
+    }
+
+    @Test
+    void batchesOverlapAfterAPause() {
+        renew(1, 2, 3);
+        assertEquals(1, timers.size());
+        timers.remove().run();
+        renew(4);
+        timers.remove().run();
+        assertEquals(List.of(1, 2, 1), asked.stream().map(one -> one.ids().length).toList());
+        assertEquals(3 + 5, nowMs);
+
+        asked.removeLast().respond(40);
+        assertEquals(List.of("4=40"), results);
+        assertTrue(timers.isEmpty());
     }
 
     @Test

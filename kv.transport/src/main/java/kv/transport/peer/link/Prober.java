@@ -12,13 +12,13 @@ final class Prober {
 
     private static final String PATH = "/raft/probing";
     private static final long INTERVAL_MS = 4_000;
-    private static final double WEIGHT = 0.25;
     private static final double NS_PER_SECOND = 1e9;
     private static final int OK = 200;
 
     private final PeerContext peer;
     private final NewConnectionCheck trial;
     private ScheduledFuture<?> schedule;
+    private double latestSeconds = Double.NaN;
     private volatile double seconds = Double.NaN;
 
     /// @param linked whether messages reach the peer
@@ -40,7 +40,8 @@ final class Prober {
         schedule.cancel(false);
     }
 
-    /// The smoothed round-trip time, if the last probe succeeded.
+    /// The lower of the last two round-trip times, if the last probe succeeded. A single probe may
+    /// have waited for a new connection or a processor.
     OptionalDouble seconds() {
         double now = seconds;
         return Double.isNaN(now) ? OptionalDouble.empty() : OptionalDouble.of(now);
@@ -58,11 +59,8 @@ final class Prober {
     }
 
     private void measured(double took) {
-        if (Double.isNaN(took) || Double.isNaN(seconds)) {
-            seconds = took;
-        } else {
-            seconds = seconds + WEIGHT * (took - seconds);
-        }
+        seconds = Double.isNaN(latestSeconds) ? took : Math.min(latestSeconds, took);
+        latestSeconds = took;
         if (!Double.isNaN(took)) {
             peer.counts().roundTripSeconds().observe(took);
         }

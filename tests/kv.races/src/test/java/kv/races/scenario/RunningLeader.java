@@ -149,6 +149,11 @@ final class RunningLeader implements AutoCloseable {
         }
 
         @Override
+        public long delayNs(long leader) {
+            return 0;
+        }
+
+        @Override
         public long applyWaitNs() {
             return 0;
         }

@@ -88,6 +88,11 @@ public class ForwardingOutputs implements RaftOutputs {
     }
 
     @Override
+    public long delayNs(long leader) {
+        return real.delayNs(leader);
+    }
+
+    @Override
     public long applyWaitNs() {
         return real.applyWaitNs();
     }
