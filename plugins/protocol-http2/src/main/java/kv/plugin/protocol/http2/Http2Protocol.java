@@ -144,7 +144,7 @@ final class Http2Protocol implements NettyProtocol, Upgrade {
         boolean anyPings = site != null && TlsConnections.secure(channel);
         return new Connection(anyPings
                 ? new Connection.Port(port.limits().withAnyPings(), port.streams(), port.counts(),
-                        port.openStreams())
+                        port.openStreams(), port.wideWindows())
                 : port, channel);
     }
 

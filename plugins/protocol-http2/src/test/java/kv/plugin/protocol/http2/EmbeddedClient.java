@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import kv.plugin.protocol.http2.connection.Connection;
 import kv.transport.netty.ReadGate;
 
@@ -30,7 +31,10 @@ final class EmbeddedClient {
     };
     private final ByteBuf inbound = Unpooled.buffer();
     private final Map<Integer, Call> calls = new HashMap<>();
-    private int initialWindow;
+    /// The size with which the window of a stream begins.
+    int initialWindow;
+    /// The connection's window, which this client only counts.
+    long connectionWindow = 0xFFFF;
     /// The stream of each received DATA frame.
     final List<Integer> dataStreamIds = new ArrayList<>();
     boolean receivedGoAway;
@@ -52,6 +56,7 @@ final class EmbeddedClient {
     }
 
     EmbeddedClient(Http2Protocol protocol) {
+        channel.freezeTime();
         protocol.adopt(channel, Unpooled.wrappedBuffer(
                 Frames.latin(Frames.PREFACE), Frames.bytes(Frames.EMPTY_SETTINGS)));
         send(Frames.frame(8, 0, 0, Frames.bytes("40000000")));
@@ -113,10 +118,11 @@ final class EmbeddedClient {
 
     private boolean sendData(Call call) {
         int length = Math.min(Math.min(call.window, FRAME_BYTES), call.unsentBytes());
-        if (length == 0 || call.ended || call.reset) {
+        if (length <= 0 || call.ended || call.reset) {
             return false;
         }
         call.window -= length;
+        connectionWindow -= length;
         send(Frames.frame(0, 0, call.id, ByteBufUtil.getBytes(call.unsent.readSlice(length))));
         return true;
     }
@@ -145,10 +151,25 @@ final class EmbeddedClient {
             }
             case 1 -> call.ended = (flags & 1) != 0;
             case 3 -> call.reset = payload.readInt() != 0;
-            case 4 -> initialWindow = flags == 0 ? payload.getInt(2) : initialWindow;
+            case 4 -> resizeWindows(flags == 0 ? payload.getInt(2) : initialWindow);
             case 7 -> receivedGoAway = true;
-            case 8 -> call.window += payload.readInt();
+            case 8 -> {
+                connectionWindow += stream == 0 ? payload.getInt(0) : 0;
+                call.window += payload.readInt();
+            }
             default -> { }
         }
+    }
+
+    private void resizeWindows(int bytes) {
+        calls.values().forEach(call -> call.window += bytes - initialWindow);
+        initialWindow = bytes;
+    }
+
+    /// Acknowledges the server's settings after a time.
+    void acknowledgeAfter(long ms) {
+        channel.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
+        send(Frames.frame(4, 1, 0, new byte[0]));
+        exchangeFrames();
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
 import kv.plugin.protocol.http2.header.RequestHead;
@@ -77,12 +78,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// @param streams creates the stream that serves a request
     /// @param counts the metrics of refused connections and streams
     /// @param openStreams the number of streams of all connections
-    public record Port(
-            Limits limits, StreamFactory streams, Counts counts, PortStreams openStreams) {
+    /// @param wideWindows the budget for the receive windows of far clients
+    public record Port(Limits limits, StreamFactory streams, Counts counts,
+            PortStreams openStreams, MemoryBudget wideWindows) {
 
         /// Creates the settings of a port that has no streams yet.
         public Port(Limits limits, StreamFactory streams, Counts counts) {
-            this(limits, streams, counts, new PortStreams());
+            this(limits, streams, counts, new PortStreams(),
+                    new MemoryBudget(limits.wideWindowsBytes()));
         }
     }
 
@@ -265,6 +268,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// Checks the time limits of the connection. Called once a second.
     public void tick() {
         if (stage != Stage.ENDED) {
+            inbound.windows().tick();
             watchdog.tick(this, reader.stuck(), outbound);
             flushed();
         }
@@ -289,7 +293,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             held.resume(outbound);
         }
         if (stage != Stage.ENDED) {
-            inbound.giveBack();
+            inbound.windows().giveBack();
         }
     }
 

@@ -143,7 +143,7 @@ final class FrameDecoder {
             throw wrongSize(payload);
         }
         if (ack) {
-            inbound.frameWithoutEffect();
+            inbound.settingsAcknowledged();
         } else {
             inbound.settings(payload);
         }

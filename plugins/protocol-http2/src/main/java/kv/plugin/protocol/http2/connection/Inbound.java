@@ -30,13 +30,12 @@ final class Inbound {
     /// The memory of requests that are incomplete or wait, and have no reservation.
     private final Tally unread;
     private final StreamQuota quota;
+    private final ReceiveWindows windows;
     private final IntObjectMap<Stream> streams = new IntObjectHashMap<>();
     private final ClosedStreams closed = new ClosedStreams();
     private int newestId;
     private int lastServedId = Integer.MAX_VALUE;
     private long streamWindow = 0xFFFF;
-    private int receiveWindow = Limits.RECEIVE_WINDOW_BYTES;
-    private int takenBytes;
 
     Inbound(Connection connection, Outbound outbound, Connection.Port port,
             ConnectionMemory.Account account) {
@@ -46,6 +45,7 @@ final class Inbound {
         abuse = new Abuse(limits);
         unread = new Tally(limits.memory().unread());
         quota = new StreamQuota(limits, port.openStreams(), account);
+        windows = new ReceiveWindows(connection, port.wideWindows());
     }
 
     /// The last stream that is or was processed, for a GOAWAY frame.
@@ -60,6 +60,10 @@ final class Inbound {
 
     Tally unread() {
         return unread;
+    }
+
+    ReceiveWindows windows() {
+        return windows;
     }
 
     /// From now on ignores new requests. The GOAWAY frame tells the client that they were not
@@ -158,7 +162,7 @@ final class Inbound {
     /// @param data without padding
     /// @param frameBytes with padding, as flow control counts it
     void data(int id, ByteBuf data, int frameBytes, boolean end) throws Http2Exception {
-        takeFromConnection(frameBytes);
+        windows.take(frameBytes);
         Stream stream = streams.get(id);
         if (stream == null) {
             strayData(id);
@@ -174,28 +178,6 @@ final class Inbound {
                 resetForFault(stream, Http2Error.PROTOCOL_ERROR);
             }
             stream.giveBackWindow();
-        }
-    }
-
-    /// Counts a DATA frame against the connection's receive window. Normally the window is enlarged
-    /// again immediately, because each stream has its own window. This is not done while the
-    /// connection is overloaded.
-    private void takeFromConnection(int frameBytes) throws Http2Exception {
-        receiveWindow -= frameBytes;
-        takenBytes += frameBytes;
-        if (receiveWindow < 0) {
-            throw new Http2Exception(Http2Error.FLOW_CONTROL_ERROR, "more DATA than the window");
-        }
-        giveBack();
-    }
-
-    /// Sends a WINDOW_UPDATE for the connection once half of its window is used.
-    void giveBack() {
-        if (takenBytes >= Limits.RECEIVE_WINDOW_BYTES / 2 && !connection.overloaded()) {
-            outbound.frame(Http2FrameTypes.WINDOW_UPDATE, 0, 0, Integer.BYTES)
-                    .writeInt(takenBytes);
-            receiveWindow += takenBytes;
-            takenBytes = 0;
         }
     }
 
@@ -231,6 +213,12 @@ final class Inbound {
         abuse.idleFrame();
         apply(settings);
         outbound.frame(Http2FrameTypes.SETTINGS, 1, 0, 0);
+    }
+
+    /// Handles the acknowledgement of the server's settings.
+    void settingsAcknowledged() throws Http2Exception {
+        abuse.idleFrame();
+        windows.onAcknowledged();
     }
 
     /// Applies settings in their order.
@@ -380,5 +368,6 @@ final class Inbound {
             stream.close(false);
         }
         unread.add(-unread.bytes()); // an incomplete header block
+        windows.repay();
     }
 }

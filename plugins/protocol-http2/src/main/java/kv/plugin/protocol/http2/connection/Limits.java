@@ -15,7 +15,7 @@ import kv.api.spi.memory.ClientMemory;
 public record Limits(
         long maxStreams, long pingMinMs, long pingIdleMs, long pingTimeoutMs, ClientMemory memory) {
 
-    /// Size of the receive window of the connection, and the largest one of a new stream.
+    /// The receive window of a near connection, and the largest one of a new stream on it.
     static final int RECEIVE_WINDOW_BYTES = 1024 * 1024;
 
     /// Maximum size of a request's header fields, counted as in HPACK (RFC 7541 §4.1). etcd's gRPC
@@ -54,6 +54,7 @@ public record Limits(
     private static final int STREAMS_FACTOR = 4;
     private static final int FEWEST_PORT_STREAMS = 8192;
     private static final int WAITING_STREAMS = 512;
+    private static final int WIDE_WINDOWS_SHARE = 3;
     private static final int SMALLEST_WINDOW_BYTES = 8 * 1024;
 
     /// Maximum number of [HalfClosedStreams]. It grows with the memory.
@@ -66,6 +67,11 @@ public record Limits(
     int portStreams() {
         return Math.clamp(memory.unread().limitBytes() / STREAM_BYTES * STREAMS_FACTOR,
                 FEWEST_PORT_STREAMS, Integer.MAX_VALUE);
+    }
+
+    /// The sum of the wide [ReceiveWindows] of all connections.
+    long wideWindowsBytes() {
+        return memory.unread().limitBytes() / WIDE_WINDOWS_SHARE;
     }
 
     /// The same limits, but the client may ping at any interval.

@@ -13,7 +13,8 @@ public final class StreamReceiveState {
     private final Connection connection;
     private final long headBytes;
     private long promisedBytes;
-    private int windowBytes;
+    /// What the window has gained or lost since the stream began.
+    private int windowChange;
     private long unreservedBytes;
     /// Null until the request needs one, and after it was released.
     private MemoryBudget.Reservation reservation;
@@ -26,7 +27,6 @@ public final class StreamReceiveState {
         this.connection = connection;
         this.headBytes = headBytes;
         this.promisedBytes = promisedBytes;
-        windowBytes = connection.limits().streamWindowBytes();
     }
 
     /// The bytes of the body that `content-length` promises and that have not arrived; -1 if the
@@ -48,24 +48,25 @@ public final class StreamReceiveState {
 
     /// Counts a DATA frame against the window.
     ///
-    /// @return false if the client has exceeded the stream's window, and also the default window
-    ///     that it may use before it has seen the settings
+    /// @return false if the client has exceeded the stream's window, and also the window that it
+    ///     may use before it has seen the latest settings
     boolean consumeWindow(int frameBytes) {
-        windowBytes -= frameBytes;
-        int usual = connection.limits().streamWindowBytes();
-        return windowBytes >= Math.min(0, usual - Limits.DEFAULT_WINDOW_BYTES);
+        windowChange -= frameBytes;
+        return frameBytes == 0
+                || connection.inbound().windows().toleratedStreamBytes() + windowChange >= 0;
     }
 
     /// Enlarges the window once half of it is used, or if it is too small for the expected bytes.
     ///
     /// @return the increment; 0 if there is none
     int enlargeWindow(int expectedBytes) {
-        int usual = connection.limits().streamWindowBytes();
+        int usual = connection.inbound().windows().streamBytes();
+        int windowBytes = usual + windowChange;
         if (waitsForMemory || windowBytes > usual / 2 && windowBytes >= expectedBytes) {
             return 0;
         }
         int increment = Math.max(usual, expectedBytes) - windowBytes;
-        windowBytes += increment;
+        windowChange += increment;
         return increment;
     }
 

@@ -6,6 +6,7 @@
 ///    [kv.plugin.protocol.http2.header.HeaderBlock] decodes header fields with Netty's HPACK
 ///    decoder.
 /// 2. [Inbound] applies the rules of the protocol to each frame and keeps the table of streams.
+///    [ReceiveWindows] decides how much the client may send.
 /// 3. The port's [StreamFactory] creates a [Stream] for a new request: a gRPC call or an HTTP
 ///    exchange.
 /// 4. The stream responds through [Outbound], which combines all frames of one event-loop turn in
