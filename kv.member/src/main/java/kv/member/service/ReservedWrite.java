@@ -18,10 +18,16 @@ import kv.store.range.VisitedKeys;
 record ReservedWrite(ReadBudget responseBudget, long visitedKeyCount, PendingProposal.Waiter waiter)
         implements PendingProposal.Waiter {
 
-    /// Proposes a command when there is memory for its response.
+    /// Proposes a command when its values are fetched, and there is memory for its response.
     ///
     /// @param rowBytes a result of [ResponseSizeEstimator]
     static void propose(ServiceContext context, CallContext call,
+            InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
+        ValuePrefetch.of(context, call, command).before(
+                () -> reserve(context, call, command, rowBytes, waiter), waiter::refused);
+    }
+
+    private static void reserve(ServiceContext context, CallContext call,
             InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
         VisitedKeys keys = context.view().get().visitedKeys();
         long keyCount =

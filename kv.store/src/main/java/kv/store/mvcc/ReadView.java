@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.spi.authentication.Identity;
@@ -25,6 +26,7 @@ import kv.store.quota.WriteGrowth;
 import kv.store.quota.WriteGrowth.Growth;
 import kv.store.range.Interval;
 import kv.store.range.KeyReads;
+import kv.store.range.NeededRows;
 import kv.store.range.RangeAnswer;
 import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
@@ -218,6 +220,27 @@ public final class ReadView {
     /// Estimates the responses to writes.
     public ResponseSizeEstimator expectedRows() {
         return new ResponseSizeEstimator(reads);
+    }
+
+    /// See [NeededRows#areCold].
+    public boolean needsColdRows(RequestOp write) {
+        try {
+            return neededRows(reads).areCold(write);
+        } catch (IllegalStateException closed) {
+            return false; // a snapshot has replaced the engine
+        }
+    }
+
+    /// See [NeededRows#fetch]. Runs on kvd-read.
+    public void fetchRows(RequestOp write, ReadBudget budget) {
+        read(0, (pinned, at) -> {
+            neededRows(pinned).fetch(write, budget);
+            return null;
+        });
+    }
+
+    private static NeededRows neededRows(KeyReads state) {
+        return new NeededRows(state, compare -> Compares.holds(compare, state));
     }
 
     /// Estimates the work of writes.

@@ -9,6 +9,7 @@
 ///
 /// Rows that a response holds on the heap are counted by a [ReadBudget] before they are read.
 /// [ResponseSizeEstimator] estimates them for a write, which cannot wait when it is applied.
+/// [NeededRows] predicts which rows it will read, so that they are fetched before.
 ///
 /// The key index knows the size of each row, so the length of a response is known before its rows
 /// are read. A response above 1 MiB is then read part by part, as fast as the client receives it.

@@ -14,6 +14,8 @@ import kv.store.schema.RevisionKey;
 /// No locks are needed, because a batch stays in the list until its rows are in the engine.
 public final class RowSource {
 
+    private static final int MAX_PROBED_BYTES = 16 << 10;
+
     private final List<PendingBatch> listed;
     private final PendingBatch[] batches;
     private final ValueCache cache;
@@ -83,6 +85,13 @@ public final class RowSource {
         return remember(main, sub, engine.getIfCached(Table.KEY, RevisionKey.of(main, sub)));
     }
 
+    /// Whether [#find] would not have to read from disk. Safe on event loops.
+    public boolean isInMemory(long main, long sub, int rowBytes) {
+        // The engine can only tell by copying the row.
+        return cache.contains(main, sub) || findPending(main, sub) != null
+                || rowBytes <= MAX_PROBED_BYTES && findWithoutWaiting(main, sub) != null;
+    }
+
     /// The pending batches of this state, oldest first.
     public List<PendingBatch> batches() {
         return List.of(batches);
@@ -113,14 +122,21 @@ public final class RowSource {
     }
 
     private Slice findInMemory(long main, long sub) {
+        if (findPending(main, sub) instanceof Slice pending) {
+            return pending;
+        }
+        byte[] cached = cache.get(main, sub);
+        return cached == null ? null : Slice.of(cached);
+    }
+
+    private Slice findPending(long main, long sub) {
         for (int i = batches.length - 1; i >= 0; i--) {
             Slice row = main >= batches[i].firstMain() ? batches[i].find(main, sub) : null;
             if (row != null) {
                 return row;
             }
         }
-        byte[] cached = cache.get(main, sub);
-        return cached == null ? null : Slice.of(cached);
+        return null;
     }
 
     private Slice remember(long main, long sub, byte[] row) {

@@ -45,6 +45,11 @@ public final class ValueCache {
         return stripe(main, sub).get(main, sub);
     }
 
+    /// Whether the revision's encoded KeyValue is cached.
+    boolean contains(long main, long sub) {
+        return stripe(main, sub).contains(main, sub);
+    }
+
     /// Caches a copy of a revision's encoded KeyValue, unless it is too large.
     public void put(long main, long sub, byte[] from, int offset, int length) {
         stripe(main, sub).put(main, sub, from, offset, length);
@@ -101,6 +106,10 @@ public final class ValueCache {
 
         synchronized long heldBytes() {
             return ring.capacity();
+        }
+
+        synchronized boolean contains(long main, long sub) {
+            return slots[find(main, sub)] != 0;
         }
 
         synchronized byte[] get(long main, long sub) {
