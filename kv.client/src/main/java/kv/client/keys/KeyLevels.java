@@ -16,6 +16,8 @@ public final class KeyLevels {
     /// Maximum number of names. A user would not read more.
     static final int MOST = 50;
 
+    /// The reads grow to this size, so that small folders share one.
+    private static final int MAX_READ_KEYS = 1_024;
     private static final ByteString ENDLESS = KeyPrefix.end(ByteString.EMPTY);
 
     private final ByteString prefix;
@@ -47,8 +49,10 @@ public final class KeyLevels {
     /// @param progress receives the names found so far; returns false to end the search
     public void search(Predicate<Found> progress) {
         ByteString from = prefix.isEmpty() ? ENDLESS : prefix;
+        int limit = MOST + 1;
         while (!from.equals(ENDLESS) || levels.isEmpty()) {
-            List<ByteString> keys = reader.keys(from, end, MOST + 1);
+            List<ByteString> keys = reader.keys(from, end, limit);
+            limit = Math.min(2 * limit, MAX_READ_KEYS);
             keys.forEach(this::add);
             if (keys.isEmpty()) {
                 break;

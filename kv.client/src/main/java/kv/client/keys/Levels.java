@@ -1,64 +1,71 @@
 package kv.client.keys;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import kv.api.pb.etcdserverpb.RangeRequest;
-import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 
-/// Lists a level of the keys, like a folder in a file system. It reads a few keys and then skips
-/// the others of the same lower level. So the time depends on the number of entries, not of keys.
-/// All reads see the same revision. Used by one thread.
+/// Lists a level of the keys, like a folder in a file system. Small lower levels share a read, and
+/// large ones are skipped. So the time depends on the number of entries, not of keys. All reads see
+/// the same revision. Used by one thread.
 public final class Levels implements Iterator<Level> {
 
-    private static final int MIN_KEYS = 32;
-    private static final int MAX_KEYS = 4_096;
-
-    private final KeySpace keys;
+    private final KeyCursor cursor;
     private final ByteString prefix;
     private final Separator separator;
-    private final RangeRequest.Builder request;
-    private final Deque<KeyValue> found = new ArrayDeque<>();
-    private long revision;
-    private boolean more = true;
+    /// The entry whose keys the cursor has yet to skip; null if none.
+    private ByteString unskipped;
+    /// The number of keys from the latest entry on.
+    private long remainingCount;
 
     /// @param prefix the beginning of all keys of the level; empty for all keys
     /// @param revision the revision to read; 0 for the current one
     public Levels(KeySpace keys, ByteString prefix, Separator separator, long revision) {
-        this.keys = keys;
+        this(new KeyCursor(keys, KeyRange.prefix(prefix), revision), prefix, separator);
+    }
+
+    private Levels(KeyCursor cursor, ByteString prefix, Separator separator) {
+        this.cursor = cursor;
         this.prefix = prefix;
         this.separator = separator;
-        this.revision = revision;
-        request = KeyRange.prefix(prefix).request().setKeysOnly(true).setLimit(MIN_KEYS);
     }
 
     /// Skips all entries up to one, to continue an earlier list. Call it before the first entry.
     ///
     /// @param name the last entry of the earlier list
     public void skipTo(ByteString name) {
-        request.setKey(separator.after(name, prefix.size()));
+        unskipped = name;
     }
 
     /// The revision of the entries; 0 before the first one if none was requested.
     public long revision() {
-        return revision;
+        return cursor.revision();
     }
 
-    /// Returns the number of keys of a lower level.
-    public long count(Level level) {
-        return keys.range(KeyRange.prefix(level.name()).request().setCountOnly(true)
-                .setRevision(revision).build()).getCount();
+    /// Lists the folder that [#next] has just returned, with the same reads. The result is valid
+    /// until the next call of this instance.
+    public Levels open(Level folder) {
+        return new Levels(cursor, folder.name(), separator);
+    }
+
+    /// Returns the number of keys of the entry that [#next] has last returned. It follows from the
+    /// counts in the responses, so it needs no read of its own.
+    public long countLatest() {
+        skip();
+        return remainingCount - cursor.remainingCount();
+    }
+
+    private void skip() {
+        if (unskipped != null) {
+            cursor.skipTo(separator.after(unskipped, prefix.size()));
+            unskipped = null;
+        }
     }
 
     @Override
     public boolean hasNext() {
-        if (found.isEmpty() && more) {
-            read();
-        }
-        return !found.isEmpty();
+        skip();
+        return cursor.peek().filter(first -> first.getKey().startsWith(prefix)).isPresent();
     }
 
     @Override
@@ -66,25 +73,9 @@ public final class Levels implements Iterator<Level> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        KeyValue first = found.remove();
-        ByteString name = separator.level(first.getKey(), prefix.size());
-        boolean folder = separator.continues(name, prefix.size());
-        request.setKey(separator.after(name, prefix.size()));
-        while (folder && !found.isEmpty() && found.peek().getKey().startsWith(name)) {
-            found.remove();
-        }
-        return new Level(name, folder, first);
-    }
-
-    /// Reads more keys. After a page of keys without a lower level, the next page is larger,
-    /// because there may be many of them.
-    private void read() {
-        RangeResponse page = keys.range(request.setRevision(revision).build());
-        revision = revision == 0 ? page.getHeader().getRevision() : revision;
-        found.addAll(page.getKvsList());
-        more = page.getMore();
-        boolean flat = found.stream().allMatch(
-                pair -> separator.level(pair.getKey(), prefix.size()).equals(pair.getKey()));
-        request.setLimit(flat ? Math.min(2 * request.getLimit(), MAX_KEYS) : MIN_KEYS);
+        KeyValue first = cursor.peek().orElseThrow();
+        remainingCount = cursor.remainingCount();
+        unskipped = separator.level(first.getKey(), prefix.size());
+        return new Level(unskipped, separator.continues(unskipped, prefix.size()), first);
     }
 }

@@ -1,6 +1,7 @@
 package kv.client.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -8,6 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
 import org.junit.jupiter.api.Test;
 
 class LevelsTest {
@@ -31,7 +36,59 @@ class LevelsTest {
         assertEquals(List.of("/a/x/", "/a/y/", "/a/z/"), names(keys, "/a/", "/"));
         assertTrue(keys.ranges() <= 4, "reads: " + keys.ranges());
         Levels levels = levels(keys, "/a/", "/");
-        assertEquals(3_000, levels.count(levels.next()));
+        levels.next();
+        assertEquals(3_000, levels.countLatest());
+    }
+
+    private static MemoryKeys folders(int count, int keysInEach) {
+        return new MemoryKeys().put(IntStream.range(0, count * keysInEach)
+                .mapToObj(i -> "/" + i % count + "/" + i + "=").toArray(String[]::new));
+    }
+
+    @Test
+    void smallFoldersShareTheirReadsEvenIfTheyAreOpenedAndCounted() {
+        MemoryKeys keys = folders(150, 100);
+        Levels levels = levels(keys, "/", "/");
+        int folderCount = 0;
+        for (; levels.hasNext(); folderCount++) {
+            Level folder = levels.next();
+            assertEquals(folder.first().getKey(), levels.open(folder).next().name());
+            assertEquals(100, levels.countLatest());
+        }
+        assertEquals(150, folderCount);
+        assertTrue(keys.ranges() <= 10, "reads: " + keys.ranges());
+    }
+
+    @Test
+    void largeFoldersGetSmallReads() {
+        MemoryKeys keys = folders(9, 2_000);
+        List<Long> limits = new ArrayList<>();
+        names(new KeySpace() {
+            @Override
+            public RangeResponse range(RangeRequest request) {
+                limits.add(request.getLimit());
+                return keys.range(request);
+            }
+
+            @Override
+            public TxnResponse txn(TxnRequest request) {
+                return keys.txn(request);
+            }
+        }, "/", "/");
+        assertEquals(List.of(32L, 128L, 32L), limits.subList(0, 3));
+        assertEquals(32, limits.getLast());
+    }
+
+    @Test
+    void anOpenedFolderEndsWithItsKeys() {
+        Levels levels = levels(new MemoryKeys().put("/a/1=", "/a/2/x=", "/a/2/y=", "/b="), "", "/");
+        Levels inside = levels.open(levels.next());
+        inside.next();
+        inside.next();
+        assertEquals(2, inside.countLatest());
+        assertFalse(inside.hasNext());
+        assertEquals(3, levels.countLatest());
+        assertEquals("/b", levels.next().name().toStringUtf8());
     }
 
     @Test

@@ -62,13 +62,10 @@ public final class ListCommand implements Callable<Integer> {
                 Level key = key(keys, TypedBytes.of(kvsh.place().key(typed)));
                 print(listing, key.name(), key, 1);
             }
-            boolean counts = detailed || !listing.simple();
             while (levels.hasNext()) {
                 Level level = levels.next();
                 ByteString name = level.name().substring(folder.size());
-                // Servers may need long to count the keys of a folder.
-                print(listing, name.isEmpty() ? level.name() : name, level,
-                        counts && level.folder() ? levels.count(level) : 1);
+                print(listing, name.isEmpty() ? level.name() : name, level, levels.countLatest());
             }
             LevelOptions.noteNarrowing(kvsh, readable);
         }
