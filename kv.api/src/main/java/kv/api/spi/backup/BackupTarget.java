@@ -69,6 +69,12 @@ public interface BackupTarget extends Closeable {
     /// @throws java.nio.file.NoSuchFileException if there is no such object
     InputStream read(String name) throws IOException;
 
+    /// Like [#read], for a command that has memory to spare. A target with slow responses may
+    /// fetch some tens of megabytes in advance.
+    default InputStream readAhead(String name) throws IOException {
+        return read(name);
+    }
+
     /// Lists objects in the order of their names.
     ///
     /// @param prefix the beginning of the names: empty, or whole segments with a `/` after each

@@ -14,7 +14,8 @@ import kv.member.loop.Clock;
 
 /// A backup target that retries calls during an outage, because a failed restore would have to
 /// start over. Nothing is retried until one call has succeeded: an earlier failure is more likely a
-/// wrong URL or password. Any thread.
+/// wrong URL or password. Only commands use it, so it [reads ahead][BackupTarget#readAhead]. Any
+/// thread.
 public final class RetryingBackupTarget implements BackupTarget {
 
     private static final long FIRST_PAUSE_MS = 250;
@@ -67,7 +68,7 @@ public final class RetryingBackupTarget implements BackupTarget {
 
     @Override
     public InputStream read(String name) throws IOException {
-        return new ResumingStream(name, retry(() -> target.read(name)));
+        return new ResumingStream(name, retry(() -> target.readAhead(name)));
     }
 
     @Override
@@ -90,7 +91,8 @@ public final class RetryingBackupTarget implements BackupTarget {
     }
 
     /// A stream that reopens its object after a read failure, and skips the bytes already
-    /// delivered.
+    /// delivered. It then no longer reads ahead, because on a narrow link, requests that share it
+    /// may all time out.
     private final class ResumingStream extends InputStream {
 
         private final String name;

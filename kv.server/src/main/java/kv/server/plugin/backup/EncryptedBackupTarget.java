@@ -50,7 +50,16 @@ public record EncryptedBackupTarget(BackupTarget target, List<BackupKey> keys)
 
     @Override
     public InputStream read(String name) throws IOException {
-        var in = new PushbackInputStream(target.read(name), HEADER_BYTES);
+        return decrypt(name, target.read(name));
+    }
+
+    @Override
+    public InputStream readAhead(String name) throws IOException {
+        return decrypt(name, target.readAhead(name));
+    }
+
+    private InputStream decrypt(String name, InputStream stored) throws IOException {
+        var in = new PushbackInputStream(stored, HEADER_BYTES);
         try {
             return open(name, in);
         } catch (IOException e) {

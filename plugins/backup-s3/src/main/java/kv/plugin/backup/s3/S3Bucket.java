@@ -61,8 +61,13 @@ final class S3Bucket {
     /// Sends a request that may take a multiple of the usual time.
     <T> T call(String verb, String object, int timeoutFactor, Function<S3Client, T> request)
             throws IOException {
+        return await(verb, object, timeoutFactor, start(request));
+    }
+
+    /// Waits for the response to a request from [#start].
+    <T> T await(String verb, String object, int timeoutFactor, Future<T> response)
+            throws IOException {
         String failed = "cannot " + verb + " " + url + object + ": ";
-        Future<T> response = start(request);
         try {
             return response.get(timeoutFactor * timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {

@@ -4,6 +4,9 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Future;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -26,9 +29,14 @@ final class S3Download extends InputStream {
 
     private final S3Bucket bucket;
     private final String name;
+    private final int maxRequests;
+    /// The requests for the ranges that follow `range`, in their order.
+    private final Deque<Future<Range>> requests = new ArrayDeque<>();
     private Range range;
 
-    S3Download(S3Bucket bucket, String name) throws IOException {
+    /// @param maxRequests how many ranges are requested at a time once the first is used up
+    S3Download(S3Bucket bucket, String name, int maxRequests) throws IOException {
+        this.maxRequests = maxRequests;
         this.bucket = bucket;
         this.name = name;
         range = bucket.call("read", name, s3 -> fetch(s3, 0, FIRST_RANGE_BYTES, null));
@@ -57,6 +65,7 @@ final class S3Download extends InputStream {
         if (skipped <= range.bytes().remaining()) {
             range.bytes().position(range.bytes().position() + (int) skipped);
         } else {
+            cancelRequests();
             range = new Range(
                     ByteBuffer.allocate(0), position + skipped, range.objectBytes(), range.etag());
         }
@@ -65,10 +74,36 @@ final class S3Download extends InputStream {
 
     private boolean hasMore() throws IOException {
         if (!range.bytes().hasRemaining() && range.endOffset() < range.objectBytes()) {
-            range = bucket.call("read", name,
-                    s3 -> fetch(s3, range.endOffset(), LATER_RANGE_BYTES, range.etag()));
+            try {
+                requestNextRanges();
+                range = bucket.await("read", name, 1, requests.remove());
+            } catch (IOException failed) {
+                cancelRequests(); // they do not follow the current range
+                throw failed;
+            }
         }
         return range.bytes().hasRemaining();
+    }
+
+    private void requestNextRanges() throws IOException {
+        String etag = range.etag();
+        while (requests.size() < maxRequests) {
+            long from = range.endOffset() + (long) requests.size() * LATER_RANGE_BYTES;
+            if (from >= range.objectBytes()) {
+                return;
+            }
+            requests.add(bucket.start(s3 -> fetch(s3, from, LATER_RANGE_BYTES, etag)));
+        }
+    }
+
+    private void cancelRequests() {
+        requests.forEach(request -> request.cancel(true));
+        requests.clear();
+    }
+
+    @Override
+    public void close() {
+        cancelRequests();
     }
 
     /// @param tag the ETag of earlier ranges, or null; keeps two versions of the object apart

@@ -14,6 +14,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 record S3Target(S3Bucket bucket) implements BackupTarget {
 
     private static final int MAX_PAGE_KEYS = 1000;
+    private static final int RANGES_AHEAD = 8;
 
     @Override
     public void write(String name, Content content) throws IOException {
@@ -28,7 +29,12 @@ record S3Target(S3Bucket bucket) implements BackupTarget {
 
     @Override
     public InputStream read(String name) throws IOException {
-        return new S3Download(bucket, name);
+        return new S3Download(bucket, name, 1);
+    }
+
+    @Override
+    public InputStream readAhead(String name) throws IOException {
+        return new S3Download(bucket, name, RANGES_AHEAD);
     }
 
     @Override

@@ -31,6 +31,9 @@ final class LoopbackS3 implements AutoCloseable {
     /// How many of the next responses with an object end in the middle.
     final AtomicInteger responsesToBreak = new AtomicInteger();
 
+    /// The number of requests for ranges of objects.
+    final AtomicInteger rangeCount = new AtomicInteger();
+
     /// Whether a truncated list omits its continuation token, and whether the server ignores
     /// `start-after`.
     volatile boolean omitsTokens;
@@ -112,6 +115,7 @@ final class LoopbackS3 implements AutoCloseable {
             refuse(exchange, 416, "InvalidRange");
         } else {
             String[] range = exchange.getRequestHeaders().getFirst("Range").split("[=-]");
+            rangeCount.incrementAndGet();
             int from = Integer.parseInt(range[1]);
             int end = Math.min(object.length, Integer.parseInt(range[2]) + 1);
             exchange.getResponseHeaders().set("ETag", tag);

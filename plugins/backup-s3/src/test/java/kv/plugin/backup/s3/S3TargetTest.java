@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Random;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
 import kv.tck.backup.BackupTargetContract;
+import kv.testing.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,42 @@ class S3TargetTest extends BackupTargetContract {
                 out.write(new byte[12_000_000]);
                 assertEquals(2 * partBytes, server.uploads.get("kvd/a").size());
             }));
+        }
+    }
+
+    private byte[] storeRanges(int laterCount) {
+        byte[] content = new byte[(1 + 3 * laterCount << 20) - 5];
+        new Random(1).nextBytes(content);
+        server.objects.put("kvd/a", content);
+        return content;
+    }
+
+    @Test
+    void readsEightRangesAheadOnceTheFirstIsUsedUp() throws IOException {
+        byte[] content = storeRanges(10);
+        int skipped = (1 << 20) + 1;
+        try (BackupTarget target = open(); InputStream in = target.readAhead("a")) {
+            in.readNBytes(skipped - 1);
+            assertEquals(1, server.rangeCount.get());
+            in.readNBytes(1);
+            Polling.await("eight more requests", () -> server.rangeCount.get() == 1 + 8);
+            assertArrayEquals(
+                    Arrays.copyOfRange(content, skipped, content.length), in.readAllBytes());
+            assertEquals(1 + 10, server.rangeCount.get());
+        }
+    }
+
+    @Test
+    void aSkipOrAFailureDropsWhatWasReadAhead() throws IOException {
+        byte[] content = storeRanges(4);
+        try (BackupTarget target = open(); InputStream in = target.readAhead("a")) {
+            in.readNBytes(2 << 20);
+            in.skipNBytes(3 << 20);
+            server.objects.put("kvd/a", content.clone()); // has another ETag
+            assertThrows(IOException.class, in::read);
+            server.objects.put("kvd/a", content);
+            assertArrayEquals(
+                    Arrays.copyOfRange(content, 5 << 20, content.length), in.readAllBytes());
         }
     }
 
