@@ -5,6 +5,7 @@ import java.util.List;
 import kv.bench.backup.BackupCommand;
 import kv.bench.contest.ReportCommand;
 import kv.bench.cores.CoresCommand;
+import kv.bench.distance.DistanceCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, OverloadCommand.class, BackupCommand.class,
+            DistanceCommand.class,
             YearCommand.class, CoresCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 

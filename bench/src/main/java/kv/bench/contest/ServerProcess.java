@@ -1,6 +1,7 @@
 package kv.bench.contest;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -29,6 +31,8 @@ public final class ServerProcess implements AutoCloseable {
     /// Long enough for a new member to receive a store of 100 GB.
     private static final long DEADLINE_S = 3600;
     private static final long QUOTA_BYTES = 64L << 30;
+    private static final String SLOW_SYNCS =
+            "tests/kv.integration/src/test/resources/kv/integration/sick/slow-syncs.py";
     private static final String JOIN = "--initial-cluster-state=existing";
     private static final Pattern SAFEPOINT_NS = Pattern.compile("Total: (\\d+) ns");
 
@@ -40,6 +44,7 @@ public final class ServerProcess implements AutoCloseable {
     private String endpoint = "http://127.0.0.1:" + clientPort;
     private String status = endpoint;
     private String peer = "http://127.0.0.1:" + LoopbackPorts.findFree();
+    private Optional<String> relayUrl = Optional.empty();
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
     private List<String> commandPrefix = List.of();
@@ -93,10 +98,23 @@ public final class ServerProcess implements AutoCloseable {
         commandPrefix = List.of("taskset", "--cpu-list", cores);
     }
 
-    /// Runs the server through this command from its next start on. The command must replace itself
-    /// with the server.
-    public void launchThrough(String... command) {
-        commandPrefix = List.of(command);
+    /// Makes each sync of the server take this much longer, from its next start on. Needs `python3`
+    /// and Linux 5.19.
+    public void delaySyncs(Duration delay) {
+        try {
+            Path file = Files.writeString(
+                    directory.resolve("sync-delay"), Long.toString(delay.toMillis()));
+            commandPrefix = List.of("python3",
+                    Path.of(System.getProperty("kvd.root", ""), SLOW_SYNCS).toString(),
+                    file.toString());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /// Makes the other members connect to this URL. Must be called before the start.
+    public void advertisePeerUrl(String url) {
+        relayUrl = Optional.of(url);
     }
 
     /// Restarts the server, and tells it that the machine has this many processors. Java's own
@@ -121,7 +139,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /// The part of `--initial-cluster` that describes this member.
     String initialCluster() {
-        return name + "=" + peer;
+        return name + "=" + relayUrl.orElse(peer);
     }
 
     /// Starts the server without waiting.
@@ -135,7 +153,7 @@ public final class ServerProcess implements AutoCloseable {
                 "--listen-client-urls", endpoint,
                 "--advertise-client-urls", endpoint,
                 "--listen-peer-urls", peer,
-                "--initial-advertise-peer-urls", peer,
+                "--initial-advertise-peer-urls", relayUrl.orElse(peer),
                 "--initial-cluster", initialCluster,
                 "--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
         command.addAll(0, commandPrefix);

@@ -11,6 +11,7 @@ import kv.bench.load.KeySpace;
 import kv.bench.load.LoadPlan;
 import kv.bench.load.LoadRun;
 import kv.bench.load.Operation;
+import kv.bench.process.ReadDelay;
 
 /// Measures gets while `strace` delays each read of a file by 20 ms. The rate then shows how many
 /// reads the server runs at once.
@@ -25,19 +26,13 @@ record SlowDiskTrial(Contest.Turn turn, ServerProcess server, Duration time) {
             new BulkLoad(writer, turn.progress()).keys(VALUES);
         }
         server.restartWithProcessors(64);
-        Process delay = new ProcessBuilder("strace", "-fqq", "-o", "/dev/null", "-e",
-                "trace=pread64", "-e", "inject=pread64:delay_enter=20ms",
-                "-p", Long.toString(server.costs().pid())).inheritIO().start();
-        try (Clients clients = Clients.connect(server.endpoint(), CLIENTS)) {
+        try (var delay = new ReadDelay(server.costs().pid());
+                Clients clients = Clients.connect(server.endpoint(), CLIENTS)) {
             double rate = LoadRun.of(clients,
                     new LoadPlan(Operation.GET, VALUES, CLIENTS, 0, time, time), () -> { })
                     .requireNoFailure().throughput();
-            if (!delay.isAlive()) {
-                throw new IOException("strace cannot trace the server; run this group as root");
-            }
+            delay.requireActive();
             turn.read(Measure.CORES_DISK_RATE, rate);
-        } finally {
-            delay.destroyForcibly().waitFor();
         }
     }
 }

@@ -1,8 +1,6 @@
 package kv.bench.overload;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import kv.bench.contest.BenchCertificates;
@@ -16,9 +14,7 @@ import kv.bench.pods.ApiServerConnections;
 record OverloadTrial(Settings settings, CostlyLoad load, Contest.Turn turn, ServerCluster cluster,
         DeadlineClient client) {
 
-    private static final String SLOW_SYNCS =
-            "tests/kv.integration/src/test/resources/kv/integration/sick/slow-syncs.py";
-    private static final String SYNC_DELAY_MS = "50";
+    private static final Duration SYNC_DELAY = Duration.ofMillis(50);
     private static final int FIRST_CLIENTS = 4;
     private static final int MAX_CLIENTS = 1_024;
     /// Twice the clients count as faster if they raise the rate by this factor.
@@ -38,13 +34,11 @@ record OverloadTrial(Settings settings, CostlyLoad load, Contest.Turn turn, Serv
     static void run(Settings settings, CostlyLoad load, Contest.Turn turn)
             throws IOException, InterruptedException {
         var certificates = BenchCertificates.create(turn.directory().resolve("tls"));
-        Path delay = Files.writeString(turn.directory().resolve("sync-delay"), SYNC_DELAY_MS);
         try (ServerCluster cluster = ServerCluster.launch(
                 turn.binary(), turn.directory(), settings.members(), member -> {
                     member.secure(certificates);
                     if (load == CostlyLoad.PUTS) {
-                        member.launchThrough("python3", Path.of(System.getProperty("kvd.root", ""),
-                                SLOW_SYNCS).toString(), delay.toString());
+                        member.delaySyncs(SYNC_DELAY);
                     }
                 }).healthy();
                 var connections =
