@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import kv.bench.load.Clients;
 import kv.bench.pods.ApiServerConnections;
 import kv.bench.pods.GrpcMethods;
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import kv.bench.contest.LoopbackPorts;
 
 /// Forwards TCP connections on loopback with a delay, at any bandwidth. Thread-safe.
@@ -85,7 +86,9 @@ final class DelayRelay implements AutoCloseable {
     private static void send(BlockingQueue<Chunk> link, Socket to) {
         try (to) {
             for (Chunk next = link.take(); next.bytes().length > 0; next = link.take()) {
-                Thread.sleep(Duration.ofNanos(next.dueNs() - System.nanoTime()));
+                while (next.dueNs() - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(next.dueNs() - System.nanoTime());
+                }
                 to.getOutputStream().write(next.bytes());
             }
         } catch (IOException | InterruptedException cut) {
