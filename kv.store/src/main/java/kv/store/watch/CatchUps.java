@@ -133,12 +133,15 @@ final class CatchUps {
         }
         EventFilter filter = group.filter();
         long from = group.first();
+        // The store may be newer than the hub. A watcher that passed the hub would then get a
+        // progress response below its last event.
+        long last = hub.revision();
         reading = true;
         scanWatchers = group.watchers;
         hub.read(() -> {
             HistoryScan.Result result = scanWatchers.isEmpty() ? new HistoryScan.Unavailable()
                     : new HistoryScan(feed.reads(), filter, from, hub.limits().revisionBytes())
-                            .run();
+                            .run(last);
             return () -> scanned(group.watchers, result);
         }, () -> scanned(group.watchers, new HistoryScan.Unavailable()));
     }
@@ -220,9 +223,7 @@ final class CatchUps {
                     index.add(watcher.slot());
                 }
             }
-            // The scan may have read a newer state, whose events kvd-apply is still encoding.
-            hub.delivery().deliver(
-                    index, batch, prevs, Math.max(hub.revision(), batch.lastRevision()));
+            hub.delivery().deliver(index, batch, prevs, hub.revision());
             for (Watcher watcher : watchers) {
                 if (watcher.state() == Watcher.State.CATCHING_UP) {
                     watcher.skipTo(batch.lastRevision() + 1);

@@ -182,9 +182,7 @@ public final class WatchStream {
         watcher.skipTo(hub.revision() + 1);
         if (upToDate(watcher) && !watcher.has(Watcher.Flag.CLIENT_KNOWS_NEXT)) {
             watcher.set(Watcher.Flag.CLIENT_KNOWS_NEXT, true);
-            // A catch-up from storage can be ahead of the hub's revision.
-            respond(WatchResponse.newBuilder().setHeader(hub.header(watcher.next() - 1))
-                    .setWatchId(watcher.id()));
+            respond(hub.responseAtHubRevision().setWatchId(watcher.id()));
         }
     }
 

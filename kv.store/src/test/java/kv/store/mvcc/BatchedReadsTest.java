@@ -95,7 +95,7 @@ class BatchedReadsTest {
     void aWatcherThatCatchesUpTakesPreviousValuesInBatches() {
         KeySet all = KeySet.of(List.of(Interval.of(ALL.getKey(), ALL.getRangeEnd())));
         var found = assertInstanceOf(HistoryScan.Found.class, new HistoryScan(store.view().reads(),
-                new EventFilter(all, all, true, true), KEYS + 2, 1L << 30).run());
+                new EventFilter(all, all, true, true), KEYS + 2, 1L << 30).run(Long.MAX_VALUE));
         assertEquals(KEYS, found.batch().size());
         assertTrue(lookups > 1 && lookups < 10, lookups + " lookups");
     }

@@ -79,7 +79,7 @@ class InvalidStoredRowsTest {
     private List<Event> history() {
         KeySet keys = KeySet.of(List.of(Interval.of(KEY, ByteString.EMPTY)));
         var found = (HistoryScan.Found) new HistoryScan(store.view().reads(),
-                new EventFilter(keys, keys, true, true), 2, 1 << 20).run();
+                new EventFilter(keys, keys, true, true), 2, 1 << 20).run(Long.MAX_VALUE);
         int[] events = IntStream.range(0, found.batch().size()).toArray();
         return EventsResponse.of(new byte[0], 1, false, new Selection(
                 found.batch(), events, found.prevs(), 0, events.length)).decode().getEventsList();

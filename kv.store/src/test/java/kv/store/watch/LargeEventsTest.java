@@ -31,7 +31,7 @@ class LargeEventsTest {
         KeySet all = KeySet.of(List.of(TestClient.all().interval()));
         HistoryScan.Found found = assertInstanceOf(HistoryScan.Found.class, new HistoryScan(
                 world.store.watch().reads(), new EventFilter(all, all, true, true), 22,
-                1L << 30).run());
+                1L << 30).run(Long.MAX_VALUE));
         assertEquals(22, found.batch().firstRevision());
         assertEquals(29, found.batch().lastRevision(), "8 MB of pairs");
         assertEquals(8, found.batch().size());

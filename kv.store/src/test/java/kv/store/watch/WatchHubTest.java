@@ -273,8 +273,8 @@ class WatchHubTest {
         world.put("a", "3");
         late.open(client).create(0, TestClient.options("a", "", 2));
         world.run();
-        assertEquals(List.of("a@2", "a@3", "a@4"), client.events(0));
-        assertEquals(4, client.last().getHeader().getRevision());
+        assertEquals(List.of("a@2", "a@3"), client.events(0));
+        assertEquals(3, client.last().getHeader().getRevision());
     }
 
     @Test

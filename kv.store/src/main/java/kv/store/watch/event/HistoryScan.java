@@ -12,7 +12,8 @@ import kv.store.schema.BigEndian;
 import kv.store.schema.RevisionKey;
 
 /// Reads from storage the events that a group of watchers has missed, in one pass over the rows of
-/// consecutive revisions. Runs on kvd-watch; one thread.
+/// consecutive revisions, or of the [few][ChangedRevisions] that have changed their keys. Runs on
+/// kvd-watch; one thread.
 ///
 /// 1. Collect the events, until [EventCollector] is full or enough rows have been read.
 /// 2. Load the previous key-value pairs, one revision after the other, until events and pairs
@@ -70,7 +71,10 @@ public final class HistoryScan {
     }
 
     /// Runs the scan.
-    public Result run() {
+    ///
+    /// @param last the last revision to read, if the state has it
+    public Result run(long last) {
+        long end = Math.min(last, reads.revision()) + 1;
         Pins pins = reads.pins();
         long pinned = pins.pin(from - 1) ? from - 1 : pins.pin(from) ? from : -1;
         if (pinned < 0) {
@@ -78,11 +82,11 @@ public final class HistoryScan {
             return new Unavailable();
         }
         try {
-            scan();
+            scan(end);
             if (tooLarge == from) {
                 return new TooLarge(from);
             }
-            EventBatch batch = gathering.build(stopped ? lastSeen : reads.revision());
+            EventBatch batch = gathering.build(stopped ? lastSeen : end - 1);
             return withPrevs(tooLarge == 0 ? batch : until(lastSeen, batch));
         } catch (IllegalStateException closed) {
             if (!pins.retired()) {
@@ -94,22 +98,31 @@ public final class HistoryScan {
         }
     }
 
-    private void scan() {
+    private void scan(long end) {
         List<PendingBatch> batches = reads.rows().batches();
-        long pending = reads.revision() + 1;
+        long pending = end;
         for (PendingBatch batch : batches) {
             pending = Math.min(pending, batch.firstMain());
         }
         if (from < pending) {
-            reads.rows().engine().scan(Table.KEY, RevisionKey.of(from, 0),
-                    RevisionKey.of(pending, 0), (key, value) -> take(RevisionKey.main(key),
-                            RevisionKey.tombstone(key), Slice.of(RangeResult.normalize(value))));
+            long storedEnd = pending;
+            ChangedRevisions.ifFew(reads, filter.keys(), from, storedEnd).ifPresentOrElse(
+                    few -> few.forEach(revision -> scanStored(revision, revision + 1)),
+                    () -> scanStored(from, storedEnd));
         }
         if (!stopped) {
             gathering.expect(EventBatch.pendingBytes(reads, from, filter.keys()::contains));
-            reads.rows().forEachPending(from, reads.revision(), (key, value) ->
+            reads.rows().forEachPending(from, end - 1, (key, value) ->
                     take(BigEndian.get(key.array(), key.offset()),
                             key.length() == RevisionKey.TOMBSTONE_SIZE, value));
+        }
+    }
+
+    private void scanStored(long first, long end) {
+        if (!stopped) {
+            reads.rows().engine().scan(Table.KEY, RevisionKey.of(first, 0), RevisionKey.of(end, 0),
+                    (key, value) -> take(RevisionKey.main(key), RevisionKey.tombstone(key),
+                            Slice.of(RangeResult.normalize(value))));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.spi.storage.Slice;
 import kv.store.range.Interval;
 
@@ -45,6 +46,13 @@ public final class KeySet {
                 || Arrays.compareUnsigned(next.to(), last.to()) > 0)) {
             ranges.set(ranges.size() - 1, new Interval(last.from(), next.to(), false));
         }
+    }
+
+    /// All keys as ranges, none of which is empty or marked as a single key.
+    List<Interval> intervals() {
+        return Stream.concat(ranges.stream().filter(range -> !range.empty()),
+                singles.stream().map(ByteString::toByteArray)
+                        .map(key -> new Interval(key, Interval.after(key), false))).toList();
     }
 
     /// Whether one of the ranges contains the key.
