@@ -7,6 +7,8 @@
 /// The native library for the platform is in `lib/` of the image, where it is loaded without a
 /// temporary file.
 module kv.plugin.storage.rocksdb {
+    // For the size of the memory.
+    requires jdk.management;
     requires kv.api;
     // RocksDB has no module descriptor, so it is an automatic module on the module path. The image
     // adds a descriptor.

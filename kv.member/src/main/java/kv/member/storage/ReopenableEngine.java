@@ -60,6 +60,11 @@ final class ReopenableEngine implements StorageEngine {
     }
 
     @Override
+    public List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
+        return engine.getAll(table, keys, totalBytes);
+    }
+
+    @Override
     public byte[] getIfCached(Table table, byte[] key) {
         return engine.getIfCached(table, key);
     }

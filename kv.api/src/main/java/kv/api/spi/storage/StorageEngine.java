@@ -53,6 +53,14 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
         return keys.stream().map(key -> get(table, key)).toList();
     }
 
+    /// Like [#getAll(Table, List)], for one of the calls that read a large response. An engine may
+    /// prepare for the further ones.
+    ///
+    /// @param totalBytes the size of the values of all these calls; 0 if it is not known
+    default List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
+        return getAll(table, keys);
+    }
+
     /// Creates a snapshot of the last commit.
     StorageSnapshot snapshot();
 

@@ -41,10 +41,16 @@ final class ConcurrentGets implements AutoCloseable {
 
     /// Returns the values in the order of the keys. No call of `get` outlives this one, even if
     /// it fails, so the caller's hold on the database covers them all.
-    List<byte[]> getAll(List<byte[]> keys, UnaryOperator<byte[]> get) {
+    ///
+    /// @param onCold runs at the end if most reads have waited for the disk
+    List<byte[]> getAll(List<byte[]> keys, UnaryOperator<byte[]> get, Runnable onCold) {
         Batch batch = new Batch(keys, get);
         batch.run();
-        return batch.awaitValues();
+        List<byte[]> values = batch.awaitValues();
+        if (batch.waitedCount.get() > keys.size() / 2) {
+            onCold.run();
+        }
+        return values;
     }
 
     @Override
@@ -59,6 +65,7 @@ final class ConcurrentGets implements AutoCloseable {
         private final UnaryOperator<byte[]> get;
         private final byte[][] values;
         private final AtomicInteger nextIndex = new AtomicInteger();
+        private final AtomicInteger waitedCount = new AtomicInteger();
         private final Semaphore finishedReads = new Semaphore(0);
         private volatile Throwable failure;
         private volatile boolean lacksThreads;
@@ -89,8 +96,11 @@ final class ConcurrentGets implements AutoCloseable {
                 values[index] = value;
                 long waitedNs = WAITED_NS + (value == null ? 0 : WAITED_NS_PER_BYTE * value.length);
                 boolean severalLeft = values.length - nextIndex.get() > 1;
-                if (severalLeft && !lacksThreads && clockNs.getAsLong() - startNs > waitedNs) {
-                    addThread();
+                if (clockNs.getAsLong() - startNs > waitedNs) {
+                    waitedCount.incrementAndGet();
+                    if (severalLeft && !lacksThreads) {
+                        addThread();
+                    }
                 }
             } catch (RuntimeException | Error failed) {
                 failure = failed;

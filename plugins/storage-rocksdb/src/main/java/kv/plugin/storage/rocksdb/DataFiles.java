@@ -106,7 +106,8 @@ record DataFiles(RocksDB db, ColumnFamilyHandle blobFamily) {
         }
     }
 
-    private List<Path> liveFiles() throws RocksDBException {
+    /// The table files and the blob files.
+    List<Path> liveFiles() throws RocksDBException {
         String directory = db.getName();
         return db.getLiveFiles(false).files.stream().map(name -> Path.of(directory, name))
                 .filter(DataFiles::hasRows).toList();

@@ -1,5 +1,6 @@
 package kv.plugin.storage.rocksdb;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class RocksEngine implements StorageEngine {
     private final EngineGate gate = new EngineGate("RocksDB");
     private final Set<RocksSnapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final SpaceReclaimer upkeep;
+    private final FileReadAhead readAhead;
     private volatile CommitPoint point;
     private volatile StorageException failure;
 
@@ -45,6 +47,7 @@ final class RocksEngine implements StorageEngine {
         this.reads = new RocksReads(
                 db, families, new CacheOdds(), new ConcurrentGets(System::nanoTime));
         this.upkeep = new SpaceReclaimer(reads, room, this::rewrite);
+        this.readAhead = new FileReadAhead(this::dataFiles, System::nanoTime);
         this.writes = new RocksWrites(reads);
         byte[] stored = reads.get(families.getFirst(), read, BatchBytes.POINT_KEY);
         point = stored == null ? CommitPoint.NONE : BatchBytes.decode(stored);
@@ -97,11 +100,28 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public List<byte[]> getAll(Table table, List<byte[]> keys) {
+        return getAll(table, keys, 0);
+    }
+
+    @Override
+    public List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
         Lock passage = enter();
         try {
-            return reads.gets().getAll(keys, key -> reads.get(reads.family(table), read, key));
+            List<byte[]> values = reads.gets().getAll(keys,
+                    key -> reads.get(reads.family(table), read, key),
+                    () -> readAhead.onColdBatch(totalBytes));
+            readAhead.advance(totalBytes);
+            return values;
         } finally {
             passage.unlock();
+        }
+    }
+
+    private List<Path> dataFiles() {
+        try {
+            return reads.files().liveFiles();
+        } catch (RocksDBException e) {
+            throw reads.broken(e);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import kv.api.spi.storage.StorageException;
 import org.junit.jupiter.api.AutoClose;
@@ -42,14 +44,14 @@ class ConcurrentGetsTest {
 
     @Test
     void readsFromMemoryUseNoOtherThread() {
-        assertEquals(KEYS, gets.getAll(KEYS, key -> read(key, 10_000)));
+        assertEquals(KEYS, getAll(gets, key -> read(key, 10_000)));
         assertEquals(Set.of(Thread.currentThread()), readers);
     }
 
     @Test
     void readsOverlapOnceOneHasWaitedAndKeepTheirOrder() {
         var laterRead = new CompletableFuture<Void>();
-        assertEquals(KEYS, gets.getAll(KEYS, key -> {
+        assertEquals(KEYS, getAll(gets, key -> {
             if (key[0] == 1) {
                 laterRead.join();
             } else if (key[0] == 99) {
@@ -64,7 +66,7 @@ class ConcurrentGetsTest {
     void aCallerNeedsNoneOfTheThreadsThatAnotherHasTaken() {
         var blockedReads = new Semaphore(0);
         var disk = new CompletableFuture<Void>();
-        var slow = new FutureTask<>(() -> gets.getAll(KEYS, key -> {
+        var slow = new FutureTask<>(() -> getAll(gets, key -> {
             if (key[0] >= 50) {
                 blockedReads.release();
                 disk.join();
@@ -73,7 +75,7 @@ class ConcurrentGetsTest {
         }));
         Thread.ofPlatform().start(slow);
         blockedReads.acquireUninterruptibly(1 + ConcurrentGets.MAX_THREADS);
-        assertEquals(KEYS, gets.getAll(KEYS, key -> read(key, 1_000_000)));
+        assertEquals(KEYS, getAll(gets, key -> read(key, 1_000_000)));
         disk.complete(null);
         assertEquals(KEYS, assertDoesNotThrow(() -> slow.get()));
     }
@@ -86,7 +88,7 @@ class ConcurrentGetsTest {
             throw new OutOfMemoryError("unable to create native thread");
         })) {
             // In a task, because JUnit ends the whole run at this error.
-            var batch = new FutureTask<>(() -> alone.getAll(KEYS, key -> read(key, 1_000_000)));
+            var batch = new FutureTask<>(() -> getAll(alone, key -> read(key, 1_000_000)));
             batch.run();
             assertEquals(KEYS, assertDoesNotThrow(() -> batch.get()));
         }
@@ -99,7 +101,7 @@ class ConcurrentGetsTest {
         var damage = new StorageException("damaged", null);
         var otherBegan = new CompletableFuture<Void>();
         var otherEnded = new AtomicBoolean();
-        assertSame(damage, assertThrows(StorageException.class, () -> gets.getAll(KEYS, key -> {
+        assertSame(damage, assertThrows(StorageException.class, () -> getAll(gets, key -> {
             if (Thread.currentThread() != caller) {
                 otherBegan.complete(null);
                 LockSupport.parkNanos(100_000_000);
@@ -113,5 +115,18 @@ class ConcurrentGetsTest {
         })));
         assertTrue(Thread.interrupted());
         assertTrue(otherEnded.get());
+    }
+
+    private static List<byte[]> getAll(ConcurrentGets of, UnaryOperator<byte[]> get) {
+        return of.getAll(KEYS, get, () -> { });
+    }
+
+    @Test
+    void reportsOnlyABatchThatHasMostlyWaited() {
+        List<Integer> cold = new ArrayList<>();
+        for (int readNs : List.of(10_000, 1_000_000)) {
+            gets.getAll(KEYS, key -> read(key, readNs), () -> cold.add(readNs));
+        }
+        assertEquals(List.of(1_000_000), cold);
     }
 }
