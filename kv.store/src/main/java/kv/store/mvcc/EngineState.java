@@ -35,12 +35,14 @@ public final class EngineState {
     private final WriteTxn txn;
     private final Lessor found;
     private final QuotaCounter quotas;
+    private final IndexedSizes indexedSizes;
     private final AtomicInteger snapshots = new AtomicInteger();
 
     private EngineState(StorageEngine engine, Restored restored, Lessor lessor,
             MvccOptions options, Headers headers, QuotaCounter quotas) {
         this.engine = engine;
         this.quotas = quotas;
+        indexedSizes = new IndexedSizes(options.memory().plannedBytes(MemoryShare.RECOVERY) / 2);
         cache = new ValueCache(options.valueCacheBytes());
         PendingBatches batches = new PendingBatches(options.sealLimits(), cache,
                 number(restored, MetaRows.CONSISTENT_INDEX), number(restored, MetaRows.TERM));
@@ -168,6 +170,6 @@ public final class EngineState {
         committer.orderSnapshot(keys.batches.sealedSequence(), snapshot ->
                 receiver.accept(new StateSnapshot(position, keys.index, keys.pins,
                         new CountedSnapshot(snapshot, snapshots::decrementAndGet),
-                        committer.hashes())));
+                        committer.hashes(), indexedSizes)));
     }
 }

@@ -28,6 +28,7 @@ public final class StateSnapshot implements AutoCloseable {
     private final Pins pins;
     private final StorageSnapshot rows;
     private final CompactionHashes hashes;
+    private final IndexedSizes sizes;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final AtomicBoolean pinned = new AtomicBoolean(true);
     private BooleanSupplier givenUp = () -> false;
@@ -43,7 +44,8 @@ public final class StateSnapshot implements AutoCloseable {
 
     /// @param pins have the compact revision pinned for this snapshot
     StateSnapshot(Position position, KeyIndex index, Pins pins, StorageSnapshot rows,
-            CompactionHashes hashes) {
+            CompactionHashes hashes, IndexedSizes sizes) {
+        this.sizes = sizes;
         this.position = position;
         this.index = index;
         this.pins = pins;
@@ -59,6 +61,13 @@ public final class StateSnapshot implements AutoCloseable {
     /// All rows of the state.
     public StorageSnapshot rows() {
         return rows;
+    }
+
+    /// All rows of the state, for one [kv.store.bolt.BoltStream], whose first pass then needs only
+    /// the key index if memory allows. That pass releases the history, and closing the result
+    /// closes this snapshot.
+    public StorageSnapshot rowsForFile() {
+        return sizes.over(this, this::newestTree);
     }
 
     /// Makes the hashes of this snapshot end with `request canceled` once `condition` is true.

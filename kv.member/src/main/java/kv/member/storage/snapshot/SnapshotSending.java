@@ -26,7 +26,7 @@ import kv.store.schema.MetaRows;
 final class SnapshotSending {
 
     private static final Log LOG = Log.of(SnapshotSending.class);
-    private static final int CHUNK_BYTES = 32 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private final CallContext call;
     private final ReplyStream<SnapshotResponse> reply;

@@ -86,10 +86,9 @@ public final class SnapshotStreams implements Loop {
 
     private void begin(
             CallContext call, ReplyStream<SnapshotResponse> reply, StateSnapshot snapshot) {
-        snapshot.releaseHistory();
         long startNs = times.start();
         SnapshotSending sending = new SnapshotSending(
-                call, reply, snapshot.rows(), readers, gate, () -> {
+                call, reply, snapshot.rowsForFile(), readers, gate, () -> {
                     running.decrementAndGet();
                     times.stop(startNs);
                 });
