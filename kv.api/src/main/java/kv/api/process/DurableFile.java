@@ -1,6 +1,7 @@
 package kv.api.process;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,9 @@ public final class DurableFile {
     public static final String PRIVATE = "rw-------";
     /// The permissions of a file that all users can read.
     public static final String PUBLIC = "rw-r--r--";
+    /// How much of a large file is written between two syncs. A sync of a member's log may have to
+    /// wait for that of any other file on its disk.
+    public static final int MAX_UNSYNCED_BYTES = 4 << 20;
 
     private DurableFile() {
     }
@@ -72,6 +76,30 @@ public final class DurableFile {
         } finally {
             Files.deleteIfExists(part);
         }
+    }
+
+    /// Returns a stream to a file that may get large. It syncs after each [#MAX_UNSYNCED_BYTES],
+    /// and closing it leaves the file open.
+    public static OutputStream syncingStream(FileChannel file) {
+        OutputStream out = Channels.newOutputStream(file);
+        return new OutputStream() {
+            private long unsyncedBytes;
+
+            @Override
+            public void write(int one) throws IOException {
+                write(new byte[] {(byte) one});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                out.write(bytes, offset, length);
+                unsyncedBytes += length;
+                if (unsyncedBytes >= MAX_UNSYNCED_BYTES) {
+                    file.force(false);
+                    unsyncedBytes = 0;
+                }
+            }
+        };
     }
 
     /// Creates a folder and its missing parents, with access only for the owner.

@@ -1,8 +1,8 @@
 package kv.client.file;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -43,13 +43,13 @@ public final class SnapshotFile {
         }
     }
 
-    private final FileChannel file;
+    private final OutputStream file;
     private final Progress progress;
     private long savedBytes;
     private String version = "";
 
     private SnapshotFile(FileChannel file, Progress progress) {
-        this.file = file;
+        this.file = DurableFile.syncingStream(file);
         this.progress = progress;
     }
 
@@ -89,11 +89,9 @@ public final class SnapshotFile {
     }
 
     private void write(SnapshotResponse piece) {
-        ByteBuffer bytes = piece.getBlob().asReadOnlyByteBuffer();
         try {
-            while (bytes.hasRemaining()) {
-                savedBytes += file.write(bytes);
-            }
+            piece.getBlob().writeTo(file);
+            savedBytes += piece.getBlob().size();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

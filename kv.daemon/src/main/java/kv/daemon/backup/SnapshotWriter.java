@@ -3,10 +3,10 @@ package kv.daemon.backup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import kv.api.process.DurableFile;
 import kv.api.spi.storage.StorageReads;
 import kv.client.file.PrivateFile;
 import kv.daemon.backup.progress.ProgressLines;
@@ -34,7 +34,7 @@ final class SnapshotWriter {
 
     private static long write(BoltStream database, FileChannel file, ProgressLines progress)
             throws IOException {
-        OutputStream out = Channels.newOutputStream(file);
+        OutputStream out = DurableFile.syncingStream(file);
         MessageDigest digest = SnapshotTrailer.digest();
         byte[] block = new byte[BLOCK_BYTES];
         while (database.remainingBytes() > 0) {

@@ -52,7 +52,7 @@ public record ExportedDatabase(
             long at = 0;
             for (int read = stream.read(block, 0, block.length); read > 0;
                     read = stream.read(block, 0, block.length)) {
-                file.write(ByteBuffer.wrap(block, 0, read), at);
+                file.writePart(ByteBuffer.wrap(block, 0, read), at);
                 if ((at + read) / PROGRESS_BYTES > at / PROGRESS_BYTES) {
                     progress.accept(at + read);
                 }

@@ -20,8 +20,6 @@ import kv.store.file.FileAccess.OpenMode;
 public record CheckedFile(FileAccess files, Path path) {
 
     private static final int BUFFER_BYTES = 256 << 10;
-    /// A sync of the log may have to wait for that of another file, so none writes more than this.
-    private static final int SYNCED_BYTES = 4 << 20;
 
     /// Writes the content of a file.
     public interface Encoder {
@@ -109,12 +107,12 @@ public record CheckedFile(FileAccess files, Path path) {
     private static final class Output extends OutputStream {
 
         private final StoreFile file;
+        private final boolean synced;
         private long offset;
-        private long syncOffset;
 
         Output(StoreFile file, boolean synced) {
             this.file = file;
-            syncOffset = synced ? SYNCED_BYTES : Long.MAX_VALUE;
+            this.synced = synced;
         }
 
         @Override
@@ -124,12 +122,12 @@ public record CheckedFile(FileAccess files, Path path) {
 
         @Override
         public void write(byte[] bytes, int from, int size) {
-            file.write(ByteBuffer.wrap(bytes, from, size), offset);
-            offset += size;
-            if (offset >= syncOffset) {
-                file.sync();
-                syncOffset = offset + SYNCED_BYTES;
+            if (synced) {
+                file.writePart(ByteBuffer.wrap(bytes, from, size), offset);
+            } else {
+                file.write(ByteBuffer.wrap(bytes, from, size), offset);
             }
+            offset += size;
         }
     }
 

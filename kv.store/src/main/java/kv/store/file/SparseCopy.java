@@ -26,7 +26,7 @@ public final class SparseCopy {
             for (long at = 0; original.read(chunk.clear(), at) > 0; at += CHUNK_BYTES) {
                 chunk.flip();
                 if (!isZero(chunk)) {
-                    made.write(chunk, at);
+                    made.writePart(chunk, at);
                 }
             }
             made.extend(original.sizeBytes());

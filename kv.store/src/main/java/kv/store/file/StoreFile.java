@@ -2,6 +2,7 @@ package kv.store.file;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import kv.api.process.DurableFile;
 
 /// An open file that is read and written by position. Confined to one thread, which must not be
 /// interrupted: an interrupt would close the channel.
@@ -25,6 +26,16 @@ public interface StoreFile extends AutoCloseable {
     /// Writes the remaining bytes of the buffer at this offset and extends the file if needed. Not
     /// durable before [#sync()].
     void write(ByteBuffer source, long offset);
+
+    /// Like [#write], for the next part of a large file. Syncs after every few megabytes, because a
+    /// sync of the log may have to wait for that of another file.
+    default void writePart(ByteBuffer source, long offset) {
+        long end = offset + source.remaining();
+        write(source, offset);
+        if (end / DurableFile.MAX_UNSYNCED_BYTES > offset / DurableFile.MAX_UNSYNCED_BYTES) {
+            sync();
+        }
+    }
 
     /// Size of the file in bytes.
     long sizeBytes();

@@ -54,7 +54,7 @@ final class ReceivedFile implements SnapshotSink {
     @Override
     public void write(ByteBuffer bytes) {
         int length = bytes.remaining();
-        file.write(bytes, written);
+        file.writePart(bytes, written);
         written += length;
     }
 

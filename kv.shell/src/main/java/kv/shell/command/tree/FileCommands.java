@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import kv.api.process.DurableFile;
 import kv.api.text.TextFileReader;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
@@ -87,8 +88,8 @@ public final class FileCommands {
                 }
                 Path file = Path.of(arguments.getLast());
                 long count = PrivateFile.write(file, channel -> {
-                    Writer out = new BufferedWriter(
-                            Channels.newWriter(channel, StandardCharsets.UTF_8));
+                    Writer out = new BufferedWriter(new OutputStreamWriter(
+                            DurableFile.syncingStream(channel), StandardCharsets.UTF_8));
                     long written = write(keys, prefix, out);
                     if (written == 0 && holdsSomethingElse(file, prefix)) {
                         throw new IOException("no key begins with " + GoText.quoted(prefix)

@@ -3,7 +3,6 @@ package kv.plugin.backup.file;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kv.api.process.DurableFile;
 import kv.api.process.ProcessUser;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.backup.StoredObject;
@@ -82,12 +82,7 @@ record DirectoryTarget(Path root) implements BackupTarget {
 
     private static void writeAndSync(Path file, Content content) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            var out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16) {
-                @Override
-                public void close() {
-                    // the channel is still needed
-                }
-            };
+            var out = new BufferedOutputStream(DurableFile.syncingStream(channel), 1 << 16);
             content.writeTo(out);
             out.flush();
             channel.force(true);
