@@ -108,14 +108,6 @@ public enum Bug {
         }
     },
 
-    /// A follower takes the response to a read-index request for that to its next request too.
-    EARLIER_READ_INDEX {
-        @Override
-        public PlantedBug plant() {
-            return of(BuggyOutputs::answersNextReadIndex);
-        }
-    },
-
     /// A member receives an old snapshot instead of the current one.
     STALE_SNAPSHOT {
         @Override

@@ -9,7 +9,6 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.TermProposal;
 import kv.member.consensus.command.CommandPayload;
-import kv.raft.model.Context;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
 import kv.raft.model.Message;
@@ -47,23 +46,6 @@ final class BuggyOutputs {
                     super.send(write.messages());
                 }
                 super.write(write);
-            }
-        };
-    }
-
-    /// Creates a wrapper that sends each read index again, as the response to the next request.
-    static RaftOutputs answersNextReadIndex(RaftOutputs real) {
-        return new ForwardingOutputs(real) {
-            @Override
-            public void send(List<Message> messages) {
-                super.send(messages);
-                for (Message message : messages) {
-                    if (message instanceof Message.ReadIndexResponse read) {
-                        super.send(List.of(new Message.ReadIndexResponse(read.to(), read.from(),
-                                read.term(), read.index(),
-                                Context.ofLong(read.context().toLong() + 1))));
-                    }
-                }
             }
         };
     }

@@ -17,7 +17,6 @@
 /// | `COMMIT_WITHOUT_QUORUM` | 1 | commits by counting |
 /// | `OLD_TERM_COMMITTED` | 1 | commits by counting |
 /// | `READ_WITHOUT_INDEX` | 1 | linearizability |
-/// | `EARLIER_READ_INDEX` | 1 | linearizability |
 /// | `STALE_SNAPSHOT` | 1 | same log, same data |
 /// | `STALE_LEADER_REVOKES` | 1 | lease time: a lease ends early |
 /// | `RENEWAL_BEHIND_APPLY` | 3 | renewal in time |

@@ -2,14 +2,18 @@ package kv.simulation.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.method.Unary;
@@ -20,11 +24,22 @@ import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
+import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.service.AwaitedReply;
 import kv.api.service.ClusterService;
+import kv.api.service.KvService;
 import kv.api.service.LeaseService;
+import kv.member.consensus.RaftOutputs;
 import kv.member.consensus.RaftView;
+import kv.raft.model.Context;
+import kv.raft.model.Message;
+import kv.simulation.checker.ForwardingOutputs;
+import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.ImpatientCall;
+import kv.simulation.world.NetworkConditions;
 import kv.simulation.world.SimulatedCall;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
@@ -216,6 +231,98 @@ class LeaderRequestsTest {
             assertTrue(world.timeline().elapsedNs() < TimeUnit.MINUTES.toNanos(1), "no progress");
             world.timeline().step();
             world.invariants().rethrow();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void overlappingReadsAreCurrentAlthoughResponsesAreLostAndReordered(long seed) {
+        assertEquals(0, new OverlappingReads(seed, PlantedBug.NONE).staleCount());
+    }
+
+    @Test
+    void theResponseToAnEarlierReadIndexRequestWouldGiveStaleReads() {
+        assertNotEquals(0, new OverlappingReads(1, new EarlierReadIndex()).staleCount());
+    }
+
+    /// Sends each read index again, as the response to each of the follower's next requests.
+    private static final class EarlierReadIndex implements PlantedBug {
+
+        private static final int LATER_REQUESTS = 8;
+
+        @Override
+        public RaftOutputs outputs(RaftOutputs real) {
+            return new ForwardingOutputs(real) {
+                @Override
+                public void send(List<Message> messages) {
+                    super.send(messages.stream().flatMap(EarlierReadIndex::withCopies).toList());
+                }
+            };
+        }
+
+        private static Stream<Message> withCopies(Message message) {
+            if (!(message instanceof Message.ReadIndexResponse read)) {
+                return Stream.of(message);
+            }
+            return IntStream.rangeClosed(0, LATER_REQUESTS).mapToObj(later ->
+                    new Message.ReadIndexResponse(read.to(), read.from(), read.term(),
+                            read.index(), Context.ofLong(read.context().toLong() + later)));
+        }
+    }
+
+    /// Many reads at all members beside writes, on a far network that loses, repeats and reorders
+    /// messages. A read is stale if it is below a write that was acknowledged before it began.
+    private static final class OverlappingReads {
+
+        private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
+        private static final int READ_COUNT = 5_000;
+        private static final ByteString KEY = ByteString.copyFromUtf8("overlap");
+
+        private final SteadyCluster steady;
+        private final Caller caller;
+        private long acknowledgedRevision;
+        private int answeredCount;
+        private int staleCount;
+
+        OverlappingReads(long seed, PlantedBug bug) {
+            steady = new SteadyCluster(seed, bug, SteadyCluster.LARGE_SEGMENT_BYTES);
+            caller = new Caller(steady.cluster());
+        }
+
+        int staleCount() {
+            steady.cluster().network().conditions(new NetworkConditions(50, 50, 60 * MS));
+            List<Machine> machines = steady.cluster().machines();
+            Machine leader = steady.leader();
+            for (int i = 0; i < READ_COUNT; i++) {
+                Machine reader = machines.get(i % machines.size());
+                steady.world().timeline().after(i * MS, () -> read(reader));
+                if (i % 50 == 0) {
+                    steady.world().timeline().after(i * MS, () -> write(leader));
+                }
+            }
+            steady.await("all reads are answered", () -> answeredCount == READ_COUNT);
+            return staleCount;
+        }
+
+        private void write(Machine machine) {
+            var put = PutRequest.newBuilder().setKey(KEY)
+                    .setValue(ByteString.copyFromUtf8("at " + steady.world().timeline().nowNs()))
+                    .build();
+            caller.call(machine, (services, call, reply) ->
+                    services.find(KvService.class).orElseThrow().put(call, put, reply),
+                    Caller.Outcome.of((PutResponse response) -> acknowledgedRevision = Math.max(
+                            acknowledgedRevision, response.getHeader().getRevision()), () -> { }));
+        }
+
+        private void read(Machine machine) {
+            long before = acknowledgedRevision;
+            var get = RangeRequest.newBuilder().setKey(KEY).build();
+            caller.call(machine, (services, call, reply) ->
+                    services.find(KvService.class).orElseThrow().range(call, get, reply),
+                    new Caller.Outcome<>((RangeResponse response) -> {
+                        answeredCount++;
+                        staleCount += response.getHeader().getRevision() < before ? 1 : 0;
+                    }, refusal -> read(machine)));
         }
     }
 }
