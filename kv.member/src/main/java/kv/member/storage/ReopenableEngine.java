@@ -60,8 +60,8 @@ final class ReopenableEngine implements StorageEngine {
     }
 
     @Override
-    public List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
-        return engine.getAll(table, keys, totalBytes);
+    public void readAhead(long listBytes) {
+        engine.readAhead(listBytes);
     }
 
     @Override

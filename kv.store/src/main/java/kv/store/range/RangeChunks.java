@@ -23,6 +23,8 @@ import kv.store.index.IndexCursor;
 /// sorted within each chunk.
 public final class RangeChunks {
 
+    /// Before so much is read, a few large values may make a small list look large.
+    private static final long TRUSTED_BYTES = 4L << 20;
     private static final int FIRST_KEYS = 10;
     private static final long ALL_KEYS = Long.MAX_VALUE - 1;
     /// Size at which a chunk ends early, as a multiple of the request size limit.
@@ -40,6 +42,7 @@ public final class RangeChunks {
     private byte[] next;
     private long delivered;
     private long keys;
+    private long readBytes;
     private boolean done;
 
     /// @param reads the state to read
@@ -156,6 +159,10 @@ public final class RangeChunks {
         RowFetch fetch = new RowFetch(reads, allKeys * meanBytes, rows::add);
         hits.forEach(fetch::add);
         fetch.flush();
+        readBytes += hits.size() * meanBytes;
+        if (readBytes >= TRUSTED_BYTES) {
+            reads.rows().engine().readAhead(allKeys * meanBytes);
+        }
         return rows;
     }
 

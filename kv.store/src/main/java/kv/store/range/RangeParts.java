@@ -148,6 +148,9 @@ public final class RangeParts implements RangeAnswer {
             }
             usualBytes = Math.min(2 * usualBytes, LARGEST_BYTES);
             left -= kvs.size();
+            if (!done()) {
+                reads.rows().engine().readAhead(rowBytes());
+            }
             return kvs;
         } finally {
             reads.pins().unpin(at);

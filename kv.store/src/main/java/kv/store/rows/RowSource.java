@@ -65,7 +65,7 @@ public final class RowSource {
         if (missing.isEmpty()) {
             return found;
         }
-        Iterator<byte[]> stored = engine.getAll(Table.KEY, missing, allBytes).iterator();
+        Iterator<byte[]> stored = engine.getAll(Table.KEY, missing).iterator();
         for (int i = 0; i < found.length; i++) {
             if (found[i] == null && stored.next() instanceof byte[] row) {
                 byte[] key = rowKeys.get(i);

@@ -53,12 +53,12 @@ public interface StorageEngine extends StorageReads, AutoCloseable {
         return keys.stream().map(key -> get(table, key)).toList();
     }
 
-    /// Like [#getAll(Table, List)], for one of the calls that read a large response. An engine may
-    /// prepare for the further ones.
+    /// Called between the parts of a client's large list, on a thread that may wait. If the rows
+    /// have come from the disk, an engine may read its files in advance. The default does nothing.
     ///
-    /// @param totalBytes the size of the values of all these calls; 0 if it is not known
-    default List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
-        return getAll(table, keys);
+    /// @param listBytes the size of the whole list, which may be an estimate
+    default void readAhead(long listBytes) {
+        // an engine without files has nothing to read
     }
 
     /// Creates a snapshot of the last commit.

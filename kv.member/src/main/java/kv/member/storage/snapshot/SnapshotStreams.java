@@ -11,6 +11,7 @@ import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.SnapshotResponse;
 import kv.api.service.CallContext;
 import kv.api.service.ReplyStream;
+import kv.api.spi.storage.StorageSnapshot;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.loop.Loop;
 import kv.member.loop.Stopwatch;
@@ -29,6 +30,7 @@ public final class SnapshotStreams implements Loop {
 
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int MAX_STREAMS = 8;
+    private static final int FEWEST_THREADS = 2;
     private static final KvException STALLED = new KvException(StatusCode.DEADLINE_EXCEEDED,
             "the client has read no snapshot data for a minute");
 
@@ -88,13 +90,23 @@ public final class SnapshotStreams implements Loop {
             CallContext call, ReplyStream<SnapshotResponse> reply, StateSnapshot snapshot) {
         long startNs = times.start();
         SnapshotSending sending = new SnapshotSending(
-                call, reply, snapshot.rowsForFile(), readers, gate, () -> {
+                call, reply, rowsOf(snapshot), readers, gate, () -> {
                     running.decrementAndGet();
                     times.stop(startNs);
                 });
         watched.add(new Watched(sending));
         nextLookNs = Long.MIN_VALUE;
         sending.start();
+    }
+
+    /// The sizes in the index hold back compactions until they are listed. So a snapshot that may
+    /// have to wait for a thread takes them from the engine.
+    private StorageSnapshot rowsOf(StateSnapshot snapshot) {
+        if (running.get() <= FEWEST_THREADS) {
+            return snapshot.rowsForFile();
+        }
+        snapshot.releaseHistory();
+        return snapshot.rows();
     }
 
     @Override

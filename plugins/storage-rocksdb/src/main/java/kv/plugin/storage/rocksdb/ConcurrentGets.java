@@ -21,6 +21,8 @@ final class ConcurrentGets implements AutoCloseable {
 
     static final int MAX_THREADS = 8;
     private static final int IDLE_SECONDS = 10;
+    /// Fewer reads may all be slow for another reason.
+    private static final int MIN_COLD_ROWS = 32;
 
     /// A read from the page cache takes less than half of this time, and one from a disk more.
     private static final long WAITED_NS = 40_000;
@@ -47,7 +49,7 @@ final class ConcurrentGets implements AutoCloseable {
         Batch batch = new Batch(keys, get);
         batch.run();
         List<byte[]> values = batch.awaitValues();
-        if (batch.waitedCount.get() > keys.size() / 2) {
+        if (keys.size() >= MIN_COLD_ROWS && batch.waitedCount.get() > keys.size() / 2) {
             onCold.run();
         }
         return values;

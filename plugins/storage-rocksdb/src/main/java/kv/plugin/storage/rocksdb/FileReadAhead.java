@@ -17,29 +17,33 @@ import java.util.function.Supplier;
 /// is in the order of the keys, but the files are in that of the revisions, so each cold value
 /// would take a request to the disk. Any thread.
 ///
-/// The list's own thread reads the files, a slice after each batch of rows. With another thread,
+/// The list's own thread reads the files, a slice after each of its parts. With another thread,
 /// the list would go on with its single requests meanwhile.
 final class FileReadAhead {
 
-    static final long MIN_LIST_BYTES = 16L << 20;
-
+    private static final long MIN_LIST_BYTES = 16L << 20;
     /// A list must be at least this part of the files.
-    private static final int LIST_SHARE = 4;
+    private static final int LIST_SHARE = 8;
     /// The files must fit into this part of the memory. The member itself needs the rest.
     private static final int MEMORY_SHARE = 3;
     /// A stop of the member waits for a slice.
     private static final long SLICE_BYTES = 128L << 20;
     private static final int BUFFER_BYTES = 512 << 10;
-    /// If the files do not stay in the page cache, reading them again would only add load.
-    private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    /// If the files do not stay in the page cache, reading them again only adds load. So the next
+    /// read-ahead waits for this multiple of the time that the last one took.
+    private static final int PAUSE_FACTOR = 10;
+    private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /// After such a pause, the list has ended or was cancelled.
+    private static final long ABANDONED_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Supplier<List<Path>> files;
     private final LongSupplier clockNs;
     private final LongSupplier memoryBytes;
-    /// The lock of the instance guards this field and the next.
+    private volatile boolean cold;
+    /// The lock of the instance guards this field and the following ones.
     private final Deque<Path> unread = new ArrayDeque<>();
     private long nextCheckNs;
+    private long advancedNs;
 
     FileReadAhead(Supplier<List<Path>> files, LongSupplier clockNs) {
         this(files, clockNs, () -> ManagementFactory.getOperatingSystemMXBean()
@@ -55,17 +59,19 @@ final class FileReadAhead {
     }
 
     /// Called when most rows of a batch have waited for the disk.
-    ///
-    /// @param listBytes the size of the whole list
-    void onColdBatch(long listBytes) {
-        if (listBytes >= MIN_LIST_BYTES) {
-            beginIfWorthwhile(listBytes);
-        }
+    void onColdBatch() {
+        cold = true;
     }
 
     private synchronized void beginIfWorthwhile(long listBytes) {
         long nowNs = clockNs.getAsLong();
-        if (!unread.isEmpty() || nowNs - nextCheckNs < 0) {
+        if (nowNs - advancedNs > ABANDONED_NS) {
+            unread.clear();
+        }
+        advancedNs = nowNs;
+        boolean wasCold = cold;
+        cold = false;
+        if (!wasCold || !unread.isEmpty() || nowNs - nextCheckNs < 0) {
             return;
         }
         List<Path> all = files.get();
@@ -74,23 +80,34 @@ final class FileReadAhead {
                 && fileBytes <= memoryBytes.getAsLong() / MEMORY_SHARE) {
             unread.addAll(all);
         }
-        nextCheckNs = nowNs + (unread.isEmpty() ? CHECK_NS : REPEAT_NS);
+        nextCheckNs = nowNs + CHECK_NS;
     }
 
-    /// Reads the next files, if a read-ahead has begun. Called after each batch.
+    /// Reads the next files, if a batch was cold or a read-ahead has begun. Called after each part
+    /// of a list.
     ///
     /// @return the number of bytes that were read
     long advance(long listBytes) {
+        if (listBytes < MIN_LIST_BYTES) {
+            return 0;
+        }
+        beginIfWorthwhile(listBytes);
         long readBytes = 0;
-        while (listBytes >= MIN_LIST_BYTES && readBytes < SLICE_BYTES
-                && nextFile() instanceof Path file) {
+        while (readBytes < SLICE_BYTES && nextFile() instanceof Path file) {
+            long startNs = clockNs.getAsLong();
             readBytes += read(file);
+            onRead(clockNs.getAsLong() - startNs);
         }
         return readBytes;
     }
 
     private synchronized Path nextFile() {
         return unread.poll();
+    }
+
+    private synchronized void onRead(long tookNs) {
+        advancedNs = clockNs.getAsLong();
+        nextCheckNs += PAUSE_FACTOR * tookNs;
     }
 
     private static long read(Path file) {

@@ -100,18 +100,20 @@ final class RocksEngine implements StorageEngine {
 
     @Override
     public List<byte[]> getAll(Table table, List<byte[]> keys) {
-        return getAll(table, keys, 0);
+        Lock passage = enter();
+        try {
+            return reads.gets().getAll(keys,
+                    key -> reads.get(reads.family(table), read, key), readAhead::onColdBatch);
+        } finally {
+            passage.unlock();
+        }
     }
 
     @Override
-    public List<byte[]> getAll(Table table, List<byte[]> keys, long totalBytes) {
+    public void readAhead(long listBytes) {
         Lock passage = enter();
         try {
-            List<byte[]> values = reads.gets().getAll(keys,
-                    key -> reads.get(reads.family(table), read, key),
-                    () -> readAhead.onColdBatch(totalBytes));
-            readAhead.advance(totalBytes);
-            return values;
+            readAhead.advance(listBytes);
         } finally {
             passage.unlock();
         }

@@ -18,9 +18,10 @@ class FileReadAheadTest {
 
     private final List<Path> files = new ArrayList<>();
     private long nowNs;
+    private long stepNs;
     private long memoryBytes = 1_000 * MIB;
     private final FileReadAhead readAhead =
-            new FileReadAhead(() -> files, () -> nowNs, () -> memoryBytes);
+            new FileReadAhead(() -> files, () -> nowNs += stepNs, () -> memoryBytes);
 
     @BeforeEach
     void createFiles(@TempDir Path folder) throws IOException {
@@ -34,25 +35,34 @@ class FileReadAheadTest {
     }
 
     private long readAfterColdBatch(long listMib) {
-        readAhead.onColdBatch(listMib * MIB);
+        readAhead.onColdBatch();
         return readAhead.advance(listMib * MIB) / MIB;
     }
 
     @Test
-    void aLargeColdListReadsTheFilesInSlicesAndOnlyOnceAMinute() {
+    void aLargeColdListReadsTheFilesInSlicesAndPausesTenTimesAsLong() {
+        stepNs = TimeUnit.SECONDS.toNanos(1);
         assertEquals(0, readAhead.advance(100 * MIB));
         assertEquals(128, readAfterColdBatch(100));
         assertEquals(0, readAfterColdBatch(1), "a small read takes no slice");
         assertEquals(64, readAfterColdBatch(100));
-        nowNs += TimeUnit.SECONDS.toNanos(59);
+        stepNs = 0;
+        nowNs = TimeUnit.SECONDS.toNanos(33);
         assertEquals(0, readAfterColdBatch(100));
-        nowNs += TimeUnit.SECONDS.toNanos(1);
+        nowNs = TimeUnit.SECONDS.toNanos(50);
         assertEquals(128, readAfterColdBatch(100));
     }
 
     @Test
+    void theRestOfAnAbandonedReadAheadIsDropped() {
+        assertEquals(128, readAfterColdBatch(100));
+        nowNs += TimeUnit.SECONDS.toNanos(11);
+        assertEquals(0, readAhead.advance(100 * MIB));
+    }
+
+    @Test
     void aListOfASmallPartReadsNothing() {
-        assertEquals(0, readAfterColdBatch(47));
+        assertEquals(0, readAfterColdBatch(23));
     }
 
     @Test
