@@ -27,8 +27,33 @@ final class KeyCursor {
 
     /// @param revision the revision to read; 0 for the current one
     KeyCursor(KeySpace keys, KeyRange range, long revision) {
+        this(keys, range.request().setKeysOnly(true).setLimit(MIN_KEYS).setRevision(revision));
+    }
+
+    private KeyCursor(KeySpace keys, RangeRequest.Builder request) {
         this.keys = keys;
-        request = range.request().setKeysOnly(true).setLimit(MIN_KEYS).setRevision(revision);
+        this.request = request;
+    }
+
+    /// Returns a cursor that is skipped to `key`, and only good for a look at that position.
+    KeyCursor branchAt(ByteString key) {
+        var branch = new KeyCursor(keys, request.clone().setKey(key).setLimit(1));
+        branch.more = more && !key.equals(NO_END);
+        long remainingCount = page.size() + keysAfterPage;
+        for (KeyValue pair : page) {
+            remainingCount--;
+            if (!isBefore(pair, key)) {
+                branch.page.add(pair);
+                branch.keysAfterPage = remainingCount;
+                break;
+            }
+        }
+        return branch;
+    }
+
+    private static boolean isBefore(KeyValue pair, ByteString key) {
+        return key.equals(NO_END)
+                || ByteString.unsignedLexicographicalComparator().compare(pair.getKey(), key) < 0;
     }
 
     /// The revision of the keys; 0 before the first read if none was requested.
@@ -51,10 +76,8 @@ final class KeyCursor {
 
     /// Moves forward to the first key that is not below `key`; to the end for a zero byte.
     void skipTo(ByteString key) {
-        boolean toEnd = key.equals(NO_END);
-        more &= !toEnd;
-        while (!page.isEmpty() && (toEnd || ByteString.unsignedLexicographicalComparator()
-                .compare(page.element().getKey(), key) < 0)) {
+        more &= !key.equals(NO_END);
+        while (!page.isEmpty() && isBefore(page.element(), key)) {
             page.remove();
         }
         request.setKey(key);

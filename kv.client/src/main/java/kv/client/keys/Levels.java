@@ -18,6 +18,10 @@ public final class Levels implements Iterator<Level> {
     /// The number of keys from the latest entry on.
     private long remainingCount;
 
+    /// The number of keys of an entry, and whether it is the last one of its level.
+    public record Extent(long keyCount, boolean last) {
+    }
+
     /// @param prefix the beginning of all keys of the level; empty for all keys
     /// @param revision the revision to read; 0 for the current one
     public Levels(KeySpace keys, ByteString prefix, Separator separator, long revision) {
@@ -55,6 +59,17 @@ public final class Levels implements Iterator<Level> {
         return remainingCount - cursor.remainingCount();
     }
 
+    /// Measures the entry that [#next] has just returned, so that it can still be opened. That
+    /// needs a read if the entry reaches beyond the keys that are already read.
+    public Extent measureLatest() {
+        KeyCursor after = cursor.branchAt(separator.after(unskipped, prefix.size()));
+        return new Extent(remainingCount - after.remainingCount(), !hasKey(after));
+    }
+
+    private boolean hasKey(KeyCursor at) {
+        return at.peek().filter(first -> first.getKey().startsWith(prefix)).isPresent();
+    }
+
     private void skip() {
         if (unskipped != null) {
             cursor.skipTo(separator.after(unskipped, prefix.size()));
@@ -65,7 +80,7 @@ public final class Levels implements Iterator<Level> {
     @Override
     public boolean hasNext() {
         skip();
-        return cursor.peek().filter(first -> first.getKey().startsWith(prefix)).isPresent();
+        return hasKey(cursor);
     }
 
     @Override

@@ -52,11 +52,12 @@ class LevelsTest {
         int folderCount = 0;
         for (; levels.hasNext(); folderCount++) {
             Level folder = levels.next();
+            assertEquals(new Levels.Extent(100, folderCount == 149), levels.measureLatest());
             assertEquals(folder.first().getKey(), levels.open(folder).next().name());
             assertEquals(100, levels.countLatest());
         }
         assertEquals(150, folderCount);
-        assertTrue(keys.ranges() <= 10, "reads: " + keys.ranges());
+        assertTrue(keys.ranges() <= 20, "reads: " + keys.ranges());
     }
 
     @Test
@@ -83,8 +84,10 @@ class LevelsTest {
     void anOpenedFolderEndsWithItsKeys() {
         Levels levels = levels(new MemoryKeys().put("/a/1=", "/a/2/x=", "/a/2/y=", "/b="), "", "/");
         Levels inside = levels.open(levels.next());
+        assertEquals(new Levels.Extent(3, false), levels.measureLatest());
         inside.next();
         inside.next();
+        assertEquals(new Levels.Extent(2, true), inside.measureLatest());
         assertEquals(2, inside.countLatest());
         assertFalse(inside.hasNext());
         assertEquals(3, levels.countLatest());

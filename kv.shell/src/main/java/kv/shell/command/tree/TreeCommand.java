@@ -1,11 +1,8 @@
 package kv.shell.command.tree;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import kv.client.access.ReadableKeys;
 import kv.client.keys.Level;
 import kv.client.keys.Levels;
@@ -41,16 +38,6 @@ public final class TreeCommand implements Callable<Integer> {
     @Mixin
     private LevelOptions options = new LevelOptions();
 
-    /// A line of the tree.
-    ///
-    /// @param entry empty for the line that stands for the entries beyond the limit
-    private record Line(String text, Optional<Level> entry, int level, long keyCount) {
-
-        Line behind(String branch) {
-            return new Line(branch + text, entry, level, keyCount);
-        }
-    }
-
     /// @param kvsh the shared flags, connection and streams
     public TreeCommand(Invocation kvsh) {
         this.kvsh = kvsh;
@@ -72,43 +59,38 @@ public final class TreeCommand implements Callable<Integer> {
             }
             ReadableKeys readable = new ReadableKeys(keys, kvsh.connection()::readable);
             ByteString prefix = TypedBytes.of(folder);
-            list(options.levels(readable, prefix), prefix, 1, line -> print(line, listing));
+            print(prefix, "", 1, options.levels(readable, prefix), listing);
             LevelOptions.noteNarrowing(kvsh, readable);
         }
         return 0;
     }
 
-    /// Lists the entries of a folder and of the folders in it. The lines below an entry are
-    /// collected first, because only then is it known whether the entry is the last one.
-    private void list(Levels entries, ByteString folder, int level, Consumer<Line> lines) {
+    /// Prints the entries of a folder and of the folders in it.
+    ///
+    /// @param branches the lines left of all entries
+    private void print(ByteString folder, String branches, int level, Levels entries,
+            ListingStream listing) {
         for (int i = 0; entries.hasNext(); i++) {
             if (i == limit) {
-                lines.accept(
-                        new Line("└── ... and more: --limit shows them", Optional.empty(), 0, 0));
+                if (listing.simple()) {
+                    kvsh.out().println(branches + "└── ... and more: --limit shows them");
+                }
                 return;
             }
             Level entry = entries.next();
             boolean opened = entry.folder() && level < depth;
-            List<Line> below = new ArrayList<>();
-            if (opened) {
-                list(entries.open(entry), entry.name(), level + 1, below::add);
-            }
-            long count = entries.countLatest();
-            boolean last = !entries.hasNext();
-            lines.accept(new Line((last ? "└── " : "├── ")
+            Levels.Extent extent = opened ? entries.measureLatest()
+                    : new Levels.Extent(entries.countLatest(), !entries.hasNext());
+            long count = extent.keyCount();
+            boolean last = extent.last();
+            listing.add(branches + (last ? "└── " : "├── ")
                     + KeyText.of(entry.name().substring(folder.size()))
                     + (entry.folder() && !opened ? " (" + Counted.keys(count) + ")" : ""),
-                    Optional.of(entry), level, count));
-            below.forEach(line -> lines.accept(line.behind(last ? "    " : "│   ")));
-        }
-    }
-
-    private void print(Line line, ListingStream listing) {
-        if (line.entry().isPresent()) {
-            Level entry = line.entry().get();
-            listing.add(line.text(), entry.name(), entry.folder(), line.level(), line.keyCount());
-        } else if (listing.simple()) {
-            kvsh.out().println(line.text());
+                    entry.name(), entry.folder(), level, count);
+            if (opened) {
+                print(entry.name(), branches + (last ? "    " : "│   "), level + 1,
+                        entries.open(entry), listing);
+            }
         }
     }
 }
