@@ -47,14 +47,17 @@ record ValuePrefetch(ServiceContext context, CallContext call, RequestOp write) 
         // As a piece, it keeps its order in an overload, when the newest reads come first.
         context.pool().memory().readPiece(call, ReadLane.SHORT, budget -> {
             fetch(budget);
-            budget.close(); // the response has its own reservation
             later.run();
         }, failure -> later.run());
     }
 
     private void fetch(ReadBudget budget) {
-        context.viewFor(call,
-                access -> access.txn(TxnRequest.newBuilder().addSuccess(write).build()))
-                .until(call::cancelled).fetchRows(write, budget);
+        try (budget) { // the response has its own reservation
+            context.viewFor(call,
+                    access -> access.txn(TxnRequest.newBuilder().addSuccess(write).build()))
+                    .until(call::cancelled).fetchRows(write, budget);
+        } catch (ReadBudget.MustWaitForMemory scarce) {
+            // The write may need no memory itself, so it must not wait behind slow readers.
+        }
     }
 }

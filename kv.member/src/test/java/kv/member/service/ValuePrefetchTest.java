@@ -168,6 +168,15 @@ class ValuePrefetchTest {
         assertEquals(0, budget.usedBytes());
     }
 
+    @Test
+    void aWriteDoesNotWaitForTheMemoryOfOtherResponses() throws Exception {
+        var budget = new MemoryBudget(1 << 20);
+        budget.take(1 << 20);
+        pool = new ReadPool(readTasks::add, budget);
+        write("put { key: '1' ignore_value: true }");
+        assertProposedWithoutValues();
+    }
+
     private void assertProposedWithoutValues() {
         readTasks.forEach(Runnable::run);
         assertEquals(List.of(), fetched);
