@@ -162,6 +162,7 @@ class ReadIndexBatchesTest {
     void withoutALeaderReadsWaitAndExpire() {
         batches.join(new Read(10));
         batches.ask(0, 0, context -> false);
+        assertEquals(Long.MAX_VALUE, batches.nextRequestNs(), "a new leader wakes the loop");
         List<ReadRequest> expired = new ArrayList<>();
         batches.expire(5, expired::add);
         assertEquals(0, expired.size());

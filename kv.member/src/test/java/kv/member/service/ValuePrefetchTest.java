@@ -171,7 +171,7 @@ class ValuePrefetchTest {
     @Test
     void aWriteDoesNotWaitForTheMemoryOfOtherResponses() throws Exception {
         var budget = new MemoryBudget(1 << 20);
-        budget.take(1 << 20);
+        budget.take(2 << 20);
         pool = new ReadPool(readTasks::add, budget);
         write("put { key: '1' ignore_value: true }");
         assertProposedWithoutValues();

@@ -9,7 +9,7 @@ class WindowSizeTest {
     private static final long MS = 1_000_000;
     private static final long MIB = 1 << 20;
 
-    private final WindowSize size = new WindowSize(32 * MIB);
+    private final WindowSize size = new ProposalBudget(256 * MIB).newWindowSize();
 
     /// Sends full windows through a cluster that takes at least `idleMs`.
     private long sizeAfterRounds(int count, long idleMs, long mibPerSecond) {
