@@ -158,7 +158,7 @@ class SnapshotStreamTest {
     @Test
     void streamsOneStateDuringWrites() throws Exception {
         for (int i = 0; i < 20; i++) {
-            put("key" + i, 9_000);
+            put("key" + i, 40_000);
         }
         Receiver receiver = ask();
         receiver.room = 1;
@@ -169,7 +169,7 @@ class SnapshotStreamTest {
         }
 
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        long total = receiver.received.getFirst().getRemainingBytes() + (32 << 10);
+        long total = receiver.received.getFirst().getRemainingBytes() + (256 << 10);
         for (SnapshotResponse message : receiver.received) {
             message.getBlob().writeTo(bytes);
             assertEquals(Math.max(0, total - bytes.size()), message.getRemainingBytes());
@@ -225,7 +225,9 @@ class SnapshotStreamTest {
     /// Starts the maximum number of streams. Each client has received one message when this
     /// returns.
     private List<Receiver> fill() {
-        put("key", 200_000);
+        for (int i = 0; i < 8; i++) {
+            put("key" + i, 200_000);
+        }
         List<Receiver> receivers = new ArrayList<>();
         for (int i = 0; i < MAX_STREAMS; i++) {
             Receiver receiver = ask();
