@@ -24,7 +24,7 @@ import kv.store.index.IndexCursor;
 public final class RangeChunks {
 
     /// Before so much is read, a few large values may make a small list look large.
-    private static final long TRUSTED_BYTES = 4L << 20;
+    static final long TRUSTED_BYTES = 4L << 20;
     private static final int FIRST_KEYS = 10;
     private static final long ALL_KEYS = Long.MAX_VALUE - 1;
     /// Size at which a chunk ends early, as a multiple of the request size limit.

@@ -149,12 +149,18 @@ public final class RangeParts implements RangeAnswer {
             usualBytes = Math.min(2 * usualBytes, LARGEST_BYTES);
             left -= kvs.size();
             if (!done()) {
-                reads.rows().engine().readAhead(rowBytes());
+                reads.rows().engine().readAhead(listBytes());
             }
             return kvs;
         } finally {
             reads.pins().unpin(at);
         }
+    }
+
+    /// An estimate for all pages of the list, if this page is large enough to stand for them.
+    private long listBytes() {
+        return rowBytes() < RangeChunks.TRUSTED_BYTES || !selection.more()
+                ? rowBytes() : rowBytes() / rowCount() * count();
     }
 
     private RangeResult part(List<Slice> kvs, boolean last) {

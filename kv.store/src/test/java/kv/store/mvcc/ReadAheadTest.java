@@ -15,6 +15,8 @@ import kv.store.range.RangeChunks;
 import kv.store.range.RangeParts;
 import kv.store.range.ReadBudget;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Which reads let the engine read ahead.
 class ReadAheadTest {
@@ -70,5 +72,16 @@ class ReadAheadTest {
         store(70, 2_000);
         stream();
         assertEquals(List.of(), listBytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 2000000", "250, 10000000"})
+    void onlyALargePageStandsForTheWholeRange(int limit, long bytes) {
+        store(500, 0);
+        try (var page = (RangeParts) store.view().answer(
+                ALL.toBuilder().setLimit(limit).build(), 0, ReadBudget.UNLIMITED)) {
+            page.rows(1 << 20, ReadBudget.UNLIMITED);
+        }
+        assertEquals(bytes, listBytes.getFirst(), 50_000);
     }
 }

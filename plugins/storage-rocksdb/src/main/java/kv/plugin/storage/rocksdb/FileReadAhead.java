@@ -23,7 +23,7 @@ final class FileReadAhead {
 
     private static final long MIN_LIST_BYTES = 16L << 20;
     /// A list must be at least this part of the files.
-    private static final int LIST_SHARE = 8;
+    private static final int LIST_SHARE = 4;
     /// The files must fit into this part of the memory. The member itself needs the rest.
     private static final int MEMORY_SHARE = 3;
     /// A stop of the member waits for a slice.

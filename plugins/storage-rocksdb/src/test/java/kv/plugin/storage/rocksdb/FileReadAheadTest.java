@@ -62,7 +62,7 @@ class FileReadAheadTest {
 
     @Test
     void aListOfASmallPartReadsNothing() {
-        assertEquals(0, readAfterColdBatch(23));
+        assertEquals(0, readAfterColdBatch(47));
     }
 
     @Test
