@@ -24,6 +24,8 @@ import java.util.function.BooleanSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.SnapshotRequest;
@@ -62,6 +64,7 @@ class SnapshotStreamTest {
 
     private final SimulatedMember world = new SimulatedMember(5);
     private final Set<ReadLane> usedLanes = EnumSet.noneOf(ReadLane.class);
+    private boolean snapshotThreadsBusy;
 
     @TempDir
     Path temp;
@@ -115,8 +118,11 @@ class SnapshotStreamTest {
     @BeforeEach
     void start() throws Exception {
         world.start(read -> {
-            usedLanes.add(((ReadLane.Task) read).lane());
-            read.run();
+            ReadLane lane = ((ReadLane.Task) read).lane();
+            usedLanes.add(lane);
+            if (lane != ReadLane.SNAPSHOT || !snapshotThreadsBusy) {
+                read.run();
+            }
         });
         await(world::isReady);
     }
@@ -153,6 +159,27 @@ class SnapshotStreamTest {
         receiver.room = Integer.MAX_VALUE;
         await(receiver::ended);
         assertEquals(Set.of(ReadLane.SNAPSHOT), usedLanes);
+    }
+
+    @Test
+    void aSnapshotThatWaitsForAThreadHoldsBackNoCompaction() {
+        put("key", 1_000_000);
+        put("key", 1_000_000);
+        for (Receiver running : List.of(ask(), ask())) {
+            running.take(1);
+            await(() -> running.received.size() == 1);
+        }
+        snapshotThreadsBusy = true;
+        usedLanes.clear();
+        ask().room = 1;
+        await(() -> usedLanes.contains(ReadLane.SNAPSHOT));
+
+        var compaction = new AwaitedReply<CompactionResponse>();
+        world.services().find(KvService.class).orElseThrow().compact(ClientCall.unlimited(),
+                CompactionRequest.newBuilder().setRevision(3).setPhysical(true).build(),
+                compaction);
+        await(compaction.future()::isDone);
+        assertEquals(3, compaction.await().getHeader().getRevision());
     }
 
     @Test
