@@ -5,6 +5,7 @@ import io.javalin.http.HandlerType;
 import io.javalin.http.HttpStatus;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Rejects requests that could come from other websites, before anything else looks at them.
 /// Immutable.
@@ -23,6 +24,8 @@ public record Gatekeeper(boolean loopback) {
 
     private static final Set<String> NAMES = Set.of("localhost", "[::1]");
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
+    /// Jetty lets one pass after a semicolon, and Javalin would then fail to decode the path.
+    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final String PROXY_ADVICE =
             " For a reverse proxy, see docs/reference/proxies.md#the-console-behind-nginx.";
 
@@ -48,6 +51,8 @@ public record Gatekeeper(boolean loopback) {
         } else if (isForeign(context)) {
             refuse(context, HttpStatus.FORBIDDEN,
                     "The console rejects requests from other sites." + PROXY_ADVICE);
+        } else if (BAD_ESCAPE.matcher(context.path()).find()) {
+            refuse(context, HttpStatus.BAD_REQUEST, "The path has an invalid percent-encoding.");
         }
     }
 

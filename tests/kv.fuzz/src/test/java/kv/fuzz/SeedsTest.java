@@ -15,12 +15,21 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the targets without Jazzer: with their seeds, and with the file in `-Dkvd.fuzz.input`.
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SeedsTest {
 
     private static final String INPUT = System.getProperty("kvd.fuzz.input", "");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /a/;%ur?", "GET /a;%", "GET /a;%4/b.js"})
+    void theConsoleRefusesAnInvalidEscape(String request, @TempDir Path folder) throws Exception {
+        try (var faults = new HiddenFaults(); Target console = Targets.CONSOLE.open(folder)) {
+            assertFalse(faults.run(console, Bytes.of(request)));
+        }
+    }
 
     /// From a seed that is refused, the fuzzer would hardly get past the first check.
     @ParameterizedTest
