@@ -75,7 +75,8 @@ public final class Http1Target implements Target {
         port.http1().adopt(wire.channel(), wire.buffer(request("GET /late", "")));
         wire.send(input);
         assertEquals(List.of(), statuses(wire), "responses that have overtaken the first one");
-        late.waiting.respond(202, Map.of(), new byte[0]);
+        // In a task, or the channel would run other tasks in the middle of this call.
+        wire.channel().eventLoop().execute(() -> late.waiting.respond(202, Map.of(), new byte[0]));
         assertTrue(statuses(wire).indexOf("202") == 0, "the first request got no response");
     }
 
