@@ -100,6 +100,9 @@ final class MemberMetrics {
         gauge(registry, "etcd_mvcc_db_total_size_in_use_in_bytes",
                 "Total size of the underlying database logically in use in bytes.",
                 () -> loops.engine().sizes().inUseBytes());
+        gauge(registry, "kvd_snapshot_estimated_size_bytes",
+                "The estimated size of a snapshot file, and so of etcd's database with this data.",
+                () -> state.store().snapshotBytes());
         gauge(registry, "etcd_mvcc_db_open_read_transactions",
                 "The number of currently open read transactions", () -> state.store().openReads());
         gauge(registry, "etcd_debugging_mvcc_keys_total", "Total number of keys.",

@@ -38,6 +38,7 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
     private static final Map<String, String> FIGURES = Map.of(
             "keys", "etcd_debugging_mvcc_keys_total",
             "leases", "kvd_leases",
+            "snapshotBytes", Scrape.SNAPSHOT_BYTES,
             "watchers", "etcd_debugging_mvcc_watcher_total",
             "residentBytes", "process_resident_memory_bytes",
             "startSeconds", "process_start_time_seconds",

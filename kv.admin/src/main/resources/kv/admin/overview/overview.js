@@ -134,8 +134,8 @@ function drawCluster({ cluster, members, figures }, seconds) {
   say("read-note", note);
 }
 
-/** Shows the largest database. @param {Member[]} members */
-function drawSize(members) {
+/** Shows the largest database, and the size of a snapshot. @param {Status} now */
+function drawSize({ members, figures }) {
   const [largest] = members.filter(member => member.dbBytes !== undefined)
     .sort((a, b) => (b.dbBytes ?? 0) - (a.dbBytes ?? 0));
   if (!largest) return;
@@ -143,7 +143,8 @@ function drawSize(members) {
   quota.hidden = largest.quotaBytes === undefined;
   say("size", bytes(largest.dbBytes));
   say("size-note", bytes(largest.dbUsedBytes) + " in use"
-    + (largest.quotaBytes === undefined ? "" : " of " + bytes(largest.quotaBytes) + " quota"));
+    + (largest.quotaBytes === undefined ? "" : " of " + bytes(largest.quotaBytes) + " quota")
+    + (figures.snapshotBytes === undefined ? "" : "; a snapshot takes about " + bytes(figures.snapshotBytes)));
   if (largest.quotaBytes) quota.value = String(Math.min(1, (largest.quotaUsedBytes ?? 0) / largest.quotaBytes));
 }
 
@@ -236,7 +237,7 @@ function draw(now) {
   document.body.dataset.state = now.cluster ? "live" : "silent";
   if (!now.cluster || earlier && seconds <= 0) return;
   drawCluster(now, seconds);
-  drawSize(now.members);
+  drawSize(now);
   drawTable(at("members"), memberColumns(seconds), byName(now.members), { key: member => member.id, none: "no members" });
   drawAlarms(now);
   say("agreements", now.agreements.join(" "));

@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
 /// Immutable.
 public final class Scrape {
 
+    /// The metric with the estimated size of a member's snapshot.
+    public static final String SNAPSHOT_BYTES = "kvd_snapshot_estimated_size_bytes";
+
     /// The format of a series: `name{labels} value`, one per line. Comment lines do not match.
     private static final Pattern SERIES = Pattern.compile(
             "^([a-zA-Z_:][a-zA-Z0-9_:]*)(?:\\{(.*)})? ([-+.0-9a-zA-Z]+)(?: [0-9]+)?$",
@@ -74,6 +77,11 @@ public final class Scrape {
     public Optional<String> release() {
         return by("kvd_version", "kvd_server_version", unused -> true).keySet().stream()
                 .findFirst();
+    }
+
+    /// The estimated size of the member's snapshot; empty for etcd.
+    public Optional<Long> snapshotBytes() {
+        return value(SNAPSHOT_BYTES).stream().mapToObj(bytes -> (long) bytes).findAny();
     }
 
     /// The sum of all series of a metric; empty if there are none.

@@ -16,7 +16,7 @@ import kv.client.metrics.Scrape;
 public final class StatusText {
 
     private static final List<String> COLUMNS =
-            List.of("member", "role", "version", "size", "lag", "address", "release");
+            List.of("member", "role", "version", "size", "lag", "address", "release", "snapshot");
 
     private StatusText() {
     }
@@ -50,7 +50,9 @@ public final class StatusText {
                         ? Long.toString(view.lag(member).getAsLong()) : "",
                 String.join(",", member.clientUrls()),
                 Optional.ofNullable(metrics.get(member.id())).flatMap(Scrape::release)
-                        .map(release -> "kvd " + release).orElse(""));
+                        .map(release -> "kvd " + release).orElse(""),
+                Optional.ofNullable(metrics.get(member.id())).flatMap(Scrape::snapshotBytes)
+                        .map(SizeText::brief).orElse(""));
     }
 
     private static String size(StatusResponse status) {

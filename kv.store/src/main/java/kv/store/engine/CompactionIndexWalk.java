@@ -27,6 +27,7 @@ final class CompactionIndexWalk {
     private boolean keyExists;
     private boolean foundKeys;
     private long keptTombstoneBytes;
+    private long keptFileBytes;
 
     /// Receives the versions that the compaction removes.
     interface DeadVersions {
@@ -86,6 +87,10 @@ final class CompactionIndexWalk {
         } else if (stays && version.tombstone() && main == compactRevision) {
             keptTombstoneBytes += version.weightBytes(cursor.key().length);
         }
+        if (stays && main <= revision) {
+            keptFileBytes += SnapshotSizeEstimate.sizeOf(
+                    version, version.tombstone() ? cursor.key().length : 0);
+        }
         replacedAtRevision = main;
         visitedCount++;
     }
@@ -98,6 +103,12 @@ final class CompactionIndexWalk {
     /// The uncompressed size of the tombstones at the compact revision. Valid after the last step.
     long keptTombstoneBytes() {
         return keptTombstoneBytes;
+    }
+
+    /// What the remaining versions in the digest's revisions take in a snapshot file. Valid after
+    /// the last step.
+    long keptFileBytes() {
+        return keptFileBytes;
     }
 
     /// The compaction's digest. Valid after the last step.

@@ -89,11 +89,14 @@ public final class CompactionPass {
                 hash == null ? OptionalInt.empty() : OptionalInt.of(hash.result().hash()));
     }
 
-    /// Reports the tombstones that the finished pass has kept. It does not if it was resumed after
-    /// a start, because the index may then lack them.
-    public void reportTo(KeptTombstones tombstones) {
+    /// Reports what the finished pass has kept. It does not if it was resumed after a start,
+    /// because the index may then lack the tombstones.
+    ///
+    /// @param writtenBytes the [SnapshotSizeEstimate#writtenBytes] when it was accepted
+    public void reportTo(KeptTombstones tombstones, SnapshotSizeEstimate size, long writtenBytes) {
         if (order.acceptedAt().isPresent()) {
             tombstones.onCompaction(order.revision(), keptTombstoneBytes.orElseThrow());
+            size.onCompaction(walk.keptFileBytes(), writtenBytes);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kv.api.spi.storage.Slice;
+import kv.store.engine.SnapshotSizeEstimate;
 import kv.store.index.Hit;
 import kv.store.quota.QuotaCounter;
 import kv.store.range.Interval;
@@ -28,12 +29,14 @@ final class Changes {
     private final RevisionSplitter parts;
     private final LiveKeyChecksums checksums;
     private final QuotaCounter quotas;
+    private final SnapshotSizeEstimate snapshotSize;
     private LargeEntryHooks store;
     private long main;
     private long subs;
     private long writtenBytes;
 
-    Changes(StoreState state, QuotaCounter quotas) {
+    Changes(StoreState state, QuotaCounter quotas, SnapshotSizeEstimate snapshotSize) {
+        this.snapshotSize = snapshotSize;
         this.quotas = quotas;
         this.state = state;
         parts = new RevisionSplitter(state.batches);
@@ -169,6 +172,7 @@ final class Changes {
         quotas.onChange(previous, version);
         state.index.add(version);
         writtenBytes += version.weightBytes(version.key().length);
+        snapshotSize.onWrite(version);
         state.lessor.move(version.key(), lease, version.lease());
         subs++;
     }

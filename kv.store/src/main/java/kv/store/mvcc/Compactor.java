@@ -10,6 +10,7 @@ import kv.store.engine.CompactionPass.Order;
 import kv.store.engine.CompactionTimes;
 import kv.store.engine.EngineCommitter;
 import kv.store.engine.KeptTombstones;
+import kv.store.engine.SnapshotSizeEstimate;
 import kv.store.memory.MemoryShare;
 import kv.store.watch.WatchFeed;
 
@@ -30,6 +31,7 @@ final class Compactor {
     private final EngineCommitter committer;
     private final CompactionTimes times;
     private final KeptTombstones tombstones;
+    private final SnapshotSizeEstimate snapshotSize;
     private final ArrayDeque<Accepted> waiting = new ArrayDeque<>();
     private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
     private Accepted current;
@@ -42,7 +44,8 @@ final class Compactor {
     ///
     /// @param hashable whether the previous one had finished; otherwise etcd keeps no hash
     /// @param patientUntilNs the end of its wait for clients
-    private record Accepted(Order order, boolean hashable, long patientUntilNs,
+    /// @param writtenBytes see [CompactionPass#reportTo]
+    private record Accepted(Order order, boolean hashable, long patientUntilNs, long writtenBytes,
             CompletableFuture<Void> finished) {
     }
 
@@ -52,6 +55,12 @@ final class Compactor {
         this.state = state;
         this.committer = committer;
         tombstones = new KeptTombstones(committer.engine(), state.compactRevision, times::nowNs);
+        snapshotSize = new SnapshotSizeEstimate(
+                committer.engine(), state.compactRevision, state.revision);
+    }
+
+    SnapshotSizeEstimate snapshotSize() {
+        return snapshotSize;
     }
 
     KeptTombstones tombstones() {
@@ -74,7 +83,8 @@ final class Compactor {
 
     private CompletableFuture<Void> add(Order order, boolean hashable) {
         newest = new CompletableFuture<>();
-        waiting.add(new Accepted(order, hashable, times.nowNs() + PATIENCE_NS, newest));
+        waiting.add(new Accepted(order, hashable, times.nowNs() + PATIENCE_NS,
+                snapshotSize.writtenBytes(), newest));
         unfinished = true;
         return newest;
     }
@@ -88,7 +98,8 @@ final class Compactor {
             skipped.finished().complete(null);
             Order both = new Order(later.order().revision(), skipped.order().previous(),
                     later.order().acceptedAt(), later.order().batchSequence());
-            waiting.addFirst(new Accepted(both, false, times.nowNs(), later.finished()));
+            waiting.addFirst(new Accepted(
+                    both, false, times.nowNs(), later.writtenBytes(), later.finished()));
         }
     }
 
@@ -139,7 +150,7 @@ final class Compactor {
             return pass.hurry(hurry);
         }
         if (pass != null) {
-            pass.reportTo(tombstones);
+            pass.reportTo(tombstones, snapshotSize, current.writtenBytes());
             pass = null;
         }
         if (next == null) {

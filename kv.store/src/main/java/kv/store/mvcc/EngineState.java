@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.store.engine.EngineCommitter;
+import kv.store.engine.SnapshotSizeEstimate;
 import kv.store.index.IndexRoot;
 import kv.store.lease.Lessor;
 import kv.store.memory.HeapFootprint;
@@ -37,6 +38,7 @@ public final class EngineState {
     private final QuotaCounter quotas;
     private final IndexedSizes indexedSizes;
     private final AtomicInteger snapshots = new AtomicInteger();
+    private volatile double snapshotBytes = Double.NaN;
 
     private EngineState(StorageEngine engine, Restored restored, Lessor lessor,
             MvccOptions options, Headers headers, QuotaCounter quotas) {
@@ -115,8 +117,10 @@ public final class EngineState {
         return txn;
     }
 
-    /// Counts the heap that the data takes, and packs it tightly above half of its share.
+    /// Counts the heap that the data takes, and packs it tightly above half of its share. Also
+    /// updates [#snapshotBytes].
     HeapFootprint measure() {
+        measureSnapshot();
         long tablesBytes = keys.tables.heapBytes() + quotas.heapBytes();
         HeapFootprint all = keys.index.footprint().plus(keys.lessor.footprint())
                 .plus(new HeapFootprint(tablesBytes, tablesBytes));
@@ -124,6 +128,26 @@ public final class EngineState {
         keys.index.tighten(tight);
         keys.lessor.tighten(tight);
         return all;
+    }
+
+    /// See [MvccStore#snapshotBytes]. Any thread.
+    double snapshotBytes() {
+        return snapshotBytes;
+    }
+
+    boolean countSnapshotSlice() {
+        SnapshotSizeEstimate size = compactor.snapshotSize();
+        if (size.isCounting()) {
+            size.countSlice(keys.index.current());
+            measureSnapshot();
+        }
+        return size.isCounting();
+    }
+
+    private void measureSnapshot() {
+        SnapshotSizeEstimate size = compactor.snapshotSize();
+        snapshotBytes = size.isCounting()
+                ? Double.NaN : size.fileBytes(keys.lessor.count(), keys.tables.fileBytes());
     }
 
     void takeLeases() {

@@ -180,6 +180,19 @@ public final class MvccStore {
         return footprint;
     }
 
+    /// The estimated size of a snapshot file; NaN until [#countSnapshotSlice] has counted a loaded
+    /// state. Any thread.
+    public double snapshotBytes() {
+        return state.snapshotBytes();
+    }
+
+    /// Counts a part of a state that was just loaded, for [#snapshotBytes].
+    ///
+    /// @return whether another slice should follow at once
+    public boolean countSnapshotSlice() {
+        return state.countSnapshotSlice();
+    }
+
     /// The weight of the published changes since the start or the last snapshot, in the unit of
     /// [kv.store.engine.HistorySizeEstimate]. Any thread.
     public long writtenBytes() {

@@ -58,7 +58,7 @@ public final class WriteTxn {
         this.compactor = compactor;
         this.headers = headers;
         rows = new ResponseRows(ReadBudget.of(state.responses()));
-        changes = new Changes(state, quotas);
+        changes = new Changes(state, quotas, compactor.snapshotSize());
         ops = new KvOps(changes, state.lessor, rows);
         txns = new TxnRunner(changes::reads, ops, state.lessor, rows);
         auth = new AuthEdits(() -> state.auth, state::change);

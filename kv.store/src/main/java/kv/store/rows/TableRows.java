@@ -47,6 +47,11 @@ public final class TableRows {
         return heapBytes;
     }
 
+    /// An estimate of the size of the rows in a snapshot file.
+    public long fileBytes() {
+        return heapBytes / DECODED_FACTOR;
+    }
+
     /// Reads the tables from an engine.
     public static TableRows load(StorageReads engine) {
         Map<Table, NavigableMap<byte[], byte[]>> tables = new EnumMap<>(Table.class);

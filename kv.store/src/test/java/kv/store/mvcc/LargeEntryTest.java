@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
+import kv.store.engine.SnapshotSizeEstimate;
 import kv.store.memory.MemoryShare;
 import kv.store.quota.QuotaCounter;
 import kv.store.range.Interval;
@@ -88,7 +89,8 @@ class LargeEntryTest {
         StoreState state = EngineState.open(new HeapEngine(HeapState.EMPTY), Optional.empty(),
                 options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null,
                 new QuotaCounter()).keys();
-        Changes changes = new Changes(state, new QuotaCounter());
+        Changes changes = new Changes(state, new QuotaCounter(),
+                new SnapshotSizeEstimate(new HeapEngine(HeapState.EMPTY), -1, 1));
         changes.begin(1, 1, null);
         for (int i = 0; i < 5; i++) {
             changes.put(text("k".repeat(200_000) + i).toByteArray(), null, text(""), 0);

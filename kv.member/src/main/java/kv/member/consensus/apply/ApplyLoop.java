@@ -160,7 +160,7 @@ public final class ApplyLoop implements Loop {
 
     int turn(long nowNs) {
         int work = applyEntries(nowNs);
-        if (store.countQuotasSlice()) {
+        if (store.countQuotasSlice() || store.countSnapshotSlice()) {
             work++;
         }
         work += confirmed.drain(Integer.MAX_VALUE, waiting::add);
