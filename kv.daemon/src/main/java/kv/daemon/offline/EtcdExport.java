@@ -30,6 +30,7 @@ import kv.store.rows.TableRows;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.MetaRows;
 import kv.store.schema.V2Document;
+import kv.store.wal.EncodedEntry;
 import kv.store.wal.Wal;
 import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
@@ -95,16 +96,30 @@ final class EtcdExport {
         return database.target();
     }
 
-    /// Writes the directory, which may be an empty volume. Durable on return.
+    /// Counts the exact size of etcd's database. Takes long.
+    EtcdSpace measure() {
+        return new EtcdSpace(database.sizeBytes(),
+                log.entries().stream().mapToLong(EncodedEntry::sizeBytes).sum());
+    }
+
+    /// Checks that the directory may be written.
     ///
-    /// @param progress receives the bytes of the database that are written so far
-    /// @throws StoreRefusal if the directory has other files than those of an interrupted export
-    void write(Path target, LongConsumer progress) throws IOException {
+    /// @throws StoreRefusal if it has other files than those of an interrupted export
+    void requireEmpty(Path target) throws IOException {
         if (!List.of("lost+found", UNFINISHED).containsAll(files.list(target))) {
             throw new StoreRefusal(target, "is not empty", "choose a new directory.");
         }
+    }
+
+    /// Writes the directory, which may be an empty volume. Durable on return.
+    ///
+    /// @param progress receives the bytes of the database that are written so far
+    /// @throws StoreRefusal see [#requireEmpty], or if the disk is too small
+    void write(Path target, LongConsumer progress) throws IOException {
+        requireEmpty(target);
         Path part = target.resolve(UNFINISHED);
         files.deleteTree(part);
+        measure().requireIn(target);
         try {
             writeMember(part, progress);
         } catch (RuntimeException | IOException failed) {

@@ -45,9 +45,7 @@ public record ExportedDatabase(
     public void write(FileAccess files, Path path, LongConsumer progress) throws IOException {
         try (StorageSnapshot rows = engine.snapshot();
                 StoreFile file = files.open(path, OpenMode.CREATE_NEW)) {
-            BoltStream stream = BoltStream.of(new ExportedRows(new RowsWithoutCheckpoints(rows),
-                    Map.of(Table.META, meta(), Table.CLUSTER, clusterRows())), () -> false)
-                    .orElseThrow();
+            BoltStream stream = streamOf(rows);
             byte[] block = new byte[BLOCK_BYTES];
             long at = 0;
             for (int read = stream.read(block, 0, block.length); read > 0;
@@ -60,6 +58,19 @@ public record ExportedDatabase(
             }
             file.syncAll();
         }
+    }
+
+    /// Counts the exact size of the file, for which it reads the sizes of all rows.
+    long sizeBytes() {
+        try (StorageSnapshot rows = engine.snapshot()) {
+            return streamOf(rows).sizeBytes();
+        }
+    }
+
+    private BoltStream streamOf(StorageSnapshot rows) {
+        return BoltStream.of(new ExportedRows(new RowsWithoutCheckpoints(rows),
+                Map.of(Table.META, meta(), Table.CLUSTER, clusterRows())), () -> false)
+                .orElseThrow();
     }
 
     private NavigableMap<byte[], byte[]> meta() {

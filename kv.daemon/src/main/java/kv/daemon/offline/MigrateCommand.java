@@ -2,11 +2,13 @@ package kv.daemon.offline;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
+import kv.daemon.backup.StoppedDirectory;
 import kv.member.offline.takeover.ReturnInPlace;
 import kv.member.offline.takeover.ReturnToEtcd;
 import kv.store.file.AmbiguousPath;
@@ -52,6 +54,10 @@ final class MigrateCommand implements Callable<Integer> {
             + " will use it, 3.4 to 3.7 (default: the version of the cluster)")
     private Optional<String> version = Optional.empty();
 
+    @Option(names = "--dry-run", description = "change nothing; check the member and the free"
+            + " space, and print the size of etcd's database and the quota that it needs")
+    private boolean dryRun;
+
     @Mixin
     private final EngineOptions engine = new EngineOptions();
 
@@ -65,17 +71,39 @@ final class MigrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (inPlace == target.isPresent()) {
+        if (inPlace ? target.isPresent() : target.isEmpty() && !dryRun) {
             throw new ParameterException(
                     spec.commandLine(), "give either --in-place or --to-etcd=DIR");
         }
         Optional<PeerVersion> wanted = version.map(TargetVersion::parse);
+        if (dryRun) {
+            checkWithoutWriting(wanted);
+            return 0;
+        }
         if (inPlace) {
             returnInPlace(wanted);
         } else {
             export(target.get(), wanted);
         }
         return 0;
+    }
+
+    private void checkWithoutWriting(Optional<PeerVersion> wanted) throws IOException {
+        try (var member = StoppedMember.read(
+                StoppedDirectory.open(dataDirectory, walDirectory), engine, providers)) {
+            var export = new EtcdExport(DiskFiles.INSTANCE, member, wanted);
+            if (target.isPresent()) {
+                AmbiguousPath.refuse(target.get());
+                export.requireEmpty(target.get());
+            } else {
+                ReturnToEtcd.refuse(DiskFiles.INSTANCE, member.directory());
+            }
+            EtcdSpace space = export.measure();
+            space.advice().forEach(err::println);
+            space.requireIn(target.orElse(dataDirectory.resolve("member")));
+            err.println("dry run: this member can be converted for etcd " + export.version()
+                    + "; nothing was written");
+        }
     }
 
     private StoppedMember open() throws IOException {
@@ -100,6 +128,7 @@ final class MigrateCommand implements Callable<Integer> {
             ReturnToEtcd.mark(files, member.directory(), absolute);
             // Earlier releases have written none, and etcd may still have this path in its flags.
             EtcdGuard.write(ownedFiles(), dataDirectory);
+            adviseFlags(created);
             err.println("wrote " + created + "; continue with etcd " + export.version()
                     + " and the flags of this member, with --data-dir " + created
                     + (walDirectory.isEmpty() ? ""
@@ -118,6 +147,7 @@ final class MigrateCommand implements Callable<Integer> {
                     err.println("etcd's files from before the takeover are now in " + renamed
                             + "; delete them when you no longer need them"));
         }
+        adviseFlags(dataDirectory);
         err.println(dataDirectory + " is a data directory of etcd; continue with " + etcd
                 + " and the flags of this member");
     }
@@ -136,6 +166,11 @@ final class MigrateCommand implements Callable<Integer> {
                     .begin(member.log(), staged -> export.write(staged, this::progress));
             return export.version();
         }
+    }
+
+    /// Takes the size from the file, because this run may only have finished an interrupted one.
+    private void adviseFlags(Path converted) throws IOException {
+        new EtcdSpace(Files.size(EtcdGuard.path(converted)), 0).advice().forEach(err::println);
     }
 
     private void progress(long bytes) {

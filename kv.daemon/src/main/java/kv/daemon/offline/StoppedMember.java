@@ -37,7 +37,13 @@ final class StoppedMember implements AutoCloseable {
     ///     its log are missing
     static StoppedMember open(Path path, Optional<Path> walDirectory, EngineOptions options,
             Providers providers) throws IOException {
-        StoppedDirectory files = lock(path, walDirectory, options, providers);
+        return read(lock(path, walDirectory, options, providers), options, providers);
+    }
+
+    /// Reads an open directory, which may be locked only for reading. The result closes it, and so
+    /// does a failure.
+    static StoppedMember read(StoppedDirectory files, EngineOptions options, Providers providers)
+            throws IOException {
         ReadOnlyEngine engine = null;
         try {
             engine = files.engine(options, providers);
@@ -45,7 +51,8 @@ final class StoppedMember implements AutoCloseable {
             if (state.describeLostEntries().isPresent()) {
                 throw new StoreRefusal(files.log().path(), "is incomplete: "
                         + String.join("; ", state.log().damage()), "check --wal-dir, or get the"
-                        + " readable data with kvd snapshot save FILE --data-dir " + path + ".");
+                        + " readable data with kvd snapshot save FILE --data-dir "
+                        + files.directory().root() + ".");
             }
             return new StoppedMember(files, engine, state);
         } catch (RuntimeException | Error | IOException failed) {

@@ -99,6 +99,23 @@ class OfflineProgramTest {
     }
 
     @Test
+    void aDryRunChangesNothingAndKnowsTheExactSize() throws IOException {
+        Map<String, Integer> before = ToolFixtures.fileHashes(temp);
+        String plan = run(0, "migrate", "--data-dir", kvd, "--dry-run");
+        assertTrue(run(1, "migrate", "--data-dir", kvd, "--dry-run", "--to-etcd", temp)
+                .contains("is not empty"));
+        assertEquals(before, ToolFixtures.fileHashes(temp));
+
+        String done = run(0, "migrate", "--data-dir", kvd, "--in-place");
+
+        for (String output : List.of(plan, done)) {
+            assertTrue(output.contains("(" + Files.size(kvd.resolve("member/snap/db")) + " bytes)")
+                    && output.contains("--quota-backend-bytes must be at least")
+                    && output.contains("--auto-compaction-mode=periodic"), output);
+        }
+    }
+
+    @Test
     void goesBackInPlaceAndIsTakenOverAgainTwice() {
         for (int round = 1; round <= 2; round++) {
             assertTrue(run(0, "migrate", "--data-dir", kvd, "--in-place")
