@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.StorageEngine;
 import kv.daemon.backup.progress.ProgressLines;
@@ -75,8 +76,8 @@ final class BackupReplay {
 
     /// Restores the state into an empty storage engine, and syncs the engine.
     ///
-    /// @param revisionBump as in [Restore.Plan]
-    void restoreInto(StorageEngine engine, long revisionBump) throws IOException {
+    /// @param bumpOf returns the bump for the restored revision, as in [Restore.Plan]
+    void restoreInto(StorageEngine engine, LongUnaryOperator bumpOf) throws IOException {
         IntactSnapshot intact = findNewestSnapshot("loaded");
         BackupPiece snapshot = intact.piece();
         EngineLoader loader = new EngineLoader(engine);
@@ -84,6 +85,7 @@ final class BackupReplay {
         loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.lastIndex()));
         Contents.check(engine);
         reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
+        long revisionBump = bumpOf.applyAsLong(reached.revision());
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
                 : RestoredRows.bumpedTo(engine, Math.addExact(reached.revision(), revisionBump)),
                 reached.index()));

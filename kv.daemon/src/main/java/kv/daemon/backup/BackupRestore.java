@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -11,6 +12,7 @@ import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
+import kv.daemon.backup.bump.RevisionBump;
 import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.once.RestoredCluster;
 import kv.daemon.backup.rows.InvalidRowPolicy;
@@ -36,6 +38,7 @@ final class BackupRestore implements Callable<Integer> {
     private final Providers providers;
     private final PrintStream out;
     private final PrintStream err;
+    private final long clockRevision = RevisionBump.clockRevision(Instant.now());
 
     @Mixin
     private final TargetOptions.OptionalUrl source = new TargetOptions.OptionalUrl();
@@ -52,7 +55,8 @@ final class BackupRestore implements Callable<Integer> {
 
     @Option(names = "--bump-revision", paramLabel = "N",
             description = "add this number to the revision; 0 keeps the revision and the history"
-                    + " (default: " + DEFAULT_BUMP + ")")
+                    + " (default: " + DEFAULT_BUMP + "; for a snapshot file, more if the clock's"
+                    + " revision is higher)")
     private Optional<Long> givenBump = Optional.empty();
 
     @Option(names = "--mark-compacted", description = "mark revisions up to the new one as"
@@ -113,7 +117,7 @@ final class BackupRestore implements Callable<Integer> {
             }
             long used = all.stream().mapToLong(one -> RestoreGoal.lastMoment(one).revision())
                     .max().orElse(0);
-            if (givenBump.isEmpty()) {
+            if (givenBump.isEmpty() && !(file.isPresent() && clockRevision > used)) {
                 requireDefaultBumpSuffices(point, used);
             }
             var replay = new BackupReplay(archive, point, tolerance.repairInvalidRows
@@ -162,6 +166,14 @@ final class BackupRestore implements Callable<Integer> {
 
     private long revisionBump() {
         return givenBump.orElse(DEFAULT_BUMP);
+    }
+
+    /// The bump of a restored revision. A restored etcd never writes to this backup, so only the
+    /// clock knows what its clients have seen. The clock cannot serve for directories, which all
+    /// members must restore to the same revision.
+    private long bumpOf(long revision) {
+        return givenBump.isEmpty() && file.isPresent()
+                ? Math.max(DEFAULT_BUMP, clockRevision - revision) : revisionBump();
     }
 
     /// Fails unless half of the default revision bump remains for revisions that clients have seen
@@ -237,7 +249,7 @@ final class BackupRestore implements Callable<Integer> {
         Path work = Files.createTempDirectory(
                 path.toAbsolutePath().getParent(), path.getFileName() + ".work");
         try (StorageEngine engine = provider.open(work, source.settings().options())) {
-            replay.restoreInto(engine, revisionBump());
+            replay.restoreInto(engine, this::bumpOf);
             SnapshotWriter.write(engine, path, err);
         } finally {
             DiskFiles.INSTANCE.deleteTree(work);
@@ -254,8 +266,9 @@ final class BackupRestore implements Callable<Integer> {
     }
 
     private void report(BackupHistory history, BackupReplay.Reached reached, long used) {
-        long bumped = reached.revision() + revisionBump();
-        if (revisionBump() > 0 && bumped <= used) {
+        long bump = bumpOf(reached.revision());
+        long bumped = reached.revision() + bump;
+        if (bump > 0 && bumped <= used) {
             err.println("warning: the backup has revisions up to " + used + ", which clients may"
                     + " remember. Unless another member was restored with these flags, restore"
                     + " again with a larger --bump-revision.");
@@ -265,11 +278,14 @@ final class BackupRestore implements Callable<Integer> {
             err.println("the backup has later writes, which are not restored; it ends at " + end);
         }
         out.println("restored index " + reached.index() + ", revision " + reached.revision()
-                + (revisionBump() > 0 ? ", bumped to " + bumped : ""));
+                + (bump > 0 ? ", bumped to " + bumped : ""));
         out.println("other members must restore with "
-                + RestorePoint.flags(history, reached.index()) + " --bump-revision "
-                + revisionBump()
+                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump
                 + (tolerance.allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
                 + (tolerance.repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
+        if (givenBump.isEmpty() && file.isPresent()) {
+            out.println("copy this one file to all members: another run takes another bump from"
+                    + " the clock");
+        }
     }
 }

@@ -134,7 +134,7 @@ public final class Restore {
         return inUnusedDirectory(() -> {
             List<String> warnings = new ArrayList<>();
             stage(engine -> {
-                replay.restoreInto(engine, plan.revisionBump());
+                replay.restoreInto(engine, _ -> plan.revisionBump());
                 warnings.addAll(Contents.check(engine));
                 replay.mark().write(files, staging);
                 EngineLoader.amend(engine, contents(RestoredRows.fullLeases(engine), emptied));

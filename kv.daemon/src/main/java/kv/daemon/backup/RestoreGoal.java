@@ -56,7 +56,7 @@ record RestoreGoal(Coordinate coordinate, long value) {
         requireNoGap(archive, history);
         if (coordinate == Coordinate.TIME) {
             requireNoUnrelatedHistory(new HistoryAncestry(archive, histories), succession, history);
-            requireNotInGap(new HistoryAncestry(archive, histories), history);
+            requireNotInGap(archive, history);
         }
         // kvd init restore names the end of the backup by the current time.
         if (coordinate == Coordinate.TIME && value > lastMoment(history).timeMs()) {
@@ -103,19 +103,23 @@ record RestoreGoal(Coordinate coordinate, long value) {
         }
     }
 
-    /// Refuses a time between the end of a history and the first snapshot after a gap, because the
-    /// backup has no times for the writes in that gap.
-    private void requireNotInGap(HistoryAncestry ancestry, BackupHistory chosen)
-            throws IOException {
+    /// Refuses a time between the end of a history and the beginning of the next one, if that has
+    /// further writes. The backup has no times for the writes in that gap.
+    private void requireNotInGap(BackupArchive archive, BackupHistory chosen) throws IOException {
         BackupMoment end = lastMoment(chosen);
+        if (value <= end.timeMs() || equals(END)) {
+            return;
+        }
+        // Lists all histories, because --history must not hide the gap.
+        var ancestry = new HistoryAncestry(archive, archive.histories());
         for (BackupHistory next : ancestry.histories()) {
-            if (end.timeMs() < value && value < firstMoment(next).timeMs()
-                    && !next.snapshots().isEmpty() && firstMoment(next).revision() > end.revision()
-                    && ancestry.lineageOf(next).continues(chosen)) {
+            BackupMoment first = firstMoment(next);
+            if (value < first.timeMs() && first.revision() > end.revision()
+                    && ancestry.mayFollow(next, chosen)) {
                 throw SnapshotFailure.because("the backup has a gap between " + end + " and "
-                        + firstMoment(next) + ". Next: choose "
-                        + RestorePoint.flags(chosen, end.index())
-                        + ", or " + RestorePoint.flags(next, firstMoment(next).index()) + ".");
+                        + first + ". Next: choose " + RestorePoint.flags(chosen, end.index())
+                        + (next.snapshots().isEmpty() ? ", or a later moment from kvd backup list."
+                                : ", or " + RestorePoint.flags(next, first.index()) + "."));
             }
         }
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import kv.api.pb.snappb.snapshot;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.RestoreGoalOptions;
-import kv.daemon.recover.RevisionBump;
+import kv.daemon.backup.bump.RevisionBump;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -15,6 +15,7 @@ import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.StoppedDirectory;
+import kv.daemon.backup.bump.RevisionBump;
 import kv.daemon.backup.disk.RestoreSpace;
 import kv.daemon.backup.progress.ProgressLines;
 import kv.member.cluster.ClusterBootstrap;

@@ -26,6 +26,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.ToolFixtures;
+import kv.daemon.backup.bump.RevisionBump;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.HistoryLineage;
@@ -172,6 +173,40 @@ class BackupProgramTest {
                 "warning: the backup has revisions up to 41", "bumped to 41");
     }
 
+    @Test
+    void aSnapshotFileBeginsAtTheClocksRevision() throws IOException {
+        long before = RevisionBump.clockRevision(Instant.now());
+
+        long late = revisionOfRestoredFile(40);
+        long early = revisionOfRestoredFile(10);
+
+        assertTrue(before <= late && late < early, late + ", " + early);
+        assertTrue(early <= RevisionBump.clockRevision(Instant.now()));
+    }
+
+    private long revisionOfRestoredFile(long index) throws IOException {
+        Path file = temp.resolve(index + ".db");
+        String output = run(0, "restore", "--snapshot-file=" + file, "--to-index=" + index,
+                "--storage-engine", IN_MEMORY);
+        long revision = Restore.revisionOf(file);
+        assertHas(output, "bumped to " + revision, "copy this one file to all members",
+                "--bump-revision " + (revision - history.moment(index).revision()));
+        return revision;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000000016, 0", "1000000000000000, 1"})
+    void aSnapshotFileNeedsABumpOnlyForRevisionsAboveTheClock(long used, int exitCode)
+            throws IOException {
+        Path piece = history.directory().resolve(BackupPiece.snapshot(
+                "b", new BackupMoment(9, used, BEGIN_MS + 60_000), 1).name());
+        Files.createDirectories(piece.getParent());
+        Files.createFile(piece);
+
+        assertHas(run(exitCode, "restore", "--snapshot-file=" + temp.resolve("out.db"),
+                "--history=a", "--storage-engine", IN_MEMORY), "--bump-revision");
+    }
+
     /// History b is that of a cluster which was restored from index 10, with the default bump.
     @Test
     void refusesTheDefaultBumpIfItIsUsedUp() throws IOException {
@@ -181,7 +216,8 @@ class BackupProgramTest {
         Files.createFile(piece);
         String file = "--snapshot-file=" + temp.resolve("out.db");
 
-        assertHas(run(1, "restore", file, "--history=a"), "--bump-revision 2000000000");
+        assertHas(run(1, "restore", "--data-dir=" + temp.resolve("data"), "--history=a"),
+                "--bump-revision 2000000000");
         assertEquals(List.of("backup"), names(temp));
         assertHas(run(0, "restore", file, "--history=a", "--bump-revision=2000000000"),
                 "bumped to 2000000041");

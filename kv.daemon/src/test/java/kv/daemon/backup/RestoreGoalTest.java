@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Locale;
 import kv.member.backup.archive.BackupArchive;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -75,7 +76,14 @@ class RestoreGoalTest {
         no writes are missing | a S5 L6-10; b GAP:a:10 t100 S10 | time 50 | a from 5 to 10 warning
         the second is restored | a S5 L6-10; b RESTORED:a:10 S20 | time 15 | a from 5 to 10 warning
         the second has no snapshot | a S5 L6-10; b GAP:a:10 L21-20 | time 15 \
-        | a from 5 to 10 warning
+        | ! or a later moment
+        a second gap follows | a S5 L6-10; b GAP:a:10 L21-20; c GAP:b:20 S30 | time 15 \
+        | ! has a gap between
+        the middle is lost | a S5 L6-10; c GAP:b:20 S30 | time 15 | ! has a gap between
+        the middle is unreadable | a S5 L6-10; b GAP:a:10 damaged L21-20; c GAP:b:20 S30 \
+        | time 15 | ! has a gap between
+        only the second gap has writes | a S5 L6-10; b GAP:a:10 t10 L11-10; c GAP:b:10 S30 \
+        | time 15 | a from 5 to 10 warning
         the second is earlier | a t100 S5 L6-30; b GAP:a:10 r100 S10 | time 200 \
         | a from 5 to 30 warning
         # A history without a snapshot
@@ -146,6 +154,17 @@ class RestoreGoalTest {
             String histories, String goal, boolean warns) throws IOException {
         find(SketchedBackup.of(histories), goal);
         assertEquals(warns, err.toString(UTF_8).contains("has a higher revision"));
+    }
+
+    @Test
+    void theChoiceOfAHistoryHidesNoGap() throws IOException {
+        BackupArchive archive = SketchedBackup.of("a S5 L6-10; b GAP:a:10 S20");
+        var goal = new RestoreGoal(RestoreGoal.Coordinate.TIME, 15);
+
+        String error = assertThrows(SnapshotFailure.class, () -> goal.find(archive,
+                archive.histories().subList(0, 1), new PrintStream(err, true, UTF_8))).getMessage();
+
+        assertTrue(error.contains("has a gap between"), error);
     }
 
     private RestorePoint find(BackupArchive archive, String text) throws IOException {

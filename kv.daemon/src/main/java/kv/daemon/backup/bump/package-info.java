@@ -1,4 +1,5 @@
-/// Lets plugins notice that a restore has bumped the revision: [BumpMarkers].
+/// The revision bump of a restore: [RevisionBump] takes its size from the clock, and [BumpMarkers]
+/// let plugins notice it.
 ///
-/// Not here: the size of the bump, and the rows that raise the revision itself.
+/// Not here: the rows that raise the revision itself.
 package kv.daemon.backup.bump;

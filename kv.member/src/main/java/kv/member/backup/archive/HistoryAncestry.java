@@ -34,6 +34,16 @@ public record HistoryAncestry(BackupArchive archive, List<BackupHistory> histori
                 .orElse(HistoryLineage.UNKNOWN);
     }
 
+    /// Whether a history may be the next one after another in the same cluster. That is so if it
+    /// names the other as its parent, or has begun after a gap in a history that is lost or
+    /// unreadable.
+    public boolean mayFollow(BackupHistory later, BackupHistory earlier) throws IOException {
+        HistoryLineage lineage = lineageOf(later);
+        Optional<BackupHistory> parent = parent(lineage);
+        return lineage.continues(earlier) || lineage.kind() == HistoryLineage.Kind.GAP
+                && (parent.isEmpty() || writer(parent.get()).isEmpty());
+    }
+
     /// The parent history that a lineage names, if it is still at the target.
     public Optional<BackupHistory> parent(HistoryLineage lineage) {
         return histories.stream().filter(history -> history.id().equals(lineage.parentId()))

@@ -1,4 +1,4 @@
-package kv.daemon.recover;
+package kv.daemon.backup.bump;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,9 +18,14 @@ public final class RevisionBump {
     private RevisionBump() {
     }
 
+    /// The clock's revision at a time.
+    public static long clockRevision(Instant now) {
+        return Duration.between(CLOCK_START, now).toMillis() * REVISIONS_PER_MS;
+    }
+
     /// The number to add to a revision.
     public static long byDefault(long revision, Instant now) {
-        long target = Duration.between(CLOCK_START, now).toMillis() * REVISIONS_PER_MS;
+        long target = clockRevision(now);
         return target > revision ? target - revision : FALLBACK;
     }
 }
