@@ -11,6 +11,7 @@ import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
 import kv.member.cluster.version.EtcdVersions;
+import kv.member.cluster.version.NewerVersion;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -51,6 +52,9 @@ record EtcdSnapshot(Path path, TableRows tables, LongSummaryStatistics rowSizes,
                 throw new RehearsalRefusal(path + " does not match its SHA-256", SAVE_AGAIN);
             }
             file.check();
+            NewerVersion.in(new BoltRows(file)).ifPresent(newer -> {
+                throw new RehearsalRefusal(path + " " + newer.problem(), newer.adviceForSnapshot());
+            });
             InvalidRow.findAll(new BoltRows(file), row -> {
                 throw new RehearsalRefusal(path + " has " + row.describeWithoutNames(),
                         "kvd verify names all such rows; save a snapshot of another member, or see"

@@ -32,9 +32,12 @@ import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.StateSnapshot;
 import kv.store.wal.EncodedEntry;
 import kv.store.wal.WalPosition;
+import kv.transport.peer.PeerVersion;
 
 /// The steps of a rehearsal, each of which prints its lines of the report. Used once.
 final class Rehearsal {
+
+    private static final PeerVersion FIRST_WITHOUT_V2_KEYS = new PeerVersion(3, 6);
 
     private final StorageEngine engine;
     private final WorkDirectory work;
@@ -200,6 +203,10 @@ final class Rehearsal {
         }
         if (features.contains(Feature.USERS)) {
             report("note", "kvd requires a login for Status, unlike old releases of etcd");
+        }
+        if (snapshot.version().compareTo(FIRST_WITHOUT_V2_KEYS) < 0) {
+            report("note", "a snapshot does not show leftover keys of the v2 API, with which no"
+                    + " replica can join; kvd check at an etcd member finds them");
         }
         report("note", "the files show no reads, watches or latencies; compare the sum of"
                 + " etcd_debugging_mvcc_watcher_total with the limits in docs/memory.md");

@@ -52,6 +52,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoreTest {
 
@@ -259,20 +261,22 @@ class RestoreTest {
         assertTrue(warnings.getFirst().startsWith("authentication is enabled in the snapshot"));
     }
 
-    @Test
-    void rejectsSnapshotsOfNewerVersions() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"storage", "cluster"})
+    void rejectsSnapshotsOfNewerVersions(String kind) throws IOException {
         Path file = unpack("snapshots/v3.7.1-empty");
         byte[] bytes = Files.readAllBytes(file);
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         // Replaces the version everywhere in the file, because free pages still contain the old
         // row.
-        String newer = text.replace("storageVersion3.7.0", "storageVersion3.8.0");
+        String newer = text.replace(kind + "Version3.7.0", kind + "Version3.8.0");
         Files.write(file, newer.getBytes(StandardCharsets.ISO_8859_1));
         Restore restore = new Restore(DiskFiles.INSTANCE, ENGINE, new Restore.Plan(
                 file, temp.resolve("data"), Optional.empty(), THREE, true, 0));
-        assertEquals("the snapshot has version 3.8.0, newer than 3.7",
-                assertThrows(SnapshotFailure.class, () -> restore.run(loaded -> { }))
-                        .getMessage());
+        String error =
+                assertThrows(SnapshotFailure.class, () -> restore.run(loaded -> { })).getMessage();
+        assertTrue(error.contains("the " + kind + " version 3.8, newer than kvd's 3.7"), error);
+        assertTrue(error.contains("etcdctl downgrade enable 3.7"), error);
     }
 
     @Test

@@ -200,6 +200,12 @@ class RehearseCommandTest {
     }
 
     @Test
+    void anOldEtcdGetsANoteOnLeftoverV2Keys() throws IOException {
+        use("v3.4.23-full-kill9");
+        expect(0, "leftover keys of the v2 API", later.write(temp.resolve("later.db")));
+    }
+
+    @Test
     void aWriteToTheV2ApiIsADifference() throws IOException {
         // The fields of a v2 request: id, method and path.
         replayOnly(("\010\001\022\003PUT\032\011/1/" + SECRET).getBytes(StandardCharsets.UTF_8));
@@ -263,8 +269,11 @@ class RehearseCommandTest {
         new Random(1).nextBytes(bytes);
         expect(1, "neither compressed nor encrypted", Files.write(file, bytes));
         later.rows(Table.CLUSTER).put(
-                ClusterRows.key(ClusterRows.CLUSTER_VERSION), ClusterRows.version("3.8.0"));
+                ClusterRows.key(ClusterRows.CLUSTER_VERSION), ClusterRows.version("3.3.0"));
         expect(1, "is not a snapshot of etcd 3.4 to 3.7", later.write(file));
+        later.rows(Table.CLUSTER).put(
+                ClusterRows.key(ClusterRows.CLUSTER_VERSION), ClusterRows.version("3.8.0"));
+        expect(1, "the cluster version 3.8, newer than kvd's 3.7", later.write(file));
     }
 
     @Test

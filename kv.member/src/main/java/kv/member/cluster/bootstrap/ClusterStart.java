@@ -14,6 +14,7 @@ import kv.member.cluster.peer.Network;
 import kv.member.cluster.peer.RemoteCluster;
 import kv.member.cluster.peer.RemoteCluster.Described;
 import kv.member.cluster.version.EtcdVersions;
+import kv.member.cluster.version.NewerVersion;
 import kv.member.config.ClusterConfig;
 import kv.member.config.ClusterState;
 import kv.member.config.Discovery;
@@ -35,6 +36,8 @@ import kv.transport.peer.PeerVersion;
 ///   says. It refuses to start if the cluster knows that it has run before, because then it has
 ///   lost its data.
 public final class ClusterStart {
+
+    private static final String INCOMPATIBLE = "incompatible with current running cluster";
 
     private final FileAccess files;
     private final Network network;
@@ -167,7 +170,8 @@ public final class ClusterStart {
             version.ifPresent(ClusterStart::requireSupported);
         }
         if (!answered) {
-            throw FoundingCheck.refused("incompatible with current running cluster");
+            throw FoundingCheck.refused(INCOMPATIBLE).advise("no member has told the cluster"
+                    + " version; check that the cluster has a leader, and try again");
         }
     }
 
@@ -175,9 +179,14 @@ public final class ClusterStart {
     ///
     /// @throws RefusedStart if it cannot, with etcd's text
     public static void requireSupported(PeerVersion cluster) {
-        if (cluster.compareTo(EtcdVersions.NEWEST) > 0
-                || cluster.compareTo(PeerIdentity.MIN_CLUSTER) < 0) {
-            throw FoundingCheck.refused("incompatible with current running cluster");
+        NewerVersion.ofCluster(cluster).ifPresent(newer -> {
+            throw FoundingCheck.refused(INCOMPATIBLE)
+                    .advise("that etcd " + newer.problem() + "; " + newer.adviceForCluster());
+        });
+        if (cluster.compareTo(PeerIdentity.MIN_CLUSTER) < 0) {
+            throw FoundingCheck.refused(INCOMPATIBLE).advise("upgrade the cluster from version "
+                    + cluster + " to one from " + EtcdVersions.OLDEST + " to "
+                    + EtcdVersions.NEWEST);
         }
     }
 

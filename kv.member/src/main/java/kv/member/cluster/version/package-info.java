@@ -1,7 +1,7 @@
 /// What the other members understand. The oldest member decides what goes into the log, and how it
 /// is applied.
 ///
-/// - [EtcdVersions] are the versions of etcd that kvd knows.
+/// - [EtcdVersions] are the versions of etcd that kvd knows; it refuses a [NewerVersion].
 /// - [EntryFields] is the table of all fields of log entries: from which version of etcd on each is
 ///   understood, and in which releases it has an [ApplyDeviation].
 /// - [ApplyRules] are the deviations that the members currently follow. They are replicated state.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;
-import kv.member.cluster.version.EtcdVersions;
+import kv.member.cluster.version.NewerVersion;
 import kv.raft.model.ConfState;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
@@ -47,11 +47,9 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
                     .map(ClusterRows::version).flatMap(PeerVersion::parse)
                     .orElseGet(() -> new PeerVersion(
                             3, row(tables, MetaRows.TERM).isPresent() ? 5 : 4));
-            if (version.compareTo(EtcdVersions.NEWEST) > 0) {
-                throw new StoreRefusal(database, "has version " + version + ", newer than "
-                        + EtcdVersions.NEWEST,
-                        "downgrade the cluster to " + EtcdVersions.NEWEST + " with etcd first.");
-            }
+            NewerVersion.in(new BoltRows(file)).ifPresent(newer -> {
+                throw tooNew(database, newer);
+            });
             long index = row(tables, MetaRows.CONSISTENT_INDEX)
                     .map(row -> MetaRows.number(row, 0)).orElse(0L);
             return new DatabaseMark(database, index, version, MemberTables.listedMembers(tables),
@@ -90,6 +88,11 @@ record DatabaseMark(Path database, long index, PeerVersion version, Membership m
                 throw unreadable(database, damaged);
             }
         }
+    }
+
+    /// Creates the error for a database or a log of a newer etcd.
+    static StoreRefusal tooNew(Path path, NewerVersion newer) {
+        return new StoreRefusal(path, newer.problem(), newer.adviceForCluster() + ".");
     }
 
     /// Creates the error for a damaged database.

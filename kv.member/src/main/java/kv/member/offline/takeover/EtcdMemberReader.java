@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kv.member.cluster.Membership;
+import kv.member.cluster.version.NewerVersion;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreRefusal;
 import kv.store.wal.EncodedEntry;
@@ -14,6 +15,7 @@ import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
 import kv.store.wal.WalSnapshot;
+import kv.transport.peer.PeerVersion;
 
 /// Reads the state of a stopped etcd member, without changing a file. An instance is used for one
 /// member.
@@ -57,9 +59,12 @@ final class EtcdMemberReader {
                 ? ListedMembers.at(newest, found, index) : Optional.empty();
         var replayed = new ReplayedMembers(files, snapDirectory, log.path(), newest);
         Membership members = listed.isPresent() ? listed.get() : replayed.at(found, index);
+        Membership later = replayed.after(members, found, index);
+        PeerVersion.parse(later.version()).flatMap(NewerVersion::ofCluster).ifPresent(newer -> {
+            throw DatabaseMark.tooNew(log.path(), newer);
+        });
         return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
-                members, replayed.after(members, found, index), found.metadata(),
-                LoggedApplyRules.at(found, index));
+                members, later, found.metadata(), LoggedApplyRules.at(found, index));
     }
 
     private DatabaseMark received(DatabaseMark old, long index) throws IOException {

@@ -2,12 +2,14 @@ package kv.member.cluster.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.peer.RemoteCluster.Described;
 import kv.member.config.RefusedStart;
 import kv.store.schema.MemberRow;
+import kv.transport.peer.PeerVersion;
 import org.junit.jupiter.api.Test;
 
 /// Matches `--initial-cluster` of a joining member with the members of a running cluster.
@@ -28,6 +30,17 @@ class ClusterStartTest {
     @Test
     void findsAMemberByAnotherNameOfItsAddress() {
         assertEquals(List.of("11a", "12b"), matched("http://LocalHost:1"));
+    }
+
+    @Test
+    void refusesANewerClusterWithEtcdsTextAndBothVersions() {
+        ClusterStart.requireSupported(new PeerVersion(3, 7));
+
+        RefusedStart refusal = assertThrows(RefusedStart.class,
+                () -> ClusterStart.requireSupported(new PeerVersion(3, 8)));
+
+        assertEquals("incompatible with current running cluster", refusal.reason());
+        assertTrue(refusal.nextStep().orElseThrow().contains("3.8, newer than kvd's 3.7"));
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.membershippb.ClusterVersionSetRequest;
 import kv.api.pb.raftpb.Snapshot;
 import kv.api.pb.snappb.snapshot;
 import kv.api.spi.storage.StorageEngine;
@@ -285,6 +287,44 @@ class EtcdTakeoverTest {
         Files.createSymbolicLink(path.resolve("member").resolve(HEAP.name()), foreign.getParent());
         takeOver(DiskFiles.INSTANCE, path, HEAP);
         assertTrue(Files.exists(foreign));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storage", "cluster"})
+    void refusesADatabaseWithANewerVersion(String kind) throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember.unpack("v3.7.1-full-kill9", path);
+        Path database = EtcdGuard.path(path);
+        Files.writeString(database, Files.readString(database, StandardCharsets.ISO_8859_1).replace(
+                kind + "Version3.7.0", kind + "Version3.8.0"), StandardCharsets.ISO_8859_1);
+
+        assertTooNew(path, kind);
+    }
+
+    @Test
+    void refusesALogThatRaisesTheClusterVersionTooFar() throws IOException {
+        Path path = temp.resolve("data");
+        GoldenMember golden = GoldenMember.unpack("v3.7.1-full-kill9", path);
+        byte[] raise = InternalRaftRequest.newBuilder().setClusterVersionSet(
+                ClusterVersionSetRequest.newBuilder().setVer("3.8.0")).build().toByteArray();
+        OpenedWal opened = Wal.open(WalDirectory.of(
+                CrashingFiles.never(), path.resolve("member/wal")), WalPosition.START, 0);
+        try (Wal wal = opened.wal()) {
+            wal.append(List.of(EncodedEntry.of(
+                    golden.lastIndex() + 1, opened.contents().last().term(), 0, raise)), null);
+            wal.sync();
+        }
+
+        assertTooNew(path, "cluster");
+    }
+
+    private void assertTooNew(Path path, String kind) throws IOException {
+        Map<String, Integer> before = GoldenMember.tree(path);
+        String error = assertThrows(StoreRefusal.class,
+                () -> takeOver(CrashingFiles.never(), path, HEAP)).getMessage();
+        assertTrue(error.contains(kind + " version 3.8, newer than kvd's 3.7")
+                && error.contains("etcdctl downgrade enable 3.7"), error);
+        assertEquals(before, GoldenMember.tree(path));
     }
 
     @Test
