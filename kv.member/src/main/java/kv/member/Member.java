@@ -196,7 +196,7 @@ public final class Member {
                 services.versions().survey(), () -> loops.raft().view().leader(),
                 () -> state.store().committer().hashes(),
                 () -> context.reads().catchUp().thenCompose(current ->
-                        corruption.localHash(maintenance(), state.store().view().revision())),
+                        corruption.localHash(maintenance(), 0)),
                 (voter, revision) -> peers.askOne(voter, revision, storedBytes()),
                 quarantine, world.clock());
         var file = new AgreementFile(

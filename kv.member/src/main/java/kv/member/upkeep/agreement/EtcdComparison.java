@@ -50,7 +50,7 @@ public final class EtcdComparison {
 
     /// What the comparison needs from its member.
     ///
-    /// @param currentHash catches up with the leader, and hashes the newest revision
+    /// @param currentHash catches up with the leader, and hashes the newest revision anew
     /// @param askVoter requests a voter's hash up to a revision
     public record Dependencies(Supplier<Membership> membership, MemberSurvey survey,
             LongSupplier leaderId, Supplier<CompactionHashes> compactionHashes,
@@ -127,8 +127,7 @@ public final class EtcdComparison {
         MemberHash own = done.join();
         int majority = member.membership().get().voters().size() / 2 + 1;
         // One voter may itself be damaged, so only a majority changes the verdict.
-        inquiry = Optional.of(new HashInquiry(own,
-                voter -> member.askVoter().apply(voter, own.hash().revision()),
+        inquiry = Optional.of(new HashInquiry(own, member.askVoter(),
                 member.quarantine().isClear() ? 1 : majority, majority).askInTurn(votersInTurn()));
     }
 
@@ -155,8 +154,11 @@ public final class EtcdComparison {
         nextComparisonNs = member.clock().nowNs() + intervalNs;
         LOG.info("compared the hash with etcd's", "outcome", result.outcome(),
                 "revision", result.revision(), "remark", result.remark());
-        lastHadResult = result.outcome() != Outcome.NOT_COMPARED;
+        if (result.outcome() == Outcome.OUTDATED && lastHadResult) {
+            compareSoon(); // only once, because each try may make a voter read all its data
+        }
         boolean equal = result.outcome() == Outcome.EQUAL;
+        lastHadResult = equal || result.outcome() == Outcome.DIFFERENT;
         if (result.outcome() == Outcome.DIFFERENT || equal && !member.quarantine().isClear()) {
             member.quarantine().onMajorityOfEtcd(state, result.revision(), equal);
         }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import kv.member.upkeep.MemberHash;
 import kv.member.upkeep.PeerHash;
 import kv.store.engine.KvHash;
@@ -20,14 +20,18 @@ import kv.store.schema.MemberRow;
 final class HashInquiry {
 
     private final MemberHash own;
-    private final Function<MemberRow, CompletableFuture<PeerHash>> ask;
+    private final BiFunction<MemberRow, Long, CompletableFuture<PeerHash>> ask;
     private final int votersToConfirm;
     private final int votersToContradict;
     private final Map<Integer, Integer> votersByHash = new HashMap<>();
     private String remark = "";
 
     /// How the member's hash compares with etcd's.
-    enum Outcome { EQUAL, DIFFERENT, NOT_COMPARED }
+    enum Outcome {
+        EQUAL, DIFFERENT, NOT_COMPARED,
+        /// Not compared only because a voter is beyond this hash, so a newer hash will do.
+        OUTDATED
+    }
 
     /// The end of an inquiry.
     ///
@@ -36,7 +40,8 @@ final class HashInquiry {
     record Result(Outcome outcome, long revision, boolean disputed, String remark) {
     }
 
-    HashInquiry(MemberHash own, Function<MemberRow, CompletableFuture<PeerHash>> ask,
+    /// @param ask requests a voter's hash up to a revision; 0 means the newest
+    HashInquiry(MemberHash own, BiFunction<MemberRow, Long, CompletableFuture<PeerHash>> ask,
             int votersToConfirm, int votersToContradict) {
         this.own = own;
         this.ask = ask;
@@ -52,18 +57,31 @@ final class HashInquiry {
         if (voters.isEmpty()) {
             return notCompared("too few voters of etcd respond with the same hash");
         }
-        return ask.apply(voters.getFirst()).thenCompose(response ->
+        long revision = asksForNewest() ? 0 : own.hash().revision();
+        return ask.apply(voters.getFirst(), revision).thenCompose(response ->
                 onResponse(voters.getFirst().name(), response, voters.subList(1, voters.size())));
+    }
+
+    /// For the compact revision itself, etcd sends the hash from before the compaction if it has
+    /// that cached, and old releases refuse. For the revision 0, it always computes a hash.
+    private boolean asksForNewest() {
+        return own.hash().revision() == own.hash().compactRevision();
     }
 
     private CompletableFuture<Result> onResponse(
             String voter, PeerHash response, List<MemberRow> others) {
+        if (response.refusal().contains("has been compacted")) {
+            return endWithout(Outcome.OUTDATED, voter + " has compacted that revision");
+        }
         if (response.held().isEmpty()) {
             return notCompared(voter + " has sent no hash; this member's log has the error");
         }
         KvHash theirs = response.held().get().hash();
         if (theirs.compactRevision() != own.hash().compactRevision()) {
-            return notCompared(voter + " was at another compaction");
+            return endWithout(Outcome.OUTDATED, voter + " was at another compaction");
+        }
+        if (asksForNewest() && response.held().get().revision() != own.hash().revision()) {
+            return endWithout(Outcome.OUTDATED, voter + " was at another revision");
         }
         int count = votersByHash.merge(theirs.hash(), 1, Integer::sum);
         if (theirs.hash() == own.hash().hash()) {
@@ -74,8 +92,12 @@ final class HashInquiry {
     }
 
     private CompletableFuture<Result> notCompared(String reason) {
+        return endWithout(Outcome.NOT_COMPARED, reason);
+    }
+
+    private CompletableFuture<Result> endWithout(Outcome outcome, String reason) {
         remark += " The last comparison had no result: " + reason + ".";
-        return end(Outcome.NOT_COMPARED);
+        return end(outcome);
     }
 
     private CompletableFuture<Result> end(Outcome outcome) {

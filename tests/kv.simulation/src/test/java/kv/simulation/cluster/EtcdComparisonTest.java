@@ -93,6 +93,45 @@ class EtcdComparisonTest {
         assertTrue(hashedRevisions().contains(cluster.revision()));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuietCompactedClusterIsComparedWhateverEtcdHasKept(boolean kept) {
+        start();
+        cluster.voters.forEach(voter -> voter.keepsCompactionHashes = kept);
+        cluster.compact();
+
+        awaitAgreement();
+
+        assertEquals(List.of(0L), hashedRevisions());
+    }
+
+    @Test
+    void theHashOfALaterRevisionIsNoDifferenceAndIsAskedForOnlyOnceMore() {
+        start();
+        for (ImitatedEtcd voter : cluster.voters) {
+            voter.revisionOffset = 1;
+            voter.hashOffset = 1;
+        }
+        cluster.compact();
+
+        assertNotCompared("another revision");
+        cluster.runFor(70);
+
+        assertEquals(List.of(0L, 0L), hashedRevisions());
+    }
+
+    @Test
+    void aHashThatEtcdHasNotKeptIsSoonFollowedByTheNewest() {
+        start();
+        cluster.voters.forEach(voter -> voter.keepsCompactionHashes = false);
+        cluster.compact();
+        cluster.put();
+        cluster.compact();
+
+        assertNotCompared("has compacted that revision");
+        awaitAgreement();
+    }
+
     @Test
     void aDifferingWriterMakesWayForAnotherReplica() {
         start();

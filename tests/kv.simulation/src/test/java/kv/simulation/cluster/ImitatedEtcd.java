@@ -18,12 +18,17 @@ import kv.transport.peer.client.PeerRequest;
 /// Makes a simulated member look like etcd at its peer port, and records the requests for hashes.
 final class ImitatedEtcd implements NetworkHost {
 
+    private static final String HASH_RESPONSE =
+            "{\"header\":{\"revision\":%d},\"hash\":%d,\"compact_revision\":%d}";
+
     /// The revisions of the hashes that were requested.
     final List<Long> hashedRevisions = new ArrayList<>();
     /// Is added to each hash, which then stands for other data.
     int hashOffset;
     /// Is added to the compact revision of each hash.
     int compactionOffset;
+    /// Is added to the member's revision in each response.
+    int revisionOffset;
     boolean sendsHashes = true;
     boolean keepsCompactionHashes = true;
     private final Machine machine;
@@ -66,12 +71,14 @@ final class ImitatedEtcd implements NetworkHost {
         Member member = machine.running().member();
         member.loops().apply().run(() -> member.state().store().orderSnapshot(snapshot -> {
             try (snapshot) {
-                if (!keepsCompactionHashes && revision < snapshot.position().compactRevision()) {
+                if (!keepsCompactionHashes && revision > 0
+                        && revision <= snapshot.position().compactRevision()) {
                     throw new KvException(ErrorCode.COMPACTED);
                 }
                 KvHash hash = snapshot.hashKv(revision);
-                answer.complete(response(200, "{\"hash\":%d,\"compact_revision\":%d}".formatted(
-                        hash.hash() + hashOffset, hash.compactRevision() + compactionOffset)));
+                answer.complete(response(200, HASH_RESPONSE.formatted(
+                        snapshot.position().revision() + revisionOffset, hash.hash() + hashOffset,
+                        hash.compactRevision() + compactionOffset)));
             } catch (KvException refused) {
                 answer.complete(response(400, refused.getMessage()));
             }
