@@ -14,4 +14,10 @@ public final class Handshakes {
         return Stream.of("handshake failed: ", "tls: ", "this port ").anyMatch(error::startsWith)
                 && !error.contains("handshake timed out");
     }
+
+    /// Whether the server has closed the connection without a reason, as a starting member does.
+    public static boolean wasClosed(String error) {
+        return error.startsWith("handshake failed: the server closed the connection")
+                && error.contains(" starting");
+    }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
-import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.call.Handshakes;
 
 /// The state of the cluster in one sentence, with what to do about it.
@@ -24,6 +23,9 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             + " kvd recover (etcd: --force-new-cluster), as docs/recovery.md describes.";
     /// The beginning of the error of a kvd member whose memory for data is full.
     private static final String NO_MEMORY = ErrorCode.NO_SPACE.text() + ": ";
+
+    private static final String LEARNER_WAITS = "a learner serves no clients until it has caught"
+            + " up. Its log says what it waits for. Check that the leader reaches its peer URL.";
 
     /// The part of the quota above which the used space is reported as a problem.
     private static final double FULL = 0.8;
@@ -71,7 +73,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         }
         unchecked(view, faults);
         faults.addAll(stuckJoins(view));
-        versions(view, faults);
+        VersionMix.concern(view).ifPresent(faults::add);
         space(view, faults);
         lostLogins(view, faults);
         return faults;
@@ -252,12 +254,18 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
     /// handshakes time out. One that refuses a handshake runs, and the reason has the next step.
     private static String remedy(List<MemberView> silent) {
         for (MemberView member : silent) {
+            if (member.learner() && member.silence().filter(Handshakes::wasClosed).isPresent()) {
+                return member.shownName() + " is probably starting: " + LEARNER_WAITS;
+            }
             if (member.silence().filter(Handshakes::hasFailed).isPresent()) {
                 return "At " + member.shownName() + ": " + member.silence().get() + ".";
             }
         }
         if (silent.size() > 1) {
             return "Start them again, or replace them if they are lost.";
+        }
+        if (silent.getFirst().learner() && silent.getFirst().timedOut()) {
+            return "It hangs, is cut off, or is starting: " + LEARNER_WAITS;
         }
         return silent.getFirst().timedOut()
                 ? "It hangs or is cut off. Check its machine and its log, then restart it."
@@ -266,19 +274,6 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
 
     private static String names(List<MemberView> members) {
         return members.stream().map(MemberView::shownName).collect(Collectors.joining(", "));
-    }
-
-    /// A replica of kvd may stay beside an older etcd, which is no unfinished upgrade.
-    private static void versions(ClusterView view, List<Verdict> faults) {
-        List<String> versions = view.members().stream()
-                .filter(member -> member.learning().isEmpty())
-                .flatMap(member -> member.status().stream())
-                .map(StatusResponse::getVersion).distinct().sorted().toList();
-        if (versions.size() > 1) {
-            faults.add(new Verdict(Level.CONCERN, "The cluster works, with members of different"
-                    + " versions: " + String.join(", ", versions) + ".",
-                    "Finish the upgrade."));
-        }
     }
 
     private static void space(ClusterView view, List<Verdict> faults) {

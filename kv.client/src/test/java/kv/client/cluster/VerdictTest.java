@@ -144,6 +144,20 @@ class VerdictTest {
     }
 
     @Test
+    void saysThatKvdHoldsANewerEtcdBack() {
+        MemberView voter = member(2, "3.7.1", 1);
+        MemberView replica = voter.with(Optional.of(
+                new LearnerState("replica", "", "", OptionalLong.empty(), Optional.empty())));
+        for (MemberView kvd : List.of(voter, replica)) {
+            String advice = Verdict.of(view(List.of(member(1, "3.10.0-rc.1", 1), kvd))).advice();
+            assertTrue(advice.startsWith("kvd supports etcd up to 3.7"), advice);
+        }
+        assertVerdict(Level.HEALTHY, "2 members", view(List.of(member(1, "3.5.33", 1), replica)));
+        assertEquals("Finish the upgrade.", Verdict.of(
+                view(List.of(member(1, "3.8.0", 1), member(2, "3.8.1", 1)))).advice());
+    }
+
+    @Test
     void doesNotSayThatWritesWorkWhileTheyFail() {
         var lost = new MemberView(2, "b", false, List.of(), Optional.empty(), Optional.of("down"));
         for (long leader : List.of(0L, 1L)) {

@@ -182,6 +182,11 @@ public final class JoinCoordinator implements AutoCloseable {
                     cluster.orElseThrow(), peers, streams::wasRequestedBy);
             Thread.ofPlatform().name("kvd-join").daemon()
                     .start(() -> obtainPromotion(request, report));
+        } else if (!member.votes()) {
+            new LearnerWaitLog(config.cluster().advertisePeer(), streams::wasRequestedBy).watch(
+                    Clock.SYSTEM,
+                    () -> !retryLoop.isClosed() && !member.ready().isDone() && !member.votes(),
+                    () -> RunningLearner.statusOf(member));
         }
     }
 

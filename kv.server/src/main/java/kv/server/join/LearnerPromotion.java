@@ -16,6 +16,9 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
         LongPredicate reachedBy) {
 
     static final String ROOM_ADVICE = "raise that setting, and restart this member";
+    static final String PEER_URL_ADVICE = "check --listen-peer-urls, the network and the peer"
+            + " certificates; if the URL is wrong, remove this member, delete its data and correct"
+            + " --initial-advertise-peer-urls";
 
     /// The state of the local member on which its promotion depends.
     interface Learner {
@@ -76,9 +79,7 @@ record LearnerPromotion(Learner self, MemberApi cluster, PeerPortClient peers,
             throw new JoinObstacle("the leader " + ClusterRoster.names(List.of(leader))
                     + " has not reached"
                     + " this member at " + roster.find(self.id()).orElseThrow().peerUrls(),
-                    "check --listen-peer-urls, the network and the peer certificates; if the URL is"
-                            + " wrong, remove this member, delete its data and correct"
-                            + " --initial-advertise-peer-urls");
+                    PEER_URL_ADVICE);
         }
     }
 

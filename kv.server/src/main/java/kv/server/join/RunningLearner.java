@@ -30,18 +30,18 @@ record RunningLearner(RunningMember member, BooleanSupplier passedCatchUpCheck)
 
     @Override
     public long appliedIndex() {
-        return status().getRaftAppliedIndex();
+        return statusOf(member).getRaftAppliedIndex();
     }
 
     /// Unlike the quota that is reported to peers, the status has the usage during a compaction.
     @Override
     public MemberRoom room() {
-        StatusResponse status = status();
+        StatusResponse status = statusOf(member);
         return new MemberRoom(member.room(),
                 new ReportedProgram.Capacity(status.getDbSizeQuota(), status.getDbSizeInUse()));
     }
 
-    private StatusResponse status() {
+    static StatusResponse statusOf(RunningMember member) {
         var status = new AwaitedReply<StatusResponse>();
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class).orElseThrow()
                 .status(new InternalCall(), StatusRequest.getDefaultInstance(), status);

@@ -6,7 +6,8 @@
 /// with a linearizable list of members, and takes one step or throws a [JoinObstacle]. So a crash
 /// or a lost response needs no special handling. The [JoinIntentFile] records what the list cannot
 /// show. [ReplacementCheck] decides when a member whose data is lost may remove its former entry.
-/// [JoinReport] reports a learner's state to operators.
+/// [JoinReport] reports a learner's state to operators, and [LearnerWaitLog] logs what a learner
+/// without a promotion waits for.
 ///
 /// A new member must not hurt the cluster. [JoinCapacityCheck] refuses it if its memory or its
 /// quota is too small, and [LeaderSettings] warns of other differences. The member requests its

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kv.member.config.RefusedStart;
 import kv.transport.peer.SnapshotSink;
 
-/// Stops a learner that keeps failing to store snapshots, usually because its disk is too small. A
+/// Stops a learner that keeps refusing snapshots or failing to store them, as with a small disk. A
 /// leader of etcd sends the next snapshot at once, and would read and send its database without
 /// end. A broken transfer does not count. Any thread.
 final class LearnerSnapshotLimit {
@@ -67,7 +67,8 @@ final class LearnerSnapshotLimit {
         }
     }
 
-    private void count(Throwable failure) {
+    /// Counts a failure that the next snapshot will probably have too.
+    void count(Throwable failure) {
         if (failuresInARow.incrementAndGet() == MAX_FAILURES) {
             reached.complete(RefusedStart
                     .because("this learner cannot store the leader's snapshots", failure)

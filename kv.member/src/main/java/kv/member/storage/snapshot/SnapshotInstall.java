@@ -115,7 +115,7 @@ public final class SnapshotInstall {
         try {
             one = new Incoming(RaftMessageDecoder.snapshot(header));
         } catch (BadMessage bad) {
-            throw new IOException(bad.getMessage(), bad);
+            throw counted(header, new IOException(bad.getMessage(), bad));
         }
         if (one.at.index() <= parts.store().view().appliedIndex()) {
             return new UnneededSnapshot(() -> parts.raft().accept(
@@ -124,8 +124,7 @@ public final class SnapshotInstall {
         if (learnerFailure().isDone()) {
             throw new IOException("this learner is stopping");
         }
-        Optional<Membership> members =
-                SnapshotMembers.of(header, one.message.snapshot().confState());
+        Optional<Membership> members = membersOf(header, one);
         if (!incoming.compareAndSet(null, one)) {
             throw new IOException("another snapshot is being installed");
         }
@@ -142,12 +141,33 @@ public final class SnapshotInstall {
                             () -> new IOException("the snapshot's message lists no members")))
                     : new ReceivedFile(parts.files(), parts.directory(), one.at,
                             file -> load(one, members, file), () -> discard(one));
-            return one.message.snapshot().confState().learners().contains(header.getTo())
-                    ? learnerLimit.open(opener) : opener.open();
+            return isForLearner(header) ? learnerLimit.open(opener) : opener.open();
         } catch (IOException | RuntimeException failed) {
             discard(one);
             throw failed;
         }
+    }
+
+    private static boolean isForLearner(kv.api.pb.raftpb.Message header) {
+        return header.getSnapshot().getMetadata().getConfState().getLearnersList()
+                .contains(header.getTo());
+    }
+
+    private Optional<Membership> membersOf(kv.api.pb.raftpb.Message header, Incoming one)
+            throws IOException {
+        try {
+            return SnapshotMembers.of(header, one.message.snapshot().confState());
+        } catch (IOException refusal) {
+            throw counted(header, refusal);
+        }
+    }
+
+    /// Counts a lasting refusal of a message towards a learner's limit, and returns the refusal.
+    private IOException counted(kv.api.pb.raftpb.Message header, IOException refusal) {
+        if (isForLearner(header)) {
+            learnerLimit.count(refusal);
+        }
+        return refusal;
     }
 
     private SnapshotSink receiveRows(Incoming one, Membership members) throws IOException {

@@ -18,7 +18,8 @@ final class SnapshotMembers {
     private static final String V2_KEYS_MESSAGE =
             "the cluster has keys of etcd's v2 API, which kvd cannot keep";
     private static final String V2_KEYS_ADVICE =
-            "copy these keys to the v3 API and delete them, while etcd members are left";
+            "copy these keys to the v3 API and delete them, while etcd members are left; etcd needs"
+                    + " --enable-v2 for that";
 
     private SnapshotMembers() {
     }

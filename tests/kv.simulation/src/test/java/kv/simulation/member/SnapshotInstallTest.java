@@ -10,12 +10,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.raftpb.ConfState;
+import kv.api.pb.raftpb.Message;
+import kv.api.pb.raftpb.MessageType;
+import kv.api.pb.raftpb.Snapshot;
+import kv.api.pb.raftpb.SnapshotMetadata;
 import kv.member.service.auth.token.Tokens;
 import kv.raft.Status;
 import kv.simulation.disk.PowerLoss;
 import kv.simulation.member.SnapshotReceiver.Outcome;
+import kv.store.schema.V2Document;
+import kv.transport.peer.PeerEvents;
 import kv.transport.peer.SnapshotSink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -138,6 +146,33 @@ class SnapshotInstallTest {
         receiver.take(receiver.database());
         receiver.forgetSentMessages();
         assertEquals(Outcome.TAKEN, receiver.take(new byte[9]));
+    }
+
+    /// The member list lacks the receiver, so each snapshot is refused before its first row.
+    @Test
+    void refusedMessagesStopALearnerButNoVoter() throws IOException {
+        SnapshotReceiver receiver = new SnapshotReceiver(1, rows);
+        receiver.start();
+        PeerEvents peers = receiver.member().loops().peers();
+        ConfState.Builder voter = ConfState.newBuilder().addVoters(SnapshotReceiver.SELF);
+        ConfState.Builder learner = ConfState.newBuilder().addLearners(SnapshotReceiver.SELF);
+
+        for (ConfState.Builder role : List.of(voter, voter, voter, learner, learner, learner)) {
+            assertTrue(refusal(peers, role).contains("is in Raft's configuration"));
+        }
+
+        assertEquals("this learner is stopping", refusal(peers, learner));
+    }
+
+    private static String refusal(PeerEvents peers, ConfState.Builder role) {
+        Message header = Message.newBuilder().setType(MessageType.MsgSnap).setTerm(2)
+                .setTo(SnapshotReceiver.SELF).setFrom(SnapshotReceiver.LEADER)
+                .setSnapshot(Snapshot.newBuilder()
+                        .setData(ByteString.copyFrom(V2Document.of(List.of(), Set.of(), "", 8)))
+                        .setMetadata(SnapshotMetadata.newBuilder().setIndex(8).setTerm(2)
+                                .setConfState(role.clone().addVoters(SnapshotReceiver.LEADER))))
+                .build();
+        return assertThrows(IOException.class, () -> peers.snapshot(header)).getMessage();
     }
 
     /// In the snapshot authentication is off.

@@ -103,12 +103,14 @@ record HandshakeDiagnosis(Optional<TlsContext> tls, Url url) implements ClientIn
 
     private String nextStepAfterClose(Throwable cause) {
         if (tls.isEmpty()) {
-            return ": if it expects TLS, use https://; or check that this is its client port";
+            return ": if it is still starting, its log says what it waits for; if it expects TLS,"
+                    + " use https://; or check that this is its client port";
         }
         boolean beforeTls = cause != null && Stream.of(cause.getSuppressed())
                 .anyMatch(SSLHandshakeException.class::isInstance);
         // etcd sends no alert for a revoked certificate, and a reset can overtake any alert.
-        return (beforeTls ? "" : "; " + ownCertificate()) + ". If the port has no TLS, use http://";
+        return (beforeTls ? "" : "; " + ownCertificate()) + ". If the port has no TLS, use http://"
+                + (beforeTls ? "; if the server is starting, its log says what it waits for" : "");
     }
 
     private String ownCertificate() {
