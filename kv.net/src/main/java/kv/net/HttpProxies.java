@@ -22,10 +22,11 @@ public final class HttpProxies {
     private final Optional<Url> https;
     private final List<String> noProxyEntries;
 
-    /// Reads the proxy variables from an environment. A value that is not a URL means no proxy.
+    /// Reads the proxy variables from an environment. A value that is not a URL means no proxy,
+    /// and is logged as a warning.
     public HttpProxies(Map<String, String> environment) {
-        http = variable(environment, "HTTP_PROXY").flatMap(HttpProxies::parseProxy);
-        https = variable(environment, "HTTPS_PROXY").flatMap(HttpProxies::parseProxy);
+        http = proxy(environment, "HTTP_PROXY");
+        https = proxy(environment, "HTTPS_PROXY");
         noProxyEntries = Stream.of(variable(environment, "NO_PROXY").orElse("").split(","))
                 .map(entry -> entry.strip().toLowerCase(Locale.ROOT))
                 .filter(entry -> !entry.isEmpty()).toList();
@@ -37,9 +38,23 @@ public final class HttpProxies {
                 .filter(value -> !value.isEmpty()).findFirst();
     }
 
+    private static Optional<Url> proxy(Map<String, String> environment, String name) {
+        Optional<String> text = variable(environment, name);
+        Optional<Url> proxy = text.flatMap(HttpProxies::parseProxy);
+        if (text.isPresent() && proxy.isEmpty()) {
+            // Without the value and the parser's error, which may contain a password.
+            System.getLogger(HttpProxies.class.getName()).log(System.Logger.Level.WARNING,
+                    name + " is ignored, because it is not a valid URL; percent-encode characters"
+                            + " such as # and / in its password");
+        }
+        return proxy;
+    }
+
     private static Optional<Url> parseProxy(String text) {
         try {
-            return Optional.of(Url.parse(text.contains("://") ? text : "http://" + text));
+            // In `ann:12#34@host`, the login would be taken for the proxy's address.
+            return Optional.of(Url.parse(text.contains("://") ? text : "http://" + text))
+                    .filter(url -> url.user().isPresent() || !text.contains("@"));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,15 +1,20 @@
 package kv.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpProxiesTest {
 
@@ -84,6 +89,25 @@ class HttpProxiesTest {
         Url target = Url.parse(url);
         assertEquals("check the proxy p:1 in " + variable + ", or list a in NO_PROXY",
                 proxies.advice(proxies.forHttp(target).orElseThrow(), target));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://ann:top#secret@p:1", "ann:12/secret@p:1", "ann:secret%@p:1"})
+    void warnsOnceOfAnInvalidProxyWithoutItsValue(String value) {
+        getClass().getModule()
+                .addReads(ModuleLayer.boot().findModule("java.logging").orElseThrow());
+        List<String> warnings = new ArrayList<>();
+        Logger logger = Logger.getLogger(HttpProxies.class.getName());
+        logger.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            var proxies = new HttpProxies(Map.of("HTTP_PROXY", "p:1", "HTTPS_PROXY", value));
+            assertEquals(Optional.empty(), proxies.forHttp(Url.parse("https://a.test")));
+        } finally {
+            logger.setFilter(null);
+        }
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.getFirst().startsWith("HTTPS_PROXY is ignored"));
+        assertFalse(warnings.getFirst().contains("secret"));
     }
 
     @Test
