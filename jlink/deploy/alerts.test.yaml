@@ -660,13 +660,13 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 70x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 60x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="a", resource="watchers"}', values: 100x60}
       - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="b", resource="watchers"}', values: 31x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="b", resource="watchers"}', values: 100x60}
       - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="c", resource="watchers"}', values: 0x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="c", resource="watchers"}', values: 100x60}
-      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="streams"}', values: 90x60}
+      - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="a", resource="streams"}', values: 80x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="a", resource="streams"}', values: 100x60}
       - {series: 'kvd_client_capacity_used{job="kvd", namespace="pair", instance="b", resource="streams"}', values: 10x60}
       - {series: 'kvd_client_capacity_limit{job="kvd", namespace="pair", instance="b", resource="streams"}', values: 100x60}

@@ -110,13 +110,13 @@ groups:
           runbook: docs/alerts.md#kvdclientsrefused
 
       # Adds the clients of the busiest other member to each member's own. The second comparison
-      # keeps the busiest member from being added to itself.
+      # keeps the busiest member from being added to itself. One user gets nine tenths of a limit.
       - alert: KvdNoRoomForFailover
         expr: |
-          kvd_client_capacity_limit{job=~"kvd|.*etcd.*"} - kvd_client_capacity_used
+          0.9 * kvd_client_capacity_limit{job=~"kvd|.*etcd.*"} - kvd_client_capacity_used
             < on (job, namespace, resource) group_left ()
               max by (job, namespace, resource) (kvd_client_capacity_used)
-          and kvd_client_capacity_limit < on (job, namespace, resource) group_left ()
+          and 0.9 * kvd_client_capacity_limit < on (job, namespace, resource) group_left ()
             sum by (job, namespace, resource) (
               topk by (job, namespace, resource) (2, kvd_client_capacity_used))
           and on (job, namespace, resource)

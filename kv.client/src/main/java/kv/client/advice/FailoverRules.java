@@ -15,6 +15,9 @@ import kv.client.metrics.Scrape;
 /// assumed to move to the same other member. The alert `KvdNoRoomForFailover` has the same rule.
 final class FailoverRules {
 
+    /// A single user or proxy is refused from here on, because the last tenth is a reserve.
+    private static final int SINGLE_USER_PERCENT = 90;
+
     private record Usage(MemberView member, double used, double limit) {
     }
 
@@ -33,7 +36,7 @@ final class FailoverRules {
     private static Optional<Advice> check(Evidence evidence, String resource, String remedy) {
         List<Usage> usages = usages(evidence, resource);
         Optional<Advice> worst = Optional.empty();
-        double worstPercent = 100;
+        double worstPercent = SINGLE_USER_PERCENT;
         for (Usage stopped : usages) {
             for (Usage other : usages) {
                 double percent = 100 * (stopped.used() + other.used()) / other.limit();
@@ -52,7 +55,8 @@ final class FailoverRules {
         return Advice.of(Advice.Level.WARNING, "If " + stopped + " stops and its clients move to "
                 + other + ", " + other + " needs " + (long) Math.ceil(percent)
                 + " % of its room for " + resource + ".",
-                "Give each member " + remedy + "; see docs/memory.md#connections-and-watchers.",
+                "A single user may be refused from " + SINGLE_USER_PERCENT + " % on. Give each"
+                        + " member " + remedy + "; see docs/memory.md#connections-and-watchers.",
                 "");
     }
 

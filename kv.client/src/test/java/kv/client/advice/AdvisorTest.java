@@ -96,9 +96,9 @@ class AdvisorTest {
     @Test
     void warnsIfAMemberHasNoRoomForTheClientsOfAnother() {
         for (String resource : List.of("connections", "streams", "watchers")) {
-            Evidence crowded = ofThreeMembers(capacity(resource, 70, 100),
+            Evidence crowded = ofThreeMembers(capacity(resource, 60, 100),
                     capacity(resource, 31, 100), capacity(resource, 0, 100));
-            assertAdvice(Level.WARNING, "101 % of its room for " + resource, crowded);
+            assertAdvice(Level.WARNING, "91 % of its room for " + resource, crowded);
             assertEquals(1, ClusterHealth.of(crowded).warnings().size());
         }
         assertAdvice(Level.WARNING, "If m1 stops and its clients move to m2, m2 needs 150 %",
@@ -128,7 +128,7 @@ class AdvisorTest {
 
     @Test
     void doesNotWarnOfClientsThatFitOrOfMembersWithoutAKnownLimit() {
-        assertEquals(List.of(), Advisor.advise(ofThreeMembers(capacity("watchers", 90, 100),
+        assertEquals(List.of(), Advisor.advise(ofThreeMembers(capacity("watchers", 80, 100),
                 capacity("watchers", 10, 100), capacity("streams", 110, 100))));
     }
 
