@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the commands of docs/moving.md with Debian's etcd. Each program that serves the data must
-/// have the keys that the earlier programs have written.
+/// have the keys that the earlier programs have written. [GoingBackIT] runs the other ways back.
 @Tag("long")
 @Timeout(600)
 class MovingPageIT {
@@ -41,7 +41,8 @@ class MovingPageIT {
     void allCommandsWork() throws IOException {
         try (var commands = new PageCommands("docs/moving.md", folder)
                         .with("docs/reference/moving.md", "To a new directory", "The guard")
-                .with("docs/reference/old-releases.md", "Delete the guard");
+                .with("docs/reference/old-releases.md", "Delete the guard")
+                .without("Size etcd first", "Go back by joining", "Go back by snapshot");
                 var cluster = new ProcessCluster(folder)) {
             m1 = cluster.add(ServerProgram.debianEtcd());
             configure(m1, "new", cluster);
@@ -95,8 +96,9 @@ class MovingPageIT {
     }
 
     private void goBack() throws IOException {
-        page.run("Going back");
-        page.start("Going back");
+        page.run("Go back by conversion");
+        page.run("Go back by conversion");
+        page.start("Go back by conversion");
         readAllAndWrite(m1.clientUrl());
     }
 
