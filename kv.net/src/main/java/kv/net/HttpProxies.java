@@ -42,19 +42,22 @@ public final class HttpProxies {
         Optional<String> text = variable(environment, name);
         Optional<Url> proxy = text.flatMap(HttpProxies::parseProxy);
         if (text.isPresent() && proxy.isEmpty()) {
+            String spelling = text.get().equals(environment.get(name))
+                    ? name : name.toLowerCase(Locale.ROOT);
             // Without the value and the parser's error, which may contain a password.
             System.getLogger(HttpProxies.class.getName()).log(System.Logger.Level.WARNING,
-                    name + " is ignored, because it is not a valid URL; percent-encode characters"
-                            + " such as # and / in its password");
+                    spelling + " is ignored, because it is not a valid URL; percent-encode"
+                            + " characters such as # and / in its password");
         }
         return proxy;
     }
 
     private static Optional<Url> parseProxy(String text) {
         try {
-            // In `ann:12#34@host`, the login would be taken for the proxy's address.
+            // In `ann:12#34@host`, a part of the login would be taken for the proxy's address.
+            String afterAuthority = text.replaceFirst("^([^/?#]*://)?[^/?#]*", "");
             return Optional.of(Url.parse(text.contains("://") ? text : "http://" + text))
-                    .filter(url -> url.user().isPresent() || !text.contains("@"));
+                    .filter(url -> !url.host().isEmpty() && !afterAuthority.contains("@"));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

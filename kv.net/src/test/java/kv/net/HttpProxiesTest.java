@@ -92,7 +92,8 @@ class HttpProxiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"http://ann:top#secret@p:1", "ann:12/secret@p:1", "ann:secret%@p:1"})
+    @ValueSource(strings = {"http://ann:top#secret@p:1", "ann:12/secret@p:1", "ann:secret%@p:1",
+        "ann:a@secret#b@p:1", "http://"})
     void warnsOnceOfAnInvalidProxyWithoutItsValue(String value) {
         getClass().getModule()
                 .addReads(ModuleLayer.boot().findModule("java.logging").orElseThrow());

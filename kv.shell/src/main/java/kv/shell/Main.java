@@ -48,6 +48,7 @@ public final class Main {
         // commands.
         LogManager.getLogManager().reset();
         Logger.getLogger("").setLevel(Level.OFF);
+        ProxyWarnings.printTo(System.err);
         SignalShutdown.claimProcess(System::exit);
         int code =
                 ProgramArguments.withExactBytes(List.of(arguments), ProgramArguments.PROC_CMDLINE)

@@ -90,7 +90,7 @@ public record MemberView(
 
     /// Whether the member was not asked, because the caller's login would have gone without TLS.
     boolean lacksTls() {
-        return silence.filter(reason -> reason.contains("has no TLS")).isPresent();
+        return silence.filter(reason -> reason.contains("has no TLS, so")).isPresent();
     }
 
     /// The member's id as etcd's tools print it, in hexadecimal.

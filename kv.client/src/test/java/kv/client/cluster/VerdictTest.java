@@ -144,6 +144,18 @@ class VerdictTest {
     }
 
     @Test
+    void doesNotBlameTlsForALearnerThatIsStarting() {
+        var learner = new MemberView(2, "r1", true, List.of("https://r1"), Optional.empty(),
+                Optional.of("handshake failed: the server closed the connection. If the port has no"
+                        + " TLS, use http://; if the server is starting, its log says what it waits"
+                        + " for"));
+
+        String advice = Verdict.of(view(List.of(member(1, "3.7.1", 1), learner))).advice();
+
+        assertTrue(advice.startsWith("r1 is probably starting"), advice);
+    }
+
+    @Test
     void saysThatKvdHoldsANewerEtcdBack() {
         MemberView voter = member(2, "3.7.1", 1);
         MemberView replica = voter.with(Optional.of(

@@ -284,8 +284,8 @@ final class BackupRestore implements Callable<Integer> {
                 + (tolerance.allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
                 + (tolerance.repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
         if (givenBump.isEmpty() && file.isPresent()) {
-            out.println("copy this one file to all members: another run takes another bump from"
-                    + " the clock");
+            out.println("copy this one file to all members: another run can take another bump"
+                    + " from the clock");
         }
     }
 }

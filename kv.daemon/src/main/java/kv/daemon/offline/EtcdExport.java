@@ -50,7 +50,7 @@ import kv.transport.peer.PeerVersion;
 /// `member` gets its name when it is complete and durable. Used by one thread.
 final class EtcdExport {
 
-    private static final String UNFINISHED = "member.migrating";
+    static final String UNFINISHED = "member.migrating";
 
     private final FileAccess files;
     private final SnapshotMeta at;
@@ -114,12 +114,11 @@ final class EtcdExport {
     /// Writes the directory, which may be an empty volume. Durable on return.
     ///
     /// @param progress receives the bytes of the database that are written so far
-    /// @throws StoreRefusal see [#requireEmpty], or if the disk is too small
+    /// @throws StoreRefusal see [#requireEmpty]
     void write(Path target, LongConsumer progress) throws IOException {
         requireEmpty(target);
         Path part = target.resolve(UNFINISHED);
         files.deleteTree(part);
-        measure().requireIn(target);
         try {
             writeMember(part, progress);
         } catch (RuntimeException | IOException failed) {

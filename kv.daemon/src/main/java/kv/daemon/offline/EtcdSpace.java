@@ -1,8 +1,11 @@
 package kv.daemon.offline;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import kv.api.text.SizeText;
 import kv.daemon.backup.disk.RestoreSpace;
 import kv.store.file.StoreRefusal;
@@ -19,19 +22,27 @@ record EtcdSpace(long databaseBytes, long logBytes) {
     private static final String SHRINK_ADVICE =
             "shrink the key history first, as docs/moving.md#going-back describes";
 
-    /// Checks that the disk of a directory has room for the files. The directory need not exist.
+    /// Checks that the disk has room for the files.
     ///
+    /// @param staging the directory into which they are written first. It need not exist; what an
+    ///     interrupted run has left there will be deleted
     /// @throws StoreRefusal if it has not
-    void requireIn(Path directory) {
-        File disk = RestoreSpace.nearestDirectory(directory).toFile();
+    void requireIn(Path staging) throws IOException {
+        File disk = RestoreSpace.nearestDirectory(staging.toAbsolutePath().getParent()).toFile();
         long neededBytes = databaseBytes + logBytes + MIB;
-        long freeBytes = disk.getUsableSpace();
+        long freeBytes = disk.getUsableSpace() + bytesBelow(staging);
         // Some network file systems report no sizes.
         if (disk.getTotalSpace() > 0 && freeBytes < neededBytes) {
             throw new StoreRefusal(disk.toPath(), "has " + SizeText.of(freeBytes) + " free, but"
                     + " etcd's uncompressed files need " + SizeText.of(neededBytes),
                     "free space, or write to another disk with --to-etcd, or start kvd again and "
                             + SHRINK_ADVICE + ".");
+        }
+    }
+
+    private static long bytesBelow(Path directory) throws IOException {
+        try (Stream<Path> files = Files.exists(directory) ? Files.walk(directory) : Stream.of()) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
         }
     }
 

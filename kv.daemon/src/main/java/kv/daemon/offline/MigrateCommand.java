@@ -100,10 +100,15 @@ final class MigrateCommand implements Callable<Integer> {
             }
             EtcdSpace space = export.measure();
             space.advice().forEach(err::println);
-            space.requireIn(target.orElse(dataDirectory.resolve("member")));
+            space.requireIn(staging());
             err.println("dry run: this member can be converted for etcd " + export.version()
                     + "; nothing was written");
         }
+    }
+
+    private Path staging() {
+        return target.map(created -> created.resolve(EtcdExport.UNFINISHED))
+                .orElseGet(() -> ReturnInPlace.stagingDirectory(dataDirectory));
     }
 
     private StoppedMember open() throws IOException {
@@ -124,6 +129,8 @@ final class MigrateCommand implements Callable<Integer> {
                             + ": it lacks all later writes and votes."));
             var export = new EtcdExport(files, member, wanted);
             Path absolute = created.toAbsolutePath().normalize();
+            export.requireEmpty(absolute);
+            export.measure().requireIn(staging());
             export.write(absolute, this::progress);
             ReturnToEtcd.mark(files, member.directory(), absolute);
             // Earlier releases have written none, and etcd may still have this path in its flags.
@@ -162,6 +169,7 @@ final class MigrateCommand implements Callable<Integer> {
         try (StoppedMember member = open()) {
             ReturnToEtcd.refuse(files, member.directory());
             var export = new EtcdExport(files, member, wanted);
+            export.measure().requireIn(staging());
             new ReturnInPlace(files, member.directory())
                     .begin(member.log(), staged -> export.write(staged, this::progress));
             return export.version();

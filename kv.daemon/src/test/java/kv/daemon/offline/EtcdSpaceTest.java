@@ -3,6 +3,8 @@ package kv.daemon.offline;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import kv.store.file.StoreRefusal;
 import org.junit.jupiter.api.Test;
@@ -13,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EtcdSpaceTest {
 
     @Test
-    void refusesADiskThatIsTooSmall(@TempDir Path folder) {
+    void refusesADiskThatIsTooSmall(@TempDir Path folder) throws IOException {
         Path target = folder.resolve("not/yet/there");
         long tooLarge = folder.toFile().getTotalSpace();
 
@@ -23,6 +25,18 @@ class EtcdSpaceTest {
         String error = assertThrows(StoreRefusal.class,
                 () -> new EtcdSpace(tooLarge, 0).requireIn(target)).getMessage();
         assertTrue(error.contains("uncompressed files need"), error);
+    }
+
+    @Test
+    void countsTheFilesOfAnInterruptedRunAsFree(@TempDir Path staging) throws IOException {
+        var space = new EtcdSpace(staging.toFile().getTotalSpace(), 0);
+        assertThrows(StoreRefusal.class, () -> space.requireIn(staging));
+
+        try (var sparse = new RandomAccessFile(staging.resolve("db").toFile(), "rw")) {
+            sparse.setLength(space.databaseBytes());
+        }
+
+        space.requireIn(staging);
     }
 
     @ParameterizedTest

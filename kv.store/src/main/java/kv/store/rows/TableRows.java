@@ -23,13 +23,17 @@ public final class TableRows {
     /// this many times the size of their rows.
     private static final int DECODED_FACTOR = 8;
     private static final int ROW_BYTES = 400;
+    private static final int FILE_ROW_BYTES = 16;
 
     private final Map<Table, NavigableMap<byte[], byte[]>> tables;
     private final long heapBytes;
+    private final long fileBytes;
 
     private TableRows(Map<Table, NavigableMap<byte[], byte[]>> tables, long heapBytes) {
         this.tables = tables;
         this.heapBytes = heapBytes;
+        long rowCount = tables.values().stream().mapToLong(Map::size).sum();
+        fileBytes = (heapBytes - rowCount * ROW_BYTES) / DECODED_FACTOR + rowCount * FILE_ROW_BYTES;
     }
 
     private static long heapBytes(Map<byte[], byte[]> rows) {
@@ -49,7 +53,7 @@ public final class TableRows {
 
     /// An estimate of the size of the rows in a snapshot file.
     public long fileBytes() {
-        return heapBytes / DECODED_FACTOR;
+        return fileBytes;
     }
 
     /// Reads the tables from an engine.

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.Random;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.spi.storage.Table;
 import kv.store.bolt.BoltStream;
+import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +85,17 @@ class SnapshotSizeTest {
             live.apply(txn -> txn.leaseGrant(large, 600));
         }
         assertClose("with leases");
+    }
+
+    @Test
+    void countsManyShortRowsOfTheSmallTables() {
+        live.apply(txn -> {
+            for (int id = 0; id < 2_000; id++) {
+                txn.putRow(Table.MEMBERS_REMOVED, MemberRow.key(id), MemberRow.removed());
+            }
+            return 0;
+        });
+        assertClose("with removed members");
     }
 
     @ParameterizedTest

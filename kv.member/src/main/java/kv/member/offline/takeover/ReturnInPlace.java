@@ -57,7 +57,8 @@ public final class ReturnInPlace {
         stagingDirectory = stagingDirectory(directory.root());
     }
 
-    private static Path stagingDirectory(Path dataDirectory) {
+    /// The directory in which the files for etcd are prepared.
+    public static Path stagingDirectory(Path dataDirectory) {
         return dataDirectory.resolve(MEMBER).resolve("returning");
     }
 
