@@ -27,6 +27,7 @@ module kv.client {
     exports kv.client.values to kv.shell, kv.admin;
     // They copy keys, write them to files, show what has changed, and where the bytes are.
     exports kv.client.copy to kv.shell, kv.admin;
+    exports kv.client.undo to kv.admin;
     exports kv.client.diff to kv.shell, kv.admin;
     exports kv.client.usage to kv.shell, kv.admin;
     exports kv.client.call to kv.shell, kv.admin, kv.daemon;

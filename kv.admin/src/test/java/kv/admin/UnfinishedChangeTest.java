@@ -123,7 +123,7 @@ class UnfinishedChangeTest {
     @Test
     void aCopySaysHowFarItGot() throws IOException {
         assertEquals(FULL + " The copy stopped halfway. Keys: 128 new. To continue, copy again to"
-                + " the same name. To undo it, revert to revision 3 on the page History.", copy());
+                + " the same name.", copy());
         assertEquals(FULL, copy(), "nothing was done");
     }
 

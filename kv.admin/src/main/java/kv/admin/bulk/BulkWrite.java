@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
@@ -17,22 +18,26 @@ import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.KvException;
 import kv.client.copy.CopyOptions;
+import kv.client.copy.KeyWrite;
 import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
 import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeyPrefix;
 import kv.client.keys.KeySpace;
+import kv.client.undo.Journal;
 
-/// Runs or previews one copy, rename or import, and collects its result. The memory does not grow
-/// with the number of keys. Used by one thread.
+/// Runs or previews one copy, rename or import, and collects its result. Only its journal grows
+/// with the number of keys, up to a limit. Used by one thread.
 final class BulkWrite implements Outcomes, ObservedKeys.Observer {
 
     /// Servers' default limit on the operations in one transaction.
     static final int MAX_TXN_OPERATIONS = 128;
-    private static final int MAX_NAMED_KEYS = 100;
+    static final int MAX_NAMED_KEYS = 100;
 
     private final Visit visit;
     private final Masks masks;
+    private final Journals journals;
+    private final Journal journal;
     private final KeyOutcomeCounts<Outcome> counts = new KeyOutcomeCounts<>();
     private final Map<Outcome, List<Blob>> namedKeys = new EnumMap<>(Outcome.class);
     /// Null until a key has an outcome.
@@ -41,6 +46,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     private long firstWriteRevision;
     private long lastWriteRevision;
     private long writeCount;
+    private long plannedJournalBytes;
 
     /// The keys with the same outcome.
     ///
@@ -57,11 +63,14 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param kept the number of keys that had another value, and still have it
     /// @param revision the revision at the start, for the parameter `replaceUpTo`
     /// @param undo missing if nothing was written
+    /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`
     record Copied(long created, long replaced, long same, long kept, List<OutcomeGroup> groups,
-            long revision, Optional<Undo> undo) {
+            long revision, Optional<Undo> undo, boolean tooLargeToUndo) {
     }
 
-    BulkWrite(Visit visit, Masks masks) {
+    BulkWrite(Visit visit, Masks masks, Journals journals, Journal journal) {
+        this.journals = journals;
+        this.journal = journal;
         this.visit = visit;
         this.masks = masks;
     }
@@ -69,7 +78,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// Declares a call with the parameters that this class reads. A preview counts as a change,
     /// because it tests the user's rights with write requests.
     static Call.Draft call(String path, String summary) {
-        return Call.change(path, summary)
+        return Journals.undoable(Call.change(path, summary))
                 .takes("preview", Type.BOOLEAN, "Whether to write nothing, and to report what"
                         + " would happen if existing values were replaced.")
                 .takes("replaceUpTo", Type.INTEGER, "The revision of a preview. Values that have"
@@ -85,19 +94,20 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
             work.accept(new ObservedKeys(KeySpace.of(visit.cluster()), this),
                     new CopyOptions(replaceUpTo, isPreview(), MAX_TXN_OPERATIONS));
         } catch (KvException refusal) {
-            throw writeCount == 0 ? refusal : new UnfinishedChange(refusal, verb, counts,
-                    next + " To undo it, revert to revision " + (firstWriteRevision - 1)
-                            + " on the page History.");
+            throw writeCount == 0 ? refusal : new UnfinishedChange(refusal, verb, counts, next);
         } catch (Refusal refusal) {
             throw writeCount == 0 ? refusal : new Refusal(refusal.status(),
                     refusal.getMessage() + " " + UnfinishedChange.progress(verb, counts));
+        } finally {
+            journals.remember(visit, journal);
         }
         List<OutcomeGroup> groups = namedKeys.keySet().stream()
                 .map(outcome -> new OutcomeGroup(outcome.name().toLowerCase(Locale.ROOT),
                         counts.count(outcome), namedKeys.get(outcome))).toList();
         return new Copied(counts.count(Outcome.CREATED), counts.count(Outcome.REPLACED),
                 counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups, firstReadRevision,
-                writeCount == 0 ? Optional.empty() : Optional.of(undo()));
+                writeCount == 0 ? Optional.empty() : Optional.of(undo()),
+                isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete());
     }
 
     private Undo undo() {
@@ -119,6 +129,12 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
             namedKeys.computeIfAbsent(shown, absent -> new ArrayList<>()).add(Blob.of(key));
         }
         commonPrefix = commonPrefix == null ? key : KeyPrefix.common(commonPrefix, key);
+        plannedJournalBytes += Journal.bytesFor(key);
+    }
+
+    @Override
+    public void onTransaction(List<KeyWrite> writes, OptionalLong revision) {
+        journal.add(writes, revision);
     }
 
     @Override

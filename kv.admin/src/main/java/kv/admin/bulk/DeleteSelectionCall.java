@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.safety.GraveAction;
+import kv.client.undo.Journal;
 
 /// The call that deletes selected keys and folders in one transaction. Stateless.
 public final class DeleteSelectionCall {
@@ -27,13 +28,14 @@ public final class DeleteSelectionCall {
     }
 
     /// The call `keys/delete-selection`.
-    public static Call of() {
-        return Call.change("keys/delete-selection", "Deletes keys and folders, all or none.")
+    public static Call of(Journals journals) {
+        return Journals.undoable(Call.change("keys/delete-selection",
+                        "Deletes keys and folders, all or none."))
                 .needs(Selection.PARAMETER, Type.ARRAY, Selection.SUMMARY)
                 .needs("revision", Type.INTEGER, "The revision at which the user has seen them."
                         + " If one was written since, nothing changes.")
                 .confirmedBy(DeleteSelectionCall::question)
-                .returns(DeletedSelection.class, DeleteSelectionCall::delete);
+                .returns(DeletedSelection.class, visit -> delete(visit, journals));
     }
 
     private static Confirmation question(Visit visit) {
@@ -50,9 +52,9 @@ public final class DeleteSelectionCall {
                 Long.toString(count), selection.ranges().stream().map(KeyRange::inWords).toList());
     }
 
-    private static DeletedSelection delete(Visit visit) {
+    private static DeletedSelection delete(Visit visit, Journals journals) {
         Selection selection = Selection.of(visit.values());
-        TxnResponse response = deleteUnchanged(visit, selection.ranges());
+        TxnResponse response = deleteUnchanged(visit, selection.ranges(), journals);
         long revision = response.getHeader().getRevision();
         long deleted = response.getResponsesList().stream()
                 .mapToLong(part -> part.getResponseDeleteRange().getDeleted()).sum();
@@ -65,7 +67,8 @@ public final class DeleteSelectionCall {
     /// Deletes ranges of keys.
     ///
     /// @throws Refusal if one of the keys was written after the parameter `revision`
-    public static TxnResponse deleteUnchanged(Visit visit, List<KeyRange> ranges) {
+    public static TxnResponse deleteUnchanged(
+            Visit visit, List<KeyRange> ranges, Journals journals) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (KeyRange range : ranges) {
             request.addCompare(Compare.newBuilder().setKey(range.start()).setRangeEnd(range.end())
@@ -78,6 +81,12 @@ public final class DeleteSelectionCall {
         if (!response.getSucceeded()) {
             throw new Refusal(409, "Somebody has written such a key in the meantime, so nothing was"
                     + " deleted. Look at the keys again.");
+        }
+        // Without a deletion, the revision belongs to somebody else's change.
+        if (response.getResponsesList().stream()
+                .anyMatch(part -> part.getResponseDeleteRange().getDeleted() > 0)) {
+            journals.remember(
+                    visit, Journal.ofDeletion(ranges, response.getHeader().getRevision()));
         }
         return response;
     }

@@ -17,6 +17,7 @@ import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
 import kv.client.copy.Leases;
 import kv.client.leases.LeaseReader;
+import kv.client.undo.Journal;
 import kv.client.values.PartCount;
 
 /// The call that puts the keys of an uploaded file, like `kvsh import`. Stateless.
@@ -31,17 +32,17 @@ public final class ImportCall {
     }
 
     /// The call `keys/import`.
-    public static Call of(Masks masks) {
+    public static Call of(Masks masks, Journals journals) {
         return BulkWrite.call("keys/import", "Puts the keys of an export, or of `get -w json`.")
                 .needs("file", Type.VALUE, "The content of the file, at most 2 MiB.")
                 .takes("permanent", Type.BOOLEAN, "Whether to put all keys without a lease.")
-                .returns(BulkWrite.Copied.class, visit -> run(visit, masks));
+                .returns(BulkWrite.Copied.class, visit -> run(visit, masks, journals));
     }
 
-    private static BulkWrite.Copied run(Visit visit, Masks masks) {
+    private static BulkWrite.Copied run(Visit visit, Masks masks, Journals journals) {
         ByteString file = visit.values().bytes("file");
         checkSize(file);
-        var write = new BulkWrite(visit, masks);
+        var write = new BulkWrite(visit, masks, journals, Journal.ofImport());
         return write.run("import", "To continue, import the file again.", (keys, options) -> {
             try {
                 // A damaged file must change nothing.

@@ -22,7 +22,7 @@ record MaskGuard(Masks masks, TreeCopy copy) implements ObservedKeys.Observer {
     /// Covers the sources that were created after [#checkSources].
     @Override
     public void onPut(ByteString key) {
-        check(copy.from().concat(key.substring(copy.to().size())));
+        check(copy.oldName(key));
     }
 
     private void check(ByteString source) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import kv.admin.bulk.DeleteSelectionCall;
+import kv.admin.bulk.Journals;
 import kv.admin.frame.Attempt;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
@@ -149,9 +150,9 @@ record KeyChanges(Masks masks) {
     }
 
     /// Deletes all keys with a prefix, unless one was written after the user has seen them.
-    Deleted deleteAll(Visit visit) {
+    Deleted deleteAll(Visit visit, Journals journals) {
         TxnResponse answer = DeleteSelectionCall.deleteUnchanged(
-                visit, List.of(KeyRange.prefix(visit.values().bytes("prefix"))));
+                visit, List.of(KeyRange.prefix(visit.values().bytes("prefix"))), journals);
         return new Deleted(answer.getResponses(0).getResponseDeleteRange().getDeleted(),
                 answer.getHeader().getRevision());
     }

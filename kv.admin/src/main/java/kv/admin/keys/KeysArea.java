@@ -4,6 +4,8 @@ import kv.admin.bulk.CopyCalls;
 import kv.admin.bulk.DeleteSelectionCall;
 import kv.admin.bulk.ExportCalls;
 import kv.admin.bulk.ImportCall;
+import kv.admin.bulk.Journals;
+import kv.admin.bulk.UndoCall;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
 import kv.admin.frame.Download;
@@ -22,6 +24,7 @@ public final class KeysArea {
     private final KeyTree tree;
     private final KeyPast past;
     private final KeyChanges changes;
+    private final Journals journals = new Journals();
 
     /// @param masks keys whose values are hidden
     public KeysArea(Masks masks) {
@@ -37,8 +40,9 @@ public final class KeysArea {
                 history(), compare(), save(), restore(), delete(), deleteAll(),
                 revision(), download(),
                 Editing.merge(), Editing.checkYaml(), Editing.check(),
-                CopyCalls.copy(masks), CopyCalls.rename(masks), ImportCall.of(masks),
-                ExportCalls.folder(), ExportCalls.selection(), DeleteSelectionCall.of());
+                CopyCalls.copy(masks, journals), CopyCalls.rename(masks, journals),
+                ImportCall.of(masks, journals), ExportCalls.folder(), ExportCalls.selection(),
+                DeleteSelectionCall.of(journals), UndoCall.of(journals));
     }
 
     private Call level() {
@@ -160,11 +164,12 @@ public final class KeysArea {
     }
 
     private Call deleteAll() {
-        return Call.change("keys/delete-all", "Deletes all keys with a common beginning.")
+        return Journals.undoable(
+                        Call.change("keys/delete-all", "Deletes all keys with a common beginning."))
                 .needs("prefix", Type.KEY, "The beginning of the keys.")
                 .needs("revision", Type.INTEGER, "The revision at which the user has seen them."
                         + " If one was written since, nothing changes.")
                 .confirmedBy(changes::confirmDeletion)
-                .returns(KeyChanges.Deleted.class, changes::deleteAll);
+                .returns(KeyChanges.Deleted.class, visit -> changes.deleteAll(visit, journals));
     }
 }

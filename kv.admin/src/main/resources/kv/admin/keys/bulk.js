@@ -1,12 +1,15 @@
 // Renames, copies and imports keys, each after a preview.
 
 import { change } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
 import { element } from "../frame/dom.js";
+import { Fault, isTemporary } from "../frame/http.js";
 import { parameter, shown } from "../frame/key.js";
 import { announce } from "./changes.js";
-import { approve, showNotice, showResult } from "./outcome.js";
+import { approve, showNotice, showResult, whileShowing } from "./outcome.js";
 import { toBase64 } from "./transfer.js";
+import { newAction, separator, undoButton } from "./undo.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
@@ -22,23 +25,12 @@ export const renameKeys = (name, single) => toNewName("Rename", name, single);
 /** @param {"Copy" | "Rename"} verb @param {Blob} name @param {boolean} single */
 async function toNewName(verb, name, single) {
   const to = element("input", { name: "to", value: name.text ?? "", autocomplete: "off", spellcheck: "false", autofocus: "" });
-  if (!await askUser(verb + " " + shown(name), [element("label", {}, single ? "New name" : "The new names begin with", to)],
+  if (!await askUser(verb + " " + shown(name), [element("label", {}, single ? "New name" : "New name of the folder", to)],
     { accept: "Preview", ready: () => to.value !== "" && to.value !== name.text })) return;
-  await transfer(verb, name, { text: to.value }, single);
+  const result = await previewAndRun(verb, shown(name) + " to " + to.value,
+    { ...parameter("prefix", name), to: to.value, single, separator: separator() });
+  if (single && result?.undo) announce(result.groups[0].first[0]);
 }
-
-/** @param {"Copy" | "Rename"} verb @param {Blob} from @param {Blob} to @param {boolean} single @returns {Promise<void>} */
-async function transfer(verb, from, to, single) {
-  // A folder that has moved up into its parent cannot move back, because a tree cannot move into itself.
-  const renameBack = single || !bytesOf(from).startsWith(bytesOf(to)) ? () => transfer(verb, to, from, single) : undefined;
-  const rename = verb === "Rename" ? { oldName: from, renameBack } : undefined;
-  const result = await previewAndRun(verb, shown(from) + " to " + shown(to),
-    { ...parameter("prefix", from), ...parameter("to", to), single }, rename);
-  if (single && result?.undo) announce(to);
-}
-
-/** The name as a string with one character for each byte. @param {Blob} name */
-const bytesOf = name => atob(name.base64 ?? toBase64(new TextEncoder().encode(name.text)));
 
 export async function importFile() {
   const chooser = element("input", { type: "file", name: "file" });
@@ -54,21 +46,29 @@ export async function importFile() {
 
 /**
  * @param {"Copy" | "Rename" | "Import"} verb also names the call
- * @param {string} subject @param {object} parameters @param {import("./outcome.js").Rename} [rename]
+ * @param {string} subject @param {object} parameters
  * @returns {Promise<import("./outcome.js").Result | undefined>} undefined if the user cancels
  */
-async function previewAndRun(verb, subject, parameters, rename) {
+async function previewAndRun(verb, subject, parameters) {
   const title = verb + " " + subject;
-  const call = (/** @type {string} */ state, /** @type {object} */ more) => {
-    showNotice(title + ": " + state + " …");
-    return change("keys/" + verb.toLowerCase(), { ...parameters, ...more }).finally(showNotice);
-  };
+  const call = (/** @type {string} */ state, /** @type {object} */ more) =>
+    whileShowing(title + ": " + state, change("keys/" + verb.toLowerCase(), { ...parameters, ...more }));
   const plan = await call("making the preview", { preview: true });
   if (plan.groups.length === 0) throw new Error("There are no keys to " + verb.toLowerCase() + ".");
   const choice = await approve(verb, subject, plan);
   if (!choice) return undefined;
-  // A change that fails halfway has written keys too.
-  const result = await call("working", choice).finally(() => window.dispatchEvent(new Event("folder")));
-  showResult(title, result, rename);
-  return result;
+  const action = newAction();
+  try {
+    const result = await call("working", { ...choice, action });
+    showResult(title, result, verb === "Rename", undoButton(title, action));
+    return result;
+  } catch (error) {
+    if (mayHaveWritten(error)) showNotice(element("strong", {}, markBlanks(title + ": not finished.")), undoButton(title, action));
+    throw error;
+  } finally {
+    window.dispatchEvent(new Event("folder"));
+  }
 }
+
+/** @param {unknown} error */
+const mayHaveWritten = error => isTemporary(error) || error instanceof Fault && error.message.includes("stopped halfway");

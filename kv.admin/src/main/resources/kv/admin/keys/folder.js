@@ -10,7 +10,8 @@ import { fragment, parameter, shown } from "../frame/key.js";
 import { mayWrite } from "../frame/rights.js";
 import { copyKeys, renameKeys } from "./bulk.js";
 import { createKey } from "./editor.js";
-import { showNotice, undoLink } from "./outcome.js";
+import { showNotice } from "./outcome.js";
+import { newAction, undoButton } from "./undo.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
@@ -31,10 +32,11 @@ export async function offerActions(folder) {
 /** Deletes all keys with a prefix after a confirmation, and offers to undo that. @param {Blob} prefix */
 export async function deleteAll(prefix) {
   const { revision } = await ask("keys/count", parameter("prefix", prefix));
-  const done = await changeIfConfirmed("keys/delete-all", { ...parameter("prefix", prefix), revision });
+  const action = newAction();
+  const done = await changeIfConfirmed("keys/delete-all", { ...parameter("prefix", prefix), revision, action });
   if (!done) return;
   report("Deleted " + count(done.deleted, "key") + ".");
-  showNotice("The keys of ", markBlanks(shown(prefix)), " were deleted at revision " + done.revision + ". ",
-    undoLink("Undo it", { prefix, from: done.revision - 1, to: done.revision }));
+  showNotice("The keys of ", markBlanks(shown(prefix)), " were deleted at revision " + done.revision + ".",
+    undoButton("Delete " + shown(prefix), action));
   window.dispatchEvent(new Event("folder"));
 }

@@ -5,8 +5,9 @@ import { ask, changeIfConfirmed, downloadByPost } from "../frame/api.js";
 import { at, element, run, say } from "../frame/dom.js";
 import { count } from "../frame/format.js";
 import { parameter } from "../frame/key.js";
-import { showNotice, undoLink } from "./outcome.js";
+import { showNotice } from "./outcome.js";
 import { saveBytes } from "./transfer.js";
+import { newAction, undoButton } from "./undo.js";
 
 const tree = at("names");
 /** The items of the parameter "selection", each as JSON. @type {Set<string>} */
@@ -69,11 +70,12 @@ async function exportSelection() {
 
 async function deleteSelection() {
   const { revision } = await ask("keys/revision");
-  const done = await changeIfConfirmed("keys/delete-selection", { selection: selection(), revision });
+  const action = newAction();
+  const done = await changeIfConfirmed("keys/delete-selection", { selection: selection(), revision, action });
   if (!done) return;
   setSelecting(false);
   at("select").focus();
-  showNotice("Deleted " + count(done.deleted, "key") + ". ", undoLink("Undo it", done.undo));
+  showNotice("Deleted " + count(done.deleted, "key") + ".", undoButton("Delete " + count(done.deleted, "key"), action));
   window.dispatchEvent(new Event("folder"));
 }
 

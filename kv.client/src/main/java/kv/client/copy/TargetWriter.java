@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -15,6 +17,7 @@ import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.BoundedReads;
 import kv.client.keys.KeySpace;
@@ -28,6 +31,9 @@ final class TargetWriter {
     /// Maximum size of the values in a transaction. Servers accept requests of up to 1.5 MiB.
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_ATTEMPTS = 50;
+    /// Without `RESOURCE_EXHAUSTED`, because etcd applies the write that exceeds its quota.
+    private static final Set<StatusCode> CERTAIN_REFUSALS = Set.of(StatusCode.PERMISSION_DENIED,
+            StatusCode.UNAUTHENTICATED, StatusCode.INVALID_ARGUMENT, StatusCode.NOT_FOUND);
 
     private final KeySpace keys;
     private final CopyOptions options;
@@ -97,18 +103,20 @@ final class TargetWriter {
 
     private boolean tryOnce(List<Target> targets) {
         List<Outcome> found = new ArrayList<>();
+        List<KeyWrite> writes = new ArrayList<>();
         TxnRequest.Builder request = TxnRequest.newBuilder();
         BoundedReads.each(keys, targets.stream().map(Target::key).toList(), now -> {
             Target target = targets.get(found.size());
             Outcome outcome = target.outcome(now);
             found.add(outcome);
-            if (outcome != Outcome.KEPT) {
+            if (outcome != Outcome.KEPT && (outcome != Outcome.SAME || deletesSource(target))) {
                 change(target, now, outcome, request);
+                writes.add(new KeyWrite(target.key(), outcome, now.getModRevision()));
             }
         });
         if (options.dryRun()) {
             WriteCheck.run(request.getSuccessList(), keys::txn);
-        } else if (request.getSuccessCount() > 0 && !keys.txn(request.build()).getSucceeded()) {
+        } else if (!writes.isEmpty() && !commit(request.build(), writes)) {
             return false;
         }
         for (int i = 0; i < targets.size(); i++) {
@@ -117,12 +125,28 @@ final class TargetWriter {
         return true;
     }
 
+    private boolean commit(TxnRequest request, List<KeyWrite> writes) {
+        TxnResponse response;
+        try {
+            response = keys.txn(request);
+        } catch (KvException failure) {
+            if (!failure.wasNeverSent() && !CERTAIN_REFUSALS.contains(failure.status())) {
+                outcomes.onTransaction(writes, OptionalLong.empty());
+            }
+            throw failure;
+        }
+        if (response.getSucceeded()) {
+            outcomes.onTransaction(writes, OptionalLong.of(response.getHeader().getRevision()));
+        }
+        return response.getSucceeded();
+    }
+
+    private boolean deletesSource(Target target) {
+        return move && !target.source().getKey().isEmpty();
+    }
+
     private void change(
             Target target, KeyValue now, Outcome outcome, TxnRequest.Builder request) {
-        boolean deletesSource = move && !target.source().getKey().isEmpty();
-        if (outcome == Outcome.SAME && !deletesSource) {
-            return;
-        }
         request.addCompare(unchanged(target.key(), now.getModRevision()));
         if (!target.source().getKey().isEmpty()) {
             request.addCompare(
@@ -132,7 +156,7 @@ final class TargetWriter {
             request.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
                     .setKey(target.key()).setValue(target.value()).setLease(target.lease())));
         }
-        if (deletesSource) {
+        if (deletesSource(target)) {
             request.addSuccess(RequestOp.newBuilder().setRequestDeleteRange(
                     DeleteRangeRequest.newBuilder().setKey(target.source().getKey())));
         }

@@ -133,6 +133,11 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
         return to.concat(source.substring(from.size()));
     }
 
+    /// Returns the source of a new name.
+    public ByteString oldName(ByteString target) {
+        return from.concat(target.substring(to.size()));
+    }
+
     /// Creates a request for the keys to copy.
     public RangeRequest.Builder sources() {
         return (single ? KeyRange.key(from) : KeyRange.prefix(from)).request();

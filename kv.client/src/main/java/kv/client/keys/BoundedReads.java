@@ -50,6 +50,12 @@ public final class BoundedReads {
     /// @param names not more than the operations that a transaction may have
     /// @param pairs receives the default instance for a missing key
     public static void each(KeySpace keys, List<ByteString> names, Consumer<KeyValue> pairs) {
+        each(keys, names, 0, pairs);
+    }
+
+    /// Like [#each(KeySpace, List, Consumer)], at a revision; 0 for the current one.
+    public static void each(
+            KeySpace keys, List<ByteString> names, long revision, Consumer<KeyValue> pairs) {
         int doneCount = 0;
         int limit = names.size();
         while (doneCount < names.size()) {
@@ -57,7 +63,7 @@ public final class BoundedReads {
             TxnResponse response;
             try {
                 response = bounded(keys, limit)
-                        .txn(readsOf(names.subList(doneCount, doneCount + limit)));
+                        .txn(readsOf(names.subList(doneCount, doneCount + limit), revision));
             } catch (KvException refusal) {
                 limit = fewerKeysOrThrow(limit, refusal);
                 continue;
@@ -70,11 +76,11 @@ public final class BoundedReads {
         }
     }
 
-    private static TxnRequest readsOf(List<ByteString> names) {
+    private static TxnRequest readsOf(List<ByteString> names, long revision) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (ByteString name : names) {
-            request.addSuccess(
-                    RequestOp.newBuilder().setRequestRange(KeyRange.key(name).request()));
+            request.addSuccess(RequestOp.newBuilder()
+                    .setRequestRange(KeyRange.key(name).request().setRevision(revision)));
         }
         return request.build();
     }

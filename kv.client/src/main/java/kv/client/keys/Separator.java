@@ -48,6 +48,26 @@ public record Separator(ByteString text) {
         return level.endsWith(text) && level.size() - text.size() >= Math.max(prefix, 1);
     }
 
+    /// Completes the name that a user has typed for a copy or a rename. As with files, a key goes
+    /// into a name that ends with the separator, and a folder stays a folder.
+    ///
+    /// @param single whether `from` is one key, and not a folder
+    public ByteString newName(ByteString from, ByteString typed, boolean single) {
+        if (single) {
+            return typed.endsWith(text) ? typed.concat(from.substring(folder(from).size())) : typed;
+        }
+        return typed.isEmpty() || typed.endsWith(text) ? typed : typed.concat(text);
+    }
+
+    /// Shortens a key to end after its last separator; empty if it has none.
+    public ByteString folder(ByteString key) {
+        int end = key.size();
+        while (end > 0 && !key.substring(0, end).endsWith(text)) {
+            end--;
+        }
+        return key.substring(0, end);
+    }
+
     /// Returns the first key that can follow all keys of a level.
     ///
     /// @param prefix length of the prefix in bytes

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import kv.client.copy.TreeCopy;
 import kv.client.keys.KeySpace;
+import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
@@ -95,15 +96,11 @@ public final class CopyCommands {
                         + " needs a key and a new key, and -r or --prefix for many keys");
             }
             UnaryOperator<String> resolve = folder ? kvsh.place()::folder : kvsh.place()::key;
-            String from = resolve.apply(arguments.getFirst());
-            String to = resolve.apply(arguments.getLast());
+            ByteString from = TypedBytes.of(resolve.apply(arguments.getFirst()));
+            ByteString to = TypedBytes.of(resolve.apply(arguments.getLast()));
             boolean single = !folder && !prefix;
-            if (single && to.endsWith("/")) {
-                // Into the folder, as with files.
-                to += from.substring(from.lastIndexOf('/') + 1);
-            }
             return new TreeCopy(
-                    TypedBytes.of(from), TypedBytes.of(to), single, move);
+                    from, prefix ? to : Separator.SLASH.newName(from, to, single), single, move);
         }
     }
 

@@ -104,6 +104,40 @@ class BulkCallsIT {
     }
 
     @Test
+    void anActionIsUndoneOnceAndOnlyByItsUser() throws IOException {
+        start();
+        api.change("keys/copy", "{'prefix':'/a/','to':'/b/','action':'first'}");
+        api.change("keys/copy", "{'prefix':'/a/','to':'/c/','action':'second'}");
+        assertResponse(200, "'changed':1", api.post("keys/undo", "{'action':'first'}"));
+        assertResponse(410, "no writes", api.post("keys/undo", "{'action':'first'}"));
+
+        api.enableUsers();
+        api.change("login", "{'name':'root','password':'root-password'}");
+        assertResponse(410, "no writes", api.post("keys/undo", "{'action':'second'}"));
+    }
+
+    @Test
+    void theConsoleForgetsOldAndHugeActions() throws IOException {
+        start();
+        String name = "k".repeat(100_000);
+        for (int n = 0; n < 120; n++) {
+            server.rpc().put((n < 60 ? "/large/1/" : "/large/2/") + n + name, "");
+        }
+        for (int n = 0; n < 3; n++) {
+            api.change("keys/copy",
+                    "{'prefix':'/large/1/','to':'/%d/','action':'%<d'}".formatted(n));
+        }
+        assertResponse(410, "too old", api.post("keys/undo", "{'action':'0'}"));
+        assertResponse(200, "'changed':60", api.post("keys/undo", "{'action':'1'}"));
+
+        for (boolean preview : List.of(true, false)) {
+            assertResponse(200, "'tooLargeToUndo':true", api.post("keys/copy",
+                    "{'prefix':'/large/','to':'/all/','action':'3','preview':" + preview + "}"));
+        }
+        assertResponse(410, "too large", api.post("keys/undo", "{'action':'3'}"));
+    }
+
+    @Test
     void aReadOnlyConsoleOnlyExports() throws IOException {
         start("--admin-read-only");
         assertOnlyExports("read-only");

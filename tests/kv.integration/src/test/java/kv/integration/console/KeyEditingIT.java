@@ -134,33 +134,47 @@ class KeyEditingIT {
         tab.shows("#facts", "There is no such key");
     }
 
-    @Test
-    void renamingBackKeepsTheWritesOfOtherClients() {
-        keys.put("/there/2", "before");
-        open("/there/1", "before");
-        tab.click("Actions for /there/");
+    private void renameFolder(String from, String to) {
+        tab.click("Actions for " + from);
         tab.click("Rename the folder");
-        tab.enter("dialog input", "/back/");
-        tab.click("Rename");
-        tab.shows("#undo", "New: 2 keys");
-        keys.put("/back/1", "written to the new name");
-        keys.put("/there/2", "written to the old name");
-        tab.click("Rename back");
-        tab.click("Rename");
-        tab.shows("#undo", "Rename /back/ to /there/: done, except for 1 key");
-        assertEquals(List.of("written to the new name", "written to the old name"),
-                Stream.of("/there/1", "/there/2").map(keys::get).toList());
+        tab.enter("dialog input", to);
+    }
+
+    private void undo(String preview) {
+        tab.click("Undo");
+        tab.shows("dialog", preview);
+        tab.assertAdapts();
+        at("dialog button.main").click();
     }
 
     @Test
-    void offersNoRenamingBackAfterAMoveIntoTheParent() {
-        open("/parent/child/1", "moved");
-        tab.click("Actions for /parent/child/");
-        tab.click("Rename the folder");
-        tab.enter("dialog input", "/parent/");
+    void anUndoKeepsTheKeysAndWritesOfOtherClients() {
+        keys.put("/there/2", "before");
+        keys.put("/back/own", "was never renamed");
+        open("/there/1", "before");
+        renameFolder("/there/", "/back");
         tab.click("Rename");
-        tab.shows("#undo", "restore the old names");
-        assertThat(at("#undo")).not().containsText("Rename back");
+        tab.shows("#undo", "Moved: 2 keys");
+        keys.put("/there/2", "written to the old name");
+        renameFolder("/back/", "/elsewhere/");
+        tab.shows("dialog", "New: 3 keys");
+        tab.click("Cancel");
+
+        undo("1 key in /back/");
+
+        tab.shows("#undo", "undone, except for 1 key");
+        assertEquals(List.of("before", "written to the old name", "before", "was never renamed"),
+                Stream.of("/there/1", "/there/2", "/back/2", "/back/own").map(keys::get).toList());
+    }
+
+    @Test
+    void undoesAMoveIntoTheParent() {
+        open("/parent/child/1", "moved");
+        renameFolder("/parent/child/", "/parent/");
+        tab.click("Rename");
+        undo("To move back: 1 key");
+        tab.shows("#undo", "undone.");
+        assertEquals("moved", keys.get("/parent/child/1"));
     }
 
     @Test
@@ -197,7 +211,7 @@ class KeyEditingIT {
         tab.click("Import");
         tab.shows("#undo", "New: 2 keys");
         assertEquals("picked", keys.get("/pick/A1"));
-        at("#undo a").click();
-        tab.shows("#sums", "2 deleted");
+        undo("2 keys in /pick/");
+        tab.shows("#undo", "Deleted: 2 keys");
     }
 }

@@ -1,0 +1,107 @@
+package kv.admin.bulk;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import kv.admin.bulk.BulkWrite.OutcomeGroup;
+import kv.admin.frame.Blob;
+import kv.admin.frame.Call;
+import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
+import kv.admin.frame.UnfinishedChange;
+import kv.admin.frame.Visit;
+import kv.api.KvException;
+import kv.client.keys.KeyOutcomeCounts;
+import kv.client.keys.KeySpace;
+import kv.client.keys.Separator;
+import kv.client.leases.LeaseReader;
+import kv.client.undo.ActionUndo;
+import kv.client.undo.Journal;
+import kv.client.undo.UndoEffect;
+
+/// The call that undoes a copy, a rename, an import or a deletion. An instance collects the result
+/// of one request, on its thread.
+public final class UndoCall {
+
+    private static final int MAX_FOLDERS = 50;
+
+    private final Separator separator;
+    /// The folder that has all keys of the action.
+    private final ByteString top;
+    private final KeyOutcomeCounts<UndoEffect> counts = new KeyOutcomeCounts<>();
+    private final Map<UndoEffect, List<Blob>> namedKeys = new EnumMap<>(UndoEffect.class);
+    private final Map<ByteString, Long> keysByFolder =
+            new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+
+    /// @param keys the number of keys in the folder that the undo changes
+    record Folder(Blob name, long keys) {
+    }
+
+    /// What was undone, or would be.
+    ///
+    /// @param changed the number of keys that the undo changes
+    /// @param skipped the number of keys that stay as they are
+    /// @param groups with the outcomes `moved_back`, `restored` and `deleted`; the others are the
+    ///     reasons for skipping a key
+    record Undone(long changed, long skipped, List<Folder> folders, List<OutcomeGroup> groups) {
+    }
+
+    private UndoCall(Separator separator, Journal journal) {
+        this.separator = separator;
+        top = separator.folder(journal.prefix());
+    }
+
+    /// The call `keys/undo`.
+    public static Call of(Journals journals) {
+        return Call.change("keys/undo", "Undoes the writes of a copy, rename, import or deletion.")
+                .needs(Journals.PARAMETER, Type.STRING, "The name that the change was given.")
+                .takes("preview", Type.BOOLEAN, "Whether to write nothing.")
+                .takes(CopyCalls.SEPARATOR, Type.STRING, "The separator; / if it is missing.")
+                .returns(Undone.class, visit -> run(visit, journals));
+    }
+
+    private static Undone run(Visit visit, Journals journals) {
+        Journal journal = journals.find(visit).orElseThrow(() -> new Refusal(410, "This console"
+                + " knows no writes of that change. It may have written nothing, still run, or be"
+                + " too large or too old. The page History shows what has changed."));
+        boolean preview = visit.values().flag("preview");
+        var result = new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal);
+        try {
+            new ActionUndo(KeySpace.of(visit.cluster()), journal,
+                    new LeaseReader(visit.cluster())::exists, preview, result::add).run();
+        } catch (KvException refusal) {
+            throw preview || result.keysByFolder.isEmpty() ? refusal : new UnfinishedChange(
+                    refusal, "undo", result.counts, "To continue, undo again.");
+        }
+        if (!preview) {
+            journals.forget(visit);
+        }
+        return result.undone();
+    }
+
+    private void add(UndoEffect effect, ByteString key) {
+        if (counts.add(effect) <= BulkWrite.MAX_NAMED_KEYS) {
+            namedKeys.computeIfAbsent(effect, absent -> new ArrayList<>()).add(Blob.of(key));
+        }
+        if (effect.writes()) {
+            ByteString level = separator.level(key, top.size());
+            boolean listed = separator.continues(level, top.size())
+                    && (keysByFolder.size() < MAX_FOLDERS || keysByFolder.containsKey(level));
+            keysByFolder.merge(listed ? level : top, 1L, Long::sum);
+        }
+    }
+
+    private Undone undone() {
+        return new Undone(counts.sum(UndoEffect::writes), counts.sum(effect -> !effect.writes()),
+                keysByFolder.entrySet().stream()
+                        .map(folder -> new Folder(Blob.of(folder.getKey()), folder.getValue()))
+                        .toList(),
+                namedKeys.keySet().stream().map(effect -> new OutcomeGroup(
+                        effect.name().toLowerCase(Locale.ROOT), counts.count(effect),
+                        namedKeys.get(effect))).toList());
+    }
+}

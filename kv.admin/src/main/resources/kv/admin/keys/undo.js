@@ -1,0 +1,57 @@
+// Undoes a copy, a rename, an import or a deletion, after a preview. The server remembers the writes
+// of a change under a name that this page has chosen.
+
+import { change } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
+import { askUser } from "../frame/dialog.js";
+import { button, element, input } from "../frame/dom.js";
+import { count } from "../frame/format.js";
+import { shown } from "../frame/key.js";
+import { listOf, showNotice, whileShowing } from "./outcome.js";
+
+/** @typedef {import("./outcome.js").Group} Group */
+/** @typedef {{changed: number, skipped: number, folders: {name: import("../frame/key.js").Blob, keys: number}[], groups: Group[]}} Undone */
+
+/** @type {Record<string, string>} */
+const SKIPPED = {
+  changed: "Skipped, because somebody has changed the key since",
+  only_copy: "Skipped, because the source is gone and this is the only copy",
+  lease_ended: "Skipped, because the lease of the earlier value has ended",
+  denied: "Skipped, because your user lacks the permission",
+  compacted: "Skipped, because a compaction has removed the earlier value",
+  too_large: "Skipped, because both values do not fit into one transaction",
+  unknown: "Skipped, because it is unknown whether the key was written",
+};
+const PLANNED = { ...SKIPPED, moved_back: "To move back", restored: "To restore", deleted: "To delete" };
+const DONE = { ...SKIPPED, moved_back: "Moved back", restored: "Restored", deleted: "Deleted" };
+
+/** A name for a change, as its parameter "action". randomUUID would need a secure context. */
+export const newAction = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/** The separator that the tree shows. */
+export const separator = () => input("separator").value || "/";
+
+/** @param {string} title of the change @param {string} action its name */
+export const undoButton = (title, action) => element("p", {}, button("Undo", () => undo(title, action)));
+
+/** @param {Group[]} groups @param {Record<string, string>} titles */
+const listsOf = (groups, titles) => groups.map(group => listOf(group, titles, group.outcome in SKIPPED));
+
+/** @param {Undone} plan */
+const foldersOf = ({ folders }) => folders.length === 0 ? element("p", {}, "Nothing can be undone.")
+  : element("ul", { class: "sample", tabindex: "0", "aria-label": "Keys by folder" }, ...folders.map(({ name, keys }) =>
+    element("li", {}, count(keys, "key") + " in ", markBlanks(shown(name) || "no folder"))));
+
+/** @param {string} title @param {string} action */
+async function undo(title, action) {
+  const parameters = { action, separator: separator() };
+  /** @type {Undone} */
+  const plan = await whileShowing("Making the preview", change("keys/undo", { ...parameters, preview: true }));
+  if (!await askUser("Undo: " + title + "?", [foldersOf(plan), ...listsOf(plan.groups, PLANNED)],
+    { accept: "Undo", ready: () => plan.changed > 0 })) return;
+  /** @type {Undone} */
+  const done = await whileShowing("Undoing", change("keys/undo", parameters))
+    .finally(() => window.dispatchEvent(new Event("folder")));
+  showNotice(element("strong", {}, markBlanks(title + (done.skipped > 0 ? ": undone, except for " + count(done.skipped, "key") + "." : ": undone."))),
+    ...listsOf(done.groups, DONE));
+}

@@ -1,0 +1,136 @@
+package kv.client.undo;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.client.copy.Outcome;
+import kv.client.keys.KeyRange;
+import kv.client.keys.KeySpace;
+import kv.client.keys.WriteCheck;
+import kv.client.undo.Journal.Entry;
+
+/// Undoes the writes in a journal, in many transactions. It reads no other keys than those of the
+/// action. Used by one thread, which blocks.
+///
+/// @param leaseExists asks the cluster whether a lease exists
+/// @param dryRun whether to find the effects without a change
+/// @param effects receives the effect on each key, after its transaction. A renamed key has its new
+///     name. If the keys of a deleted range cannot be listed, it receives the range's start
+public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExists, boolean dryRun,
+        BiConsumer<UndoEffect, ByteString> effects) {
+
+    /// A key may need two operations, and servers accept 128 in a transaction.
+    private static final int BATCH_KEYS = 64;
+    private static final int PAGE_KEYS = 1_024;
+    private static final int MAX_ATTEMPTS = 50;
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    private static final Map<ErrorCode, UndoEffect> REFUSALS = Map.of(
+            ErrorCode.PERMISSION_DENIED, UndoEffect.DENIED,
+            ErrorCode.REQUEST_TOO_LARGE, UndoEffect.TOO_LARGE,
+            ErrorCode.COMPACTED, UndoEffect.COMPACTED);
+
+    /// Undoes all that can be undone.
+    ///
+    /// @throws KvException if the cluster fails; a second run undoes the rest
+    public void run() {
+        undoInBatches(journal.entries());
+        journal.deletedRanges().forEach(this::undoDeletion);
+    }
+
+    private void undoDeletion(KeyRange range) {
+        long before = journal.deletionRevision() - 1;
+        RangeRequest.Builder request =
+                range.request().setRevision(before).setKeysOnly(true).setLimit(PAGE_KEYS);
+        while (true) {
+            RangeResponse page;
+            try {
+                page = keys.range(request.build());
+            } catch (KvException refusal) {
+                effects.accept(effectOf(refusal), request.getKey());
+                return;
+            }
+            undoInBatches(page.getKvsList().stream()
+                    .map(pair -> new Entry(pair.getKey(), Outcome.REPLACED, before, 0)).toList());
+            if (!page.getMore()) {
+                return;
+            }
+            request.setKey(page.getKvsList().getLast().getKey().concat(ZERO));
+        }
+    }
+
+    private void undoInBatches(Iterable<Entry> entries) {
+        List<Entry> batch = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (entry.revision() == Journal.UNKNOWN) {
+                effects.accept(UndoEffect.UNKNOWN, entry.key());
+                continue;
+            }
+            if (batch.size() == BATCH_KEYS
+                    || !batch.isEmpty() && batch.getFirst().before() != entry.before()) {
+                undoOrSplit(batch);
+                batch.clear();
+            }
+            batch.add(entry);
+        }
+        if (!batch.isEmpty()) {
+            undoOrSplit(batch);
+        }
+    }
+
+    /// A refusal does not say which key has caused it.
+    private void undoOrSplit(List<Entry> batch) {
+        try {
+            UndoTransaction done = undoTogether(batch);
+            batch.forEach(entry -> effects.accept(done.effectOn(entry.key()), entry.key()));
+        } catch (KvException refusal) {
+            UndoEffect effect = effectOf(refusal);
+            if (batch.size() == 1) {
+                effects.accept(effect, batch.getFirst().key());
+            } else {
+                undoOrSplit(batch.subList(0, batch.size() / 2));
+                undoOrSplit(batch.subList(batch.size() / 2, batch.size()));
+            }
+        }
+    }
+
+    private static UndoEffect effectOf(KvException refusal) {
+        return refusal.code().map(REFUSALS::get).orElseThrow(() -> refusal);
+    }
+
+    private UndoTransaction undoTogether(List<Entry> batch) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            var transaction = new UndoTransaction(keys, journal.copy(), leaseExists);
+            if (commit(transaction.plan(batch))) {
+                return transaction;
+            }
+        }
+        throw new KvException(StatusCode.ABORTED, "other clients change these keys too often: "
+                + batch.getFirst().key().toStringUtf8() + " and the next ones");
+    }
+
+    /// Returns false if a key has changed or a lease has ended since the transaction was planned.
+    private boolean commit(TxnRequest request) {
+        if (dryRun) {
+            WriteCheck.run(request.getSuccessList(), keys::txn);
+            return true;
+        }
+        try {
+            return request.getSuccessCount() == 0 || keys.txn(request).getSucceeded();
+        } catch (KvException refusal) {
+            if (refusal.code().equals(Optional.of(ErrorCode.LEASE_NOT_FOUND))) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package kv.client.undo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import kv.api.ErrorCode;
+import kv.api.KvException;
+import kv.client.copy.CopyOptions;
+import kv.client.copy.KeyWrite;
+import kv.client.copy.Outcome;
+import kv.client.copy.Outcomes;
+import kv.client.copy.TreeCopy;
+import kv.client.keys.KeyOutcomeCounts;
+import kv.client.keys.MemoryKeys;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The cases that a real cluster rarely shows; `UndoModelIT` has the others.
+class ActionUndoTest implements Outcomes {
+
+    private static final TreeCopy RENAME = new TreeCopy(
+            ByteString.copyFromUtf8("/a/"), ByteString.copyFromUtf8("/b/"), false, true);
+
+    private final MemoryKeys keys = new MemoryKeys();
+    private final Journal journal = Journal.of(RENAME);
+
+    @Override
+    public void add(Outcome outcome, ByteString key) {
+        // the journal needs only the transactions
+    }
+
+    @Override
+    public void onTransaction(List<KeyWrite> writes, OptionalLong revision) {
+        journal.add(writes, revision);
+    }
+
+    private void rename() {
+        RENAME.run(keys, new CopyOptions(true, false, 128), this);
+    }
+
+    private String undo() {
+        var counts = new KeyOutcomeCounts<UndoEffect>();
+        new ActionUndo(keys, journal, lease -> true, false, (effect, key) -> counts.add(effect))
+                .run();
+        return counts.text();
+    }
+
+    /// Runs a step before one of the following transactions.
+    private void beforeTransaction(int number, Runnable step) {
+        int[] count = {0};
+        keys.beforeTransaction(() -> {
+            if (++count[0] == number) {
+                step.run();
+            }
+        });
+    }
+
+    /// Each 64 keys take three transactions: two read, and one writes.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"TIMEOUT | Keys: 64 moved back, 36 unknown outcome",
+        "PERMISSION_DENIED | Keys: 64 moved back"})
+    void undoesAPartialResult(ErrorCode failure, String effects) {
+        keys.put(IntStream.range(0, 100).mapToObj(n -> "/a/" + n + "=x").toArray(String[]::new));
+        List<String> before = keys.texts();
+        beforeTransaction(6, () -> {
+            throw new KvException(failure);
+        });
+        assertThrows(KvException.class, this::rename);
+
+        assertEquals(effects, undo());
+        assertEquals(before, keys.texts());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/a/1, '[/a/1=theirs, /b/1=mine]'", "/b/1, [/b/1=theirs]"})
+    void keepsAWriteBetweenItsReadsAndItsTransaction(String key, String result) {
+        keys.put("/a/1=mine");
+        rename();
+        beforeTransaction(3, () -> keys.put(key + "=theirs"));
+
+        assertEquals("Keys: 1 changed since", undo());
+        assertEquals(result, keys.texts().toString());
+    }
+
+    @Test
+    void splitsLargeValuesButNeverThoseOfOneKey() {
+        String large = "x".repeat(900_000);
+        keys.put("/a/1=a", "/a/2=b", "/a/3=y" + large, "/b/1=" + large, "/b/2=" + large,
+                "/b/3=" + large);
+        rename();
+
+        assertEquals("Keys: 2 moved back, 1 too large", undo());
+        assertEquals(0, keys.get("/a/3").getModRevision());
+    }
+
+    @Test
+    void aJournalGivesUpAtItsLimit() {
+        List<KeyWrite> writes = new ArrayList<>();
+        for (int n = 0; n < 9; n++) {
+            writes.add(new KeyWrite(
+                    ByteString.copyFromUtf8(n + "k".repeat(1 << 20)), Outcome.CREATED, 0));
+        }
+
+        journal.add(writes, OptionalLong.of(2));
+
+        assertFalse(journal.isComplete());
+        assertEquals(0, journal.entries().size());
+    }
+}
