@@ -38,16 +38,17 @@ export const undoButton = (title, action) => element("p", {}, button("Undo", () 
 const listsOf = (groups, titles) => groups.map(group => listOf(group, titles, group.outcome in SKIPPED));
 
 /** @param {Undone} plan */
-const foldersOf = ({ folders }) => folders.length === 0 ? element("p", {}, "Nothing can be undone.")
-  : element("ul", { class: "sample", tabindex: "0", "aria-label": "Keys by folder" }, ...folders.map(({ name, keys }) =>
-    element("li", {}, count(keys, "key") + " in ", markBlanks(shown(name) || "no folder"))));
+const foldersOf = ({ changed, folders }) => changed === 0 ? [element("p", {}, "Nothing can be undone.")] : [
+  element("p", {}, "This changes " + count(changed, "key") + ":"),
+  element("ul", { class: "sample", tabindex: "0", "aria-label": "Keys by folder" }, ...folders.map(({ name, keys }) =>
+    element("li", {}, count(keys, "key") + " in ", markBlanks(shown(name) || "no folder"))))];
 
 /** @param {string} title @param {string} action */
 async function undo(title, action) {
   const parameters = { action, separator: separator() };
   /** @type {Undone} */
   const plan = await whileShowing("Making the preview", change("keys/undo", { ...parameters, preview: true }));
-  if (!await askUser("Undo: " + title + "?", [foldersOf(plan), ...listsOf(plan.groups, PLANNED)],
+  if (!await askUser("Undo: " + title + "?", [...foldersOf(plan), ...listsOf(plan.groups, PLANNED)],
     { accept: "Undo", ready: () => plan.changed > 0 })) return;
   /** @type {Undone} */
   const done = await whileShowing("Undoing", change("keys/undo", parameters))
