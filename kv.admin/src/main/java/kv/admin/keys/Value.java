@@ -6,6 +6,7 @@ import java.util.Optional;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Masks;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.values.EditRisk;
 import kv.client.values.ValueForms;
 
 /// The value of a key on the page.
@@ -16,12 +17,14 @@ import kv.client.values.ValueForms;
 /// @param cut whether only the beginning is included
 /// @param masked whether the value is hidden
 /// @param forms the forms in which it can be shown, the most readable one first
+/// @param editRisk why it should not be edited as text; missing for text and for a hidden value
 /// @param created the revision that created the key
 /// @param modified the revision that wrote this value
 /// @param version the number of writes since the key was created
 /// @param lease the key's lease in hex; empty if it has none
 record Value(Optional<String> text, Optional<String> base64, int bytes, boolean cut, boolean masked,
-        Map<String, String> forms, long created, long modified, long version, String lease) {
+        Map<String, String> forms, Optional<String> editRisk, long created, long modified,
+        long version, String lease) {
 
     /// Maximum size of a value on the page. Longer values are cut, so that the page stays fast.
     private static final int MAX_BYTES = 200_000;
@@ -46,6 +49,7 @@ record Value(Optional<String> text, Optional<String> base64, int bytes, boolean 
     private static Value of(
             KeyValue pair, Blob blob, boolean masked, Map<String, String> forms) {
         return new Value(blob.text(), blob.base64(), blob.bytes(), blob.cut(), masked, forms,
+                masked ? Optional.empty() : EditRisk.of(pair.getValue()).map(EditRisk::explanation),
                 pair.getCreateRevision(), pair.getModRevision(), pair.getVersion(),
                 pair.getLease() == 0 ? "" : Long.toHexString(pair.getLease()));
     }

@@ -35,7 +35,7 @@ let draft;
 let typing;
 
 /** @param {any} value */
-export const isEditable = value => value.forms.Text !== undefined && value.bytes <= MAX_EDITED_BYTES;
+export const isEditable = value => !value.masked && !value.editRisk && value.bytes <= MAX_EDITED_BYTES;
 
 /** @param {string} text */
 const isOneLine = text => isJson(text) && compact(text) === text;

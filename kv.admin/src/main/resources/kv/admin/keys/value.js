@@ -192,7 +192,7 @@ function drawActions({ key, value, seen }) {
   };
   for (const [id, isOffered] of Object.entries(offered)) at(id).hidden = !isOffered;
   const refused = at("edit").toggleAttribute("disabled", !exists || !isEditable(value));
-  at("edit").title = refused ? "Only visible text of up to 2 MiB can be edited here." : "";
+  at("edit").title = refused ? value.editRisk ?? "Only visible text of up to 2 MiB can be edited here." : "";
 }
 
 /** @param {Element} control */

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// @param content the encoded object
 record KubernetesObject(String apiVersion, String kind, ByteString content) {
 
-    private static final ByteString MAGIC = ByteString.copyFrom(new byte[] {'k', '8', 's', 0});
+    static final ByteString MAGIC = ByteString.copyFrom(new byte[] {'k', '8', 's', 0});
 
     /// Returns the object as maps, lists, texts and numbers; empty if the value is not one. Of a
     /// type that is not known, only the metadata has names.

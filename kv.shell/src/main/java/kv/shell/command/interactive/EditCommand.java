@@ -14,19 +14,23 @@ import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.client.syntax.Syntax;
 import kv.client.syntax.SyntaxError;
+import kv.client.values.EditRisk;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.Replacement;
 import kv.shell.line.TypedBytes;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ExitCode;
 import kv.shell.session.UserProgram;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// The command `edit KEY`, which opens the value of a key in the user's editor.
 @Command(name = "edit", description = "Opens the value of a key in your editor ($VISUAL or $EDITOR)"
         + " and saves it, unless somebody else changes the key in the meantime. Asks before"
-        + " it saves broken JSON or YAML; without a terminal, it only warns.")
+        + " it opens a binary value or saves broken JSON or YAML; without a terminal, it only"
+        + " warns. Refuses Kubernetes objects in protobuf.")
 public final class EditCommand implements Callable<Integer> {
 
     private static final ByteString LINE_FEED = ByteString.copyFromUtf8("\n");
@@ -36,6 +40,10 @@ public final class EditCommand implements Callable<Integer> {
 
     @Parameters(arity = "0..*", paramLabel = "KEY")
     private List<String> arguments = List.of();
+
+    @Option(names = "--force",
+            description = "open a binary value without a question, even a Kubernetes object")
+    private boolean force;
 
     /// @param kvsh the shared flags, connection and streams
     public EditCommand(Invocation kvsh) {
@@ -52,6 +60,9 @@ public final class EditCommand implements Callable<Integer> {
         RangeResponse now = key.read(0);
         ByteString before = now.getKvsCount() == 0
                 ? ByteString.EMPTY : now.getKvs(0).getValue();
+        if (!force) {
+            EditRisk.of(before).ifPresent(this::refuseOrWarn);
+        }
         Syntax syntax = Syntax.of(name, before);
         // Only the user can read temporary files of this method.
         Path file = Files.createTempFile("kvsh-", syntax.extension());
@@ -71,15 +82,31 @@ public final class EditCommand implements Callable<Integer> {
         return 0;
     }
 
+    /// Returns only if the value is to be opened in spite of the risk.
+    private void refuseOrWarn(EditRisk risk) {
+        if (risk == EditRisk.KUBERNETES) {
+            throw new CommandFailure(ExitCode.ERROR, "nothing was changed. " + risk.explanation()
+                    + "\nget -w decoded shows the object, and edit --force opens its bytes.");
+        }
+        kvsh.err().println("Warning: " + risk.explanation());
+        if (canAsk() && kvsh.input().answer("Edit it anyway? (yes/no) ")
+                .filter(ConfirmationPrompt::isYes).isEmpty()) {
+            throw new CommandFailure(ExitCode.INTERRUPTED, "nothing was changed");
+        }
+    }
+
+    /// The lines of a script or a pipe are not answers.
+    private boolean canAsk() {
+        return kvsh.interactive()
+                || kvsh.onTerminal() && System.console() != null && System.console().isTerminal();
+    }
+
     /// Warns of a mistake. Returns false if the text is to be saved anyway.
     ///
     /// @throws CommandFailure if the user quits
     private boolean wantsToEditAgain(SyntaxError error, Path file) {
         kvsh.err().println("Warning: " + error.sentence());
-        // The lines of a script or a pipe are not answers.
-        boolean canAsk = kvsh.interactive()
-                || kvsh.onTerminal() && System.console() != null && System.console().isTerminal();
-        if (!canAsk) {
+        if (!canAsk()) {
             return false;
         }
         String answer = kvsh.input().answer("Edit again, save anyway or quit? (EDIT/save/quit) ")

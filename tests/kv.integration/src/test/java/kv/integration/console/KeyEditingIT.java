@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kv.harness.ProcessMember;
 import kv.harness.RpcClient;
@@ -82,6 +83,13 @@ class KeyEditingIT {
         press("ControlOrMeta+a", "Delete", "ControlOrMeta+z", "ControlOrMeta+Home", "x", "Enter",
                 "ControlOrMeta+End", "y");
         assertSaves("mixed", "\uFEFFx\r\na\r\nb\nb\rb\r\nc\ndy");
+    }
+
+    @Test
+    void saysWhyAKubernetesObjectCannotBeEdited() {
+        open("object", "k8s\0\22\4blue");
+        assertThat(at("#edit")).isDisabled();
+        assertThat(at("#edit")).hasAttribute("title", Pattern.compile("kubectl edit"));
     }
 
     @Test

@@ -57,6 +57,31 @@ class KvshIT {
         assertEquals("[1\r\n2]", server.rpc().get("edited"));
     }
 
+    private CommandResult editBlueToGreen(Object... arguments) throws Exception {
+        return at(endpoint()).withEnv("VISUAL", "sed -i s/blue/green/").run(arguments);
+    }
+
+    @Test
+    void editRefusesAKubernetesObjectUnlessForced() throws Exception {
+        server.rpc().put("object", "k8s\0\22\4blue");
+        CommandResult refused = editBlueToGreen("edit", "object");
+        assertEquals(1, refused.exitCode());
+        assertTrue(refused.err().contains("kubectl edit"), refused.err());
+        assertEquals("k8s\0\22\4blue", server.rpc().get("object"));
+        assertEquals(new CommandResult(0, "OK\n", ""),
+                editBlueToGreen("edit", "object", "--force"));
+        assertEquals("k8s\0\22\4green", server.rpc().get("object"));
+    }
+
+    @Test
+    void editWarnsOfABinaryValueWithoutATerminal() throws Exception {
+        server.rpc().put("binary", "\4blue");
+        assertEquals(new CommandResult(0, "OK\n",
+                        "Warning: This value is binary, and a text editor may damage it.\n"),
+                editBlueToGreen("edit", "binary"));
+        assertEquals("\4green", server.rpc().get("binary"));
+    }
+
     @Test
     void findsAPatternInAnyCase() throws Exception {
         server.rpc().put("found/db", "Postgres.internal");

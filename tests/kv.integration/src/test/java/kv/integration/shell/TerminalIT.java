@@ -202,6 +202,15 @@ class TerminalIT {
     }
 
     @Test
+    void editAsksBeforeItOpensABinaryValue() throws IOException {
+        start("VISUAL='sed -i s/.blue/green/'");
+        ask("put raw $'\\x04blue'; edit raw", "Edit it anyway? (yes/no)");
+        enter("no", "nothing was changed");
+        ask("edit raw; get raw", "Edit it anyway? (yes/no)");
+        enter("yes", "raw\ngreen");
+    }
+
+    @Test
     void editAsASingleCommandKeepsTheTextAfterQuit() throws IOException {
         start("VISUAL='f() { echo $1 >~/name; echo a: b: c >$1; }; f'"
                 + " sh -c 'exec \"$@\" edit new.yml' sh");
