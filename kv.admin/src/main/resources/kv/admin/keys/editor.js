@@ -111,13 +111,18 @@ function forget(key) {
   announce(key);
 }
 
+/** @param {Draft} edited */
+const isChanged = ({ text, baseText, lease, base }) => text !== baseText || lease !== (base.lease ?? "");
+
+/** The revision of the value that the open editor changes. @returns {number | undefined} */
+export const editedRevision = () => draft?.base.modified;
+
 /** Takes the fields into the draft. */
 function update() {
   if (!draft) return;
-  const { key, base } = draft;
   Object.assign(draft, { text: getText(), lease: input("lease").value.trim(), oneLine: input("one-line").checked });
-  if (draft.text === draft.baseText && draft.lease === (base.lease ?? "")) drafts.delete(fragment(key));
-  else drafts.set(fragment(key), draft);
+  if (isChanged(draft)) drafts.set(fragment(draft.key), draft);
+  else drafts.delete(fragment(draft.key));
   at("indent").hidden = at("layout").hidden = !isJson(draft.text);
   listDrafts();
 }
@@ -141,11 +146,11 @@ async function store(modified) {
   const edited = draft;
   if (!edited || !await accepted(edited)) return;
   const { key, text, lease, base } = edited;
-  const result = await change("keys/save", { ...parameter("key", key), lease, modified: modified ?? base.modified ?? 0,
-    value: edited.oneLine && isJson(text) ? compact(text) : text });
+  const value = edited.oneLine && isJson(text) ? compact(text) : text;
+  const expected = modified ?? base.modified ?? 0;
+  const result = await change("keys/save", { ...parameter("key", key), lease, modified: expected, value });
   if (result.done) {
-    report("Done at revision " + result.revision + ".");
-    forget(key);
+    onSaved(Object.assign(edited, { base: { text: value, lease, modified: result.revision }, baseText: text }));
   } else if (edited === draft) {
     const { current } = result;
     showConflict(result, () => store(current?.modified ?? 0), () => forget(key),
@@ -155,13 +160,34 @@ async function store(modified) {
   }
 }
 
-/** Brings the other change into the draft. @param {Draft} edited @param {any} newer */
+/** Closes the editor, unless the user has typed on during the save. @param {Draft} edited its base is what was saved */
+function onSaved(edited) {
+  const id = fragment(edited.key);
+  if (edited === draft) {
+    at("conflict").hidden = true;
+    update();
+  } else if (drafts.get(id) === edited && !isChanged(edited)) {
+    drafts.delete(id);
+  }
+  report("Done at revision " + edited.base.modified + "." + (drafts.has(id) ? " What you have typed since is not saved yet." : ""));
+  const isEditing = draft && (draft !== edited || drafts.has(id));
+  if (isEditing) listDrafts();
+  else announce(edited.key);
+}
+
+/** Brings the other change into the draft. @param {Draft} edited @param {any} newer @returns {Promise<void>} */
 async function merge(edited, newer) {
   const { key, base } = edited;
   const current = await withWholeText(key, newer);
   const theirs = textOf(current);
-  const { text, conflicts } = await change("keys/merge", { base: edited.baseText, yours: edited.text, theirs });
+  const yours = edited.text;
+  const { text, conflicts } = await change("keys/merge", { base: edited.baseText, yours, theirs });
   if (edited !== draft) return;
+  if (yours !== edited.text) {
+    // The user has typed on during the merge.
+    await merge(edited, newer);
+    return;
+  }
   open({ ...edited, base: current, baseText: theirs, text, lease: edited.lease === (base.lease ?? "") ? current.lease : edited.lease });
   report(conflicts === 0 ? "The editor has both changes. Check and save them."
     : "Both have changed the same lines at " + count(conflicts, "place") + ". Choose between the marks, then save.");

@@ -12,7 +12,7 @@ import { copyKeys, renameKeys } from "./bulk.js";
 import { deleted, save } from "./changes.js";
 import { focusText } from "./code.js";
 import { coloured } from "./colours.js";
-import { closeEditor, edit, isEditable, resume } from "./editor.js";
+import { closeEditor, edit, editedRevision, isEditable, resume } from "./editor.js";
 import { clearHistory, showHistory } from "./past.js";
 import { consistency, poll, read } from "./read.js";
 import { copy, saveAsFile, withWholeText } from "./transfer.js";
@@ -142,8 +142,10 @@ function isInUse({ value, seen }) {
 /** Says why the page does not show the newest value. @param {View} mine */
 function showNewer({ seen, latest, denied }) {
   const what = latest.modified === undefined ? "This key has been deleted." : "This key has a newer value.";
+  // After a save or a merge, the editor is ahead of the page.
+  const isEdited = latest.modified !== undefined && latest.modified === editedRevision();
   if (denied) say("newer", "Not live: your user may not read this key.");
-  else if (seen.modified === latest.modified || !at("conflict").hidden) say("newer", "");
+  else if (seen.modified === latest.modified || isEdited || !at("conflict").hidden) say("newer", "");
   else if (!at("editor").hidden) say("newer", what + " Your text stays, and Save shows both changes first.");
   else fill("newer", what + " ", button("Show the change", () => act(null, showLatest)));
 }

@@ -4,9 +4,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +50,7 @@ class KeyEditingIT {
 
     @AfterEach
     void hadNoProblems() {
+        tab.page().unrouteAll();
         assertEquals(List.of(), tab.leave());
     }
 
@@ -83,6 +86,64 @@ class KeyEditingIT {
         press("ControlOrMeta+a", "Delete", "ControlOrMeta+z", "ControlOrMeta+Home", "x", "Enter",
                 "ControlOrMeta+End", "y");
         assertSaves("mixed", "\uFEFFx\r\na\r\nb\nb\rb\r\nc\ndy");
+    }
+
+    /// Clicks a button, and acts while its call is held back.
+    private void during(String button, String call, Runnable action) {
+        List<Route> held = new ArrayList<>();
+        tab.page().route("**/" + call, route -> {
+            if (held.isEmpty()) {
+                held.add(route);
+            } else {
+                route.resume();
+            }
+        });
+        tab.click(button);
+        tab.page().waitForCondition(() -> !held.isEmpty());
+        action.run();
+        held.getFirst().resume();
+    }
+
+    private void typeAtTheEnd(String letter) {
+        at("#edited").click();
+        press("ControlOrMeta+End", letter);
+    }
+
+    @Test
+    void keepsWhatIsTypedDuringASave() {
+        edit("slow", "a");
+        typeAtTheEnd("b");
+        during("Save", "keys/save", () -> typeAtTheEnd("c"));
+        tab.shows("#done", "not saved yet");
+        assertEquals("ab", keys.get("slow"));
+        press("d");
+        tab.click("Save");
+        tab.shows("#value", "abcd");
+    }
+
+    @Test
+    void aSlowSaveLeavesTheEditorOfAnotherKeyOpen() {
+        keys.put("next", "n");
+        edit("previous", "a");
+        typeAtTheEnd("b");
+        during("Save", "keys/save", () -> {
+            at("#names a[href='#next']").click();
+            tab.click("Edit");
+        });
+        tab.shows("#done", "Done at revision");
+        assertEquals("next", URI.create(tab.page().url()).getFragment());
+        assertThat(at("#drafts")).isEmpty();
+    }
+
+    @Test
+    void keepsWhatIsTypedDuringAMerge() {
+        edit("merged", "1\n2\n3\na");
+        typeAtTheEnd("b");
+        keys.put("merged", "theirs\n2\n3\na");
+        tab.click("Save");
+        during("Merge both in the editor", "keys/merge", () -> typeAtTheEnd("c"));
+        tab.shows("#done", "both changes");
+        assertSaves("merged", "theirs\n2\n3\nabc");
     }
 
     @Test
