@@ -13,6 +13,16 @@ import { parameter } from "../frame/key.js";
 /** The HTTP status for a deleted key whose lease has ended. */
 const LEASE_ENDED = 410;
 
+/** The words for the two kinds of conflict. */
+const CHANGED = {
+  what: "Somebody else has changed this key in the meantime, at revision ", insist: "Make my change anyway",
+  giveUp: "Keep theirs", before: "You have seen", theirs: "Their change", yours: "Your change"
+};
+const NAME_TAKEN = {
+  what: "A key with this name exists already. It was last written at revision ", insist: "Overwrite it",
+  giveUp: "Keep the existing value", before: "Empty", theirs: "Existing value", yours: "Your value"
+};
+
 /** The key that was deleted last, and the revision before that. @type {{key: Blob, revision: number} | undefined} */
 export let deleted;
 
@@ -54,19 +64,20 @@ export async function save(path, key, parameters, modified) {
  * @param {any} result of the change that was not made
  * @param {() => unknown} insist
  * @param {() => unknown} giveUp
- * @param {() => unknown} [merge] missing if the changes cannot be merged
+ * @param {{merge?: () => unknown, isNew?: boolean}} [options] `merge` is missing if the changes cannot be
+ *   merged; `isNew` says that the user wanted to create the key
  */
-export function showConflict(result, insist, giveUp, merge) {
+export function showConflict(result, insist, giveUp, { merge, isNew = false } = {}) {
+  const words = isNew ? NAME_TAKEN : CHANGED;
+  const what = result.current ? words.what + result.current.modified : "Somebody else has deleted this key in the meantime";
   const place = at("conflict");
   place.replaceChildren(
-    element("p", { class: "notice", "data-level": "concern", role: "alert" }, result.current
-      ? "Somebody else has changed this key in the meantime, at revision " + result.current.modified + ". Nothing was changed."
-      : "Somebody else has deleted this key in the meantime. Nothing was changed."),
+    element("p", { class: "notice", "data-level": "concern", role: "alert" }, what + ". Nothing was changed."),
     element("p", { class: "buttons" }, ...(merge ? [button("Merge both in the editor", merge, { class: "main" })] : []),
-      button("Make my change anyway", insist, { class: "danger" }), button("Keep theirs", giveUp)),
+      button(words.insist, insist, { class: "danger" }), button(words.giveUp, giveUp)),
     ...(result.theirs.length + result.yours.length === 0 ? [] : [
-      difference("You have seen", "Their change", result.theirs),
-      difference("You have seen", "Your change", result.yours)]));
+      difference(words.before, words.theirs, result.theirs),
+      difference(words.before, words.yours, result.yours)]));
   place.hidden = false;
   place.scrollIntoView({ block: "nearest" });
 }

@@ -8,6 +8,9 @@ import "../libraries/mode-yaml.js";
 import { at } from "../frame/dom.js";
 import { loadExactly } from "./lines.js";
 
+/** Ace draws a wrapped line as a whole after each key press, which takes a second for a megabyte. */
+const HUGE_LINE = /^.{20001}/m;
+
 ace.config.set("useStrictCSP", true);
 const editor = ace.edit(at("edited"), {
   enableKeyboardAccessibility: true, textInputAriaLabel: "Value", behavioursEnabled: false, enableMobileMenu: false,
@@ -32,7 +35,8 @@ export function openText(text, onChange) {
   const session = new ace.EditSession("");
   currentText = loadExactly(session.getDocument(), text);
   session.setUndoManager(new ace.UndoManager());
-  session.setOptions({ useWorker: false, useSoftTabs: !/^\t/m.test(text), tabSize: text.match(/^ {2,8}(?=\S)/m)?.[0].length ?? 2 });
+  session.setOptions({ useWorker: false, wrap: !HUGE_LINE.test(text),
+    useSoftTabs: !/^\t/m.test(text), tabSize: text.match(/^ {2,8}(?=\S)/m)?.[0].length ?? 2 });
   session.selection.moveTo(0, 0);
   session.on("change", batched(onChange));
   editor.setSession(session);

@@ -154,7 +154,7 @@ async function store(modified) {
   } else if (edited === draft) {
     const { current } = result;
     showConflict(result, () => store(current?.modified ?? 0), () => forget(key),
-      current && isEditable(current) ? () => merge(edited, current) : undefined);
+      { merge: current && isEditable(current) ? () => merge(edited, current) : undefined, isNew: expected === 0 });
   } else {
     throw new Error("Somebody else has changed " + shown(key) + ", so it was not saved.");
   }

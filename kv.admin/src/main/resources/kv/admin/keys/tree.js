@@ -3,7 +3,7 @@
 
 import { markBlanks } from "../frame/blanks.js";
 import { at, element, explain, input, run } from "../frame/dom.js";
-import { number } from "../frame/format.js";
+import { count } from "../frame/format.js";
 import { isDenied } from "../frame/http.js";
 import { fragment, fromFragment, parameter, same, shown } from "../frame/key.js";
 import { countNew, createCount } from "./counts.js";
@@ -221,7 +221,9 @@ export async function drawMatches(prefix, query) {
     const searched = searchedBefore + found.searched;
     const rows = [...earlier, ...found.keys.map((/** @type {Blob} */ key) => leaf(key, {}))];
     const more = command("Search on", searched, () => search(rows, searched, parameter("after", found.next)));
-    drawRows(tree, [...rows, ...found.next ? [more] : [], note(number(searched) + " keys searched. Matches are not live.")]);
+    const summary = rows.length === 0 ? "No match in " + count(searched, "key") + (found.next ? " so far." : ".")
+      : count(searched, "key") + " searched. The matches do not update by themselves.";
+    drawRows(tree, [...rows, ...found.next ? [more] : [], note(summary)]);
   };
   await search([], 0, {}).catch(error => mine === turn && showFailure(tree, error));
 }

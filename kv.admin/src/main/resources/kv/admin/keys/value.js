@@ -141,7 +141,8 @@ function isInUse({ value, seen }) {
 
 /** Says why the page does not show the newest value. @param {View} mine */
 function showNewer({ seen, latest, denied }) {
-  const what = latest.modified === undefined ? "This key has been deleted." : "This key has a newer value.";
+  const written = seen.modified === undefined ? "A key with this name exists." : "This key has a newer value.";
+  const what = latest.modified === undefined ? "This key has been deleted." : written;
   // After a save or a merge, the editor is ahead of the page.
   const isEdited = latest.modified !== undefined && latest.modified === editedRevision();
   if (denied) say("newer", "Not live: your user may not read this key.");

@@ -147,6 +147,40 @@ class KeyEditingIT {
     }
 
     @Test
+    void wrapsALongLineButSavesItAsOne() {
+        String line = "host=db.internal;".repeat(33);
+        edit("long", line);
+        assertThat(at("#edited .ace_line").nth(3)).isVisible();
+        typeAtTheEnd("x");
+        assertSaves("long", line + "x");
+    }
+
+    @Test
+    void doesNotWrapAHugeLine() {
+        edit("huge", "x".repeat(20_001));
+        assertThat(at("#edited .ace_line")).hasCount(1);
+    }
+
+    @Test
+    void saysThatTheNameOfANewKeyIsTaken() {
+        open("taken", "old");
+        tab.click("New key");
+        tab.enter("dialog input", "taken");
+        tab.fillEditor("new");
+        tab.click("Save");
+        tab.shows("#conflict", "A key with this name exists already");
+        tab.click("Overwrite it");
+        tab.shows("#value", "new");
+    }
+
+    @Test
+    void saysThatASearchHasNoMatch() {
+        open("searched", "");
+        tab.enter("#text", "nowhere");
+        tab.shows("#names", "No match in ");
+    }
+
+    @Test
     void saysWhyAKubernetesObjectCannotBeEdited() {
         open("object", "k8s\0\22\4blue");
         assertThat(at("#edit")).isDisabled();
