@@ -59,8 +59,8 @@ final class MemberNeeds {
         long logBytes = LOG_BYTES + Math.max(0, storedBytes - 8 * GIB) / 2;
         long savedIndexBytes = 2 * heapBytes;
         long receivedSnapshotBytes = quotaBytes();
-        return "the data takes " + SizeText.of(storedBytes) + "; a member needs "
-                + SizeText.of(engineBytes + logBytes + savedIndexBytes + receivedSnapshotBytes)
+        return "the data takes " + SizeText.binary(storedBytes) + "; a member needs "
+                + SizeText.binary(engineBytes + logBytes + savedIndexBytes + receivedSnapshotBytes)
                 + " when its quota is full";
     }
 

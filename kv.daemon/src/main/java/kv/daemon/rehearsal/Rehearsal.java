@@ -34,7 +34,7 @@ import kv.store.wal.EncodedEntry;
 import kv.store.wal.WalPosition;
 import kv.transport.peer.PeerVersion;
 
-/// The steps of a rehearsal, each of which prints its lines of the report. Used once.
+/// The steps of a rehearsal, each of which adds its lines to the report. Used once.
 final class Rehearsal {
 
     private static final PeerVersion FIRST_WITHOUT_V2_KEYS = new PeerVersion(3, 6);
@@ -45,6 +45,7 @@ final class Rehearsal {
     private final PrintStream out;
     private final PrintStream err;
     private final MemberNeeds needs = new MemberNeeds();
+    private final StringBuilder report = new StringBuilder();
     private boolean allEqual = true;
 
     /// @param engine an empty storage engine
@@ -59,6 +60,20 @@ final class Rehearsal {
 
     /// @return whether kvd's results equal etcd's
     boolean run(EtcdSnapshot first, Optional<LogInterval> interval) throws IOException {
+        try {
+            runSteps(first, interval);
+            out.print(line("verdict", allEqual ? "all equal" : "not equal"));
+        } finally {
+            // After an error, the lines show how far the rehearsal got.
+            out.print(report);
+        }
+        // Scripts may read the last line.
+        out.println(allEqual ? "kvd's results equal etcd's." : "kvd's results differ from etcd's."
+                + " Next: see \"If the results differ\" in docs/reference/rehearsal.md.");
+        return allEqual;
+    }
+
+    private void runSteps(EtcdSnapshot first, Optional<LogInterval> interval) throws IOException {
         EtcdSnapshot last = interval.map(LogInterval::later).orElse(first);
         requireHeap(Math.max(first.maxHeapBytes(), last.maxHeapBytes()));
         work.requireFreeBytes(2 * Math.max(first.rowSizes().getSum(), last.rowSizes().getSum()));
@@ -77,9 +92,6 @@ final class Rehearsal {
         report("disk", needs.disk());
         report("settings", "at least " + needs.flags());
         reportCaveats(last);
-        out.println(allEqual ? "kvd's results equal etcd's." : "kvd's results differ from etcd's."
-                + " Next: see \"If the results differ\" in docs/reference/rehearsal.md.");
-        return allEqual;
     }
 
     /// Java exits at once when its heap is full, which would leave the copies of the data behind.
@@ -99,8 +111,9 @@ final class Rehearsal {
                     etcd.release().map(ApplyRules::of));
             EngineLoader.load(
                     file, engine, contents, new ProgressLines(err, "imported")::onProgress);
-            report("import", SizeText.of(file.databaseBytes()) + " of etcd " + snapshot.version()
-                    + ", up to entry " + snapshot.index() + ", in " + timeSince(startNs));
+            report("import", SizeText.binary(file.databaseBytes()) + " of etcd "
+                    + snapshot.version() + ", up to entry " + snapshot.index() + ", in "
+                    + timeSince(startNs));
         }
     }
 
@@ -113,7 +126,7 @@ final class Rehearsal {
                 DiskFiles.INSTANCE, exported, new ProgressLines(err, "exported")::onProgress);
         try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, exported)) {
             file.check();
-            report("export", SizeText.of(file.databaseBytes()) + " in " + timeSince(startNs));
+            report("export", SizeText.binary(file.databaseBytes()) + " in " + timeSince(startNs));
             compare(snapshot, new BoltRows(file), StateComparison.Exemptions.NONE);
         }
         Files.delete(exported);
@@ -218,7 +231,11 @@ final class Rehearsal {
     }
 
     private void report(String label, String text) {
-        out.printf(Locale.ROOT, "%-10s %s%n", label, text);
+        report.append(line(label, text));
+    }
+
+    private static String line(String label, String text) {
+        return String.format(Locale.ROOT, "%-10s %s%n", label, text);
     }
 
     private static String timeSince(long startNs) {

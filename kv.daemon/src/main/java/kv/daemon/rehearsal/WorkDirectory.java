@@ -32,8 +32,8 @@ final class WorkDirectory implements AutoCloseable {
     void requireFreeBytes(long neededBytes) throws IOException {
         long freeBytes = DiskFiles.INSTANCE.freeBytes(path);
         if (freeBytes < neededBytes) {
-            throw new RehearsalRefusal("the rehearsal needs about " + SizeText.of(neededBytes)
-                    + " in " + path.getParent() + ", but only " + SizeText.of(freeBytes)
+            throw new RehearsalRefusal("the rehearsal needs about " + SizeText.binary(neededBytes)
+                    + " in " + path.getParent() + ", but only " + SizeText.binary(freeBytes)
                     + " are free", "choose another --work-dir");
         }
     }

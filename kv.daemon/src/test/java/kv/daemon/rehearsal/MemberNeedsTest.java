@@ -20,7 +20,7 @@ class MemberNeedsTest {
         needs.onMeasurement(1, 1);
 
         assertEquals("--memory-limit=896MiB --quota-backend-bytes=8GiB", needs.flags());
-        assertEquals("the data takes 6.2 GB; a member needs 32 GB when its quota is full",
+        assertEquals("the data takes 5.8 GiB; a member needs 29 GiB when its quota is full",
                 needs.disk());
     }
 

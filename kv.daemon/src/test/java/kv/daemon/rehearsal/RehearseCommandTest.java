@@ -131,6 +131,18 @@ class RehearseCommandTest {
     }
 
     @Test
+    void theReportBeginsAndEndsWithTheVerdictAndHasOnlyBinaryUnits() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        RehearseCommand.create(new Plugins(), new PrintStream(bytes, true, StandardCharsets.UTF_8),
+                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8)).execute(
+                "--work-dir", temp.toString(), first.write(temp.resolve("first.db")).toString());
+        List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().toList();
+        assertEquals("verdict    all equal", lines.getFirst());
+        assertEquals("kvd's results equal etcd's.", lines.getLast());
+        lines.forEach(line -> assertFalse(line.matches(".* [kMG]B.*"), line));
+    }
+
+    @Test
     void theReplayReachesTheResultOfEtcd() throws IOException {
         expectOfReplay(0, "kvd's results equal etcd's.");
         use("v3.4.23-full-kill9");
