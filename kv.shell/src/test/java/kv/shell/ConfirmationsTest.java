@@ -97,6 +97,16 @@ class ConfirmationsTest {
     }
 
     @Test
+    void asksBeforeAQuotaIsRemoved() {
+        assertEquals(5, shell.run("quota remove /a/"));
+        assertTrue(shell.questions.getFirst().contains("Remove the quota of /a/?"));
+        assertEquals(List.of(), shell.sentRequests);
+        shell.run("quota remove /a/ --yes");
+        assertEquals(1, shell.questions.size());
+        assertNotEquals(List.of(), shell.sentRequests);
+    }
+
+    @Test
     void ordinaryChangesDoNotAsk() {
         assertEquals(0, shell.run("user grant-role ann app; del a; alarm disarm;"
                 + " role grant-permission app read a/ --prefix"));

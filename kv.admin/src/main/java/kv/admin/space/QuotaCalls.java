@@ -17,6 +17,7 @@ import kv.client.quota.ClusterQuotas;
 import kv.client.quota.QuotaDefinitions;
 import kv.client.quota.QuotaReview;
 import kv.client.quota.QuotaRow;
+import kv.client.safety.GraveAction;
 
 /// The console's API calls that list, set and remove prefix quotas. Stateless.
 final class QuotaCalls {
@@ -68,9 +69,8 @@ final class QuotaCalls {
     static Call remove() {
         return Call.change("space/remove-quota", "Removes the quota of a prefix. The keys stay.")
                 .takes("prefix", Type.KEY, PREFIX_HELP)
-                .confirmedBy(visit -> Confirmation.of("Remove the quota of "
-                        + visit.values().bytes("prefix").toStringUtf8()
-                        + "? The keys stay, and can then fill the store."))
+                .confirmedBy(visit -> Confirmation.of(GraveAction.REMOVE_QUOTA.question(
+                        visit.values().bytes("prefix").toStringUtf8())))
                 .returns(QuotaChange.class, QuotaCalls::onRemove);
     }
 

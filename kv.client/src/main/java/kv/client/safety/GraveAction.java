@@ -19,6 +19,8 @@ public enum GraveAction {
             + " restored, and watches that start before it are canceled."),
     RECLAIM("Remove the history of all keys and defragment each member? Earlier changes can then"
             + " no longer be undone."),
+    /// The prefix.
+    REMOVE_QUOTA("Remove the quota of %s? The keys stay, and can then fill the store."),
     /// The members.
     DEFRAGMENT("Release unused disk space of %s? A member of etcd does not respond in the"
             + " meantime; kvd continues."),

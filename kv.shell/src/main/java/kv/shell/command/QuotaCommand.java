@@ -12,12 +12,14 @@ import kv.client.quota.ClusterQuotas;
 import kv.client.quota.QuotaDefinitions;
 import kv.client.quota.QuotaReview;
 import kv.client.quota.QuotaRow;
+import kv.client.safety.GraveAction;
 import kv.shell.command.access.Invocation;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.Listing;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
 import kv.shell.session.CommandFailure;
+import kv.shell.session.ConfirmationPrompt;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.Connection;
 import picocli.CommandLine.Command;
@@ -83,8 +85,10 @@ final class QuotaCommand {
 
     @Command(name = "remove", description = "Removes the quota of a prefix. The keys stay.",
             footer = "Example: quota remove /tenant-a/")
-    void remove(@Parameters(paramLabel = "KEY_PREFIX") String typed) {
+    void remove(@Parameters(paramLabel = "KEY_PREFIX") String typed,
+            @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         ByteString prefix = TypedBytes.of(kvsh.place().key(typed));
+        kvsh.confirm(meant, GraveAction.REMOVE_QUOTA, KeyText.of(prefix));
         try (var store = new ConnectedKeys(kvsh.connection())) {
             QuotaDefinitions.remove(store, prefix);
         }
