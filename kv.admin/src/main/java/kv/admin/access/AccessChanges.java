@@ -2,6 +2,7 @@ package kv.admin.access;
 
 import com.google.protobuf.MessageLite;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
@@ -21,6 +22,7 @@ import kv.api.pb.etcdserverpb.AuthUserDeleteRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.service.AuthService;
+import kv.client.access.AccessWarnings;
 import kv.client.call.Caller;
 import kv.client.keys.KeyRange;
 import kv.client.safety.GraveAction;
@@ -57,6 +59,10 @@ final class AccessChanges {
         return password;
     }
 
+    private static String withWarning(String sentence, Optional<String> warning) {
+        return sentence + warning.map(text -> " " + text).orElse("");
+    }
+
     /// Completes a call that sends one request.
     ///
     /// @param request creates the request
@@ -76,7 +82,8 @@ final class AccessChanges {
                 .needs(PASSWORD, Type.SECRET, "The user's password."),
                 AuthService::userAdd, visit -> AuthUserAddRequest.newBuilder()
                         .setName(user(visit)).setPassword(password(visit)).build(),
-                visit -> user(visit) + " exists now, without any role.");
+                visit -> withWarning(user(visit) + " exists now, without any role.",
+                        AccessWarnings.ofPassword(password(visit))));
     }
 
     static Call deleteUser() {
@@ -96,7 +103,8 @@ final class AccessChanges {
                 AuthService::userChangePassword, visit -> AuthUserChangePasswordRequest.newBuilder()
                         .setName(user(visit)).setPassword(password(visit)).build(),
                 visit -> AccessArea.passwordRefusal(visit)
-                        .orElse(user(visit) + " has a new password."));
+                        .orElse(withWarning(user(visit) + " has a new password.",
+                                AccessWarnings.ofPassword(password(visit)))));
     }
 
     static Call giveRole() {
@@ -141,7 +149,10 @@ final class AccessChanges {
                 .takes("prefix", Type.BOOLEAN, "Whether all keys that begin with it are meant."),
                 AuthService::roleGrantPermission, visit -> AuthRoleGrantPermissionRequest
                         .newBuilder().setName(role(visit)).setPerm(permission(visit)).build(),
-                visit -> "The role " + role(visit) + " has the permission now.");
+                visit -> withWarning("The role " + role(visit) + " has the permission now.",
+                        AccessWarnings.ofPermission(AccessArea.keys(visit),
+                                visit.values().bytes("key").toStringUtf8(),
+                                "the choice \"all keys that begin with the key\"")));
     }
 
     private static Permission permission(Visit visit) {

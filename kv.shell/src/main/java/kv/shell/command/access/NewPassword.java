@@ -1,7 +1,7 @@
 package kv.shell.command.access;
 
 import java.util.Optional;
-import kv.api.text.PasswordWhitespace;
+import kv.client.access.AccessWarnings;
 
 /// Reads the new password of a user.
 ///
@@ -30,8 +30,7 @@ record NewPassword(Invocation kvsh) {
                 "Type password of " + user + " again for confirmation: "))) {
             throw Invocation.badArguments("given passwords are different");
         }
-        PasswordWhitespace.describe(first.get()).ifPresent(whitespace -> kvsh.err().println(
-                "Warning: the password " + whitespace + ", which counts as part of the password."));
+        AccessWarnings.ofPassword(first.get()).ifPresent(kvsh.err()::println);
         return first.get();
     }
 }

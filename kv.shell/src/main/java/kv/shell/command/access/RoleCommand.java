@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.AuthRoleListRequest;
 import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionRequest;
 import kv.api.pb.etcdserverpb.AuthRoleRevokePermissionResponse;
 import kv.api.service.AuthService;
+import kv.client.access.AccessWarnings;
 import kv.client.keys.KeyPrefix;
 import kv.client.keys.KeyRange;
 import kv.client.safety.GraveAction;
@@ -108,21 +109,10 @@ public final class RoleCommand {
         kvsh.format().acknowledged(
                 "Role " + request.getName() + " updated", answer.getHeader(), answer);
         if (kvsh.onTerminal()) {
-            printHint(keys);
+            AccessWarnings.ofPermission(keys, KeyText.of(keys.start()), "--prefix")
+                    .ifPresent(kvsh.err()::println);
         }
         return 0;
-    }
-
-    /// Tells a person if a permission covers less than it seems to.
-    private void printHint(KeyRange keys) {
-        String key = KeyText.of(keys.start());
-        if (key.contains("*")) {
-            kvsh.err().println("A * is no pattern, but a character of the key " + key
-                    + ". For all keys with a beginning, give it without * and with --prefix.");
-        } else if (key.endsWith("/") && keys.end().isEmpty()) {
-            kvsh.err().println("This permission is only for the key " + key
-                    + " itself. For the keys in that folder, add --prefix.");
-        }
     }
 
     private static Permission.Type type(String text) {

@@ -447,6 +447,18 @@ class ConsoleIT {
     }
 
     @Test
+    void warnsOfAStarInAPermissionAndOfABlankInAPassword() {
+        open("access");
+        tab.enter("#new-role", "starred");
+        tab.click("Add permission to starred");
+        tab.enter("dialog input:not([type])", "/svc/*");
+        tab.shows("#done", "A * is no pattern");
+        tab.fill("#new-user", "blank");
+        tab.enter("#new-password", "password ");
+        tab.shows("#done", "the password ends with a blank");
+    }
+
+    @Test
     void asksBeforeGraveChangesOfRightsAndGrantsNothingUnasked() {
         api.addReader("bob", "/%s$&/");
         open("access");
