@@ -159,7 +159,7 @@ class RestoreSpaceTest implements Providers {
         String flag = "--storage-engine=" + engine;
         restore(0, dataDirectory(), flag);
         Path file = disk.resolve("file.db");
-        restore(0, "--snapshot-file=" + file, flag);
+        restore(0, "--snapshot-file=" + file, flag, "--bump-revision=1000000000");
         var quiet = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         assertEquals(0, new SnapshotProgram(this, quiet, quiet).run(List.of(
                 "restore", file.toString(), "--data-dir=" + disk.resolve("other"), flag)));
