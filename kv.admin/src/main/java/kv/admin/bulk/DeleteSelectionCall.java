@@ -1,6 +1,7 @@
 package kv.admin.bulk;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
@@ -82,12 +83,10 @@ public final class DeleteSelectionCall {
             throw new Refusal(409, "Somebody has written such a key in the meantime, so nothing was"
                     + " deleted. Look at the keys again.");
         }
-        // Without a deletion, the revision belongs to somebody else's change.
-        if (response.getResponsesList().stream()
-                .anyMatch(part -> part.getResponseDeleteRange().getDeleted() > 0)) {
-            journals.remember(
-                    visit, Journal.ofDeletion(ranges, response.getHeader().getRevision()));
-        }
+        journals.remember(visit, Journal.of(IntStream.range(0, ranges.size()).mapToObj(
+                at -> new Journal.Deletion(ranges.get(at), response.getHeader().getRevision(),
+                        response.getResponses(at).getResponseDeleteRange().getDeleted()))
+                .toList()));
         return response;
     }
 }

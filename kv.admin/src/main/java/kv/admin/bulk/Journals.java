@@ -39,10 +39,12 @@ public final class Journals {
     /// Keeps the journal of a visit's action, and forgets the oldest ones if there is no room.
     synchronized void remember(Visit visit, Journal journal) {
         if (!visit.values().has(PARAMETER) || Id.of(visit).action().length() > MAX_NAME_CHARS
-                || journal.sizeBytes() == 0 || !journal.isComplete()) {
+                || journal.isEmpty()) {
             return;
         }
-        journals.putLast(Id.of(visit), journal);
+        // A browser repeats its request after a new login.
+        Journal earlier = journals.get(Id.of(visit));
+        journals.putLast(Id.of(visit), earlier == null ? journal : earlier.followedBy(journal));
         while (journals.size() > MAX_COUNT
                 || journals.values().stream().mapToLong(Journal::sizeBytes).sum() > MAX_BYTES) {
             journals.pollFirstEntry();
@@ -50,7 +52,7 @@ public final class Journals {
     }
 
     synchronized Optional<Journal> find(Visit visit) {
-        return Optional.ofNullable(journals.get(Id.of(visit)));
+        return Optional.ofNullable(journals.get(Id.of(visit))).filter(Journal::isComplete);
     }
 
     synchronized void forget(Visit visit) {

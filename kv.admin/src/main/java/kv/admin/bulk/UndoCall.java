@@ -30,12 +30,15 @@ public final class UndoCall {
     private static final int MAX_FOLDERS = 50;
 
     private final Separator separator;
+    private final Journal journal;
+    private final boolean preview;
     /// The folder that has all keys of the action.
     private final ByteString top;
     private final KeyOutcomeCounts<UndoEffect> counts = new KeyOutcomeCounts<>();
     private final Map<UndoEffect, List<Blob>> namedKeys = new EnumMap<>(UndoEffect.class);
     private final Map<ByteString, Long> keysByFolder =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    private int nextPosition;
 
     /// @param keys the number of keys in the folder that the undo changes
     record Folder(Blob name, long keys) {
@@ -50,8 +53,10 @@ public final class UndoCall {
     record Undone(long changed, long skipped, List<Folder> folders, List<OutcomeGroup> groups) {
     }
 
-    private UndoCall(Separator separator, Journal journal) {
+    private UndoCall(Separator separator, Journal journal, boolean preview) {
         this.separator = separator;
+        this.journal = journal;
+        this.preview = preview;
         top = separator.folder(journal.prefix());
     }
 
@@ -69,7 +74,8 @@ public final class UndoCall {
                 + " knows no writes of that change. It may have written nothing, still run, or be"
                 + " too large or too old. The page History shows what has changed."));
         boolean preview = visit.values().flag("preview");
-        var result = new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal);
+        var result =
+                new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal, preview);
         try {
             new ActionUndo(KeySpace.of(visit.cluster()), journal,
                     new LeaseReader(visit.cluster())::exists, preview, result::add).run();
@@ -84,6 +90,13 @@ public final class UndoCall {
     }
 
     private void add(UndoEffect effect, ByteString key) {
+        int position = nextPosition++;
+        if (effect == UndoEffect.CHANGED && journal.wasUndone(position)) {
+            return; // by an interrupted run of this undo
+        }
+        if (effect.writes() && !preview) {
+            journal.markUndone(position);
+        }
         if (counts.add(effect) <= BulkWrite.MAX_NAMED_KEYS) {
             namedKeys.computeIfAbsent(effect, absent -> new ArrayList<>()).add(Blob.of(key));
         }

@@ -1,15 +1,13 @@
 // Renames, copies and imports keys, each after a preview.
 
 import { change } from "../frame/api.js";
-import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
 import { element } from "../frame/dom.js";
-import { Fault, isTemporary } from "../frame/http.js";
 import { parameter, shown } from "../frame/key.js";
 import { announce } from "./changes.js";
-import { approve, showNotice, showResult, whileShowing } from "./outcome.js";
+import { approve, showResult, whileShowing } from "./outcome.js";
 import { toBase64 } from "./transfer.js";
-import { newAction, separator, undoButton } from "./undo.js";
+import { separator, undoable } from "./undo.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
@@ -57,18 +55,8 @@ async function previewAndRun(verb, subject, parameters) {
   if (plan.groups.length === 0) throw new Error("There are no keys to " + verb.toLowerCase() + ".");
   const choice = await approve(verb, subject, plan);
   if (!choice) return undefined;
-  const action = newAction();
-  try {
-    const result = await call("working", { ...choice, action });
-    showResult(title, result, verb === "Rename", undoButton(title, action));
-    return result;
-  } catch (error) {
-    if (mayHaveWritten(error)) showNotice(element("strong", {}, markBlanks(title + ": not finished.")), undoButton(title, action));
-    throw error;
-  } finally {
-    window.dispatchEvent(new Event("folder"));
-  }
+  const { result, offer } = await undoable(title, action => call("working", { ...choice, action }))
+    .finally(() => window.dispatchEvent(new Event("folder")));
+  showResult(title, result, verb === "Rename", offer);
+  return result;
 }
-
-/** @param {unknown} error */
-const mayHaveWritten = error => isTemporary(error) || error instanceof Fault && error.message.includes("stopped halfway");

@@ -11,7 +11,7 @@ import { mayWrite } from "../frame/rights.js";
 import { copyKeys, renameKeys } from "./bulk.js";
 import { createKey } from "./editor.js";
 import { showNotice } from "./outcome.js";
-import { newAction, undoButton } from "./undo.js";
+import { undoable } from "./undo.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 
@@ -32,11 +32,10 @@ export async function offerActions(folder) {
 /** Deletes all keys with a prefix after a confirmation, and offers to undo that. @param {Blob} prefix */
 export async function deleteAll(prefix) {
   const { revision } = await ask("keys/count", parameter("prefix", prefix));
-  const action = newAction();
-  const done = await changeIfConfirmed("keys/delete-all", { ...parameter("prefix", prefix), revision, action });
+  const { result: done, offer: undo } = await undoable("Delete " + shown(prefix),
+    action => changeIfConfirmed("keys/delete-all", { ...parameter("prefix", prefix), revision, action }));
   if (!done) return;
   report("Deleted " + count(done.deleted, "key") + ".");
-  showNotice("The keys of ", markBlanks(shown(prefix)), " were deleted at revision " + done.revision + ".",
-    undoButton("Delete " + shown(prefix), action));
+  showNotice("The keys of ", markBlanks(shown(prefix)), " were deleted at revision " + done.revision + ".", undo);
   window.dispatchEvent(new Event("folder"));
 }

@@ -64,5 +64,12 @@ export function showResult(title, result, isRename, undo) {
   showNotice(element("strong", {}, markBlanks(title + (kept > 0 ? ": done, except for " + count(kept, "key") + "." : ": done."))),
     ...groups.map(group => listOf(group, isRename ? MOVED : DONE, group.outcome === "kept")),
     ...isRename && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
-    ...result.tooLargeToUndo ? [noUndo()] : result.undo ? [undo] : []);
+    ...result.tooLargeToUndo ? [noUndo()] : result.undo ? [undo] : earlierOffer());
+}
+
+/** The undo of the last change stays after an action that has written nothing. */
+function earlierOffer() {
+  const offer = at("undo").querySelector("[data-undoes]");
+  offer?.replaceChildren(offer.children[0], " the earlier change: " + offer.getAttribute("data-undoes"));
+  return offer ? [offer] : [];
 }

@@ -7,7 +7,7 @@ import { count } from "../frame/format.js";
 import { parameter } from "../frame/key.js";
 import { showNotice } from "./outcome.js";
 import { saveBytes } from "./transfer.js";
-import { newAction, undoButton } from "./undo.js";
+import { undoable } from "./undo.js";
 
 const tree = at("names");
 /** The items of the parameter "selection", each as JSON. @type {Set<string>} */
@@ -70,12 +70,12 @@ async function exportSelection() {
 
 async function deleteSelection() {
   const { revision } = await ask("keys/revision");
-  const action = newAction();
-  const done = await changeIfConfirmed("keys/delete-selection", { selection: selection(), revision, action });
+  const { result: done, offer } = await undoable("Delete the selection",
+    action => changeIfConfirmed("keys/delete-selection", { selection: selection(), revision, action }));
   if (!done) return;
   setSelecting(false);
   at("select").focus();
-  showNotice("Deleted " + count(done.deleted, "key") + ".", undoButton("Delete " + count(done.deleted, "key"), action));
+  showNotice("Deleted " + count(done.deleted, "key") + ".", offer);
   window.dispatchEvent(new Event("folder"));
 }
 

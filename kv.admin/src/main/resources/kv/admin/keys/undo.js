@@ -6,6 +6,7 @@ import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
 import { button, element, input } from "../frame/dom.js";
 import { count } from "../frame/format.js";
+import { Fault, isTemporary } from "../frame/http.js";
 import { shown } from "../frame/key.js";
 import { listOf, showNotice, whileShowing } from "./outcome.js";
 
@@ -15,24 +16,37 @@ import { listOf, showNotice, whileShowing } from "./outcome.js";
 /** @type {Record<string, string>} */
 const SKIPPED = {
   changed: "Skipped, because somebody has changed the key since",
-  only_copy: "Skipped, because the source is gone and this is the only copy",
+  only_copy: "Skipped, because the source has changed or is gone, so this is the only copy",
   lease_ended: "Skipped, because the lease of the earlier value has ended",
   denied: "Skipped, because your user lacks the permission",
   compacted: "Skipped, because a compaction has removed the earlier value",
-  too_large: "Skipped, because both values do not fit into one transaction",
+  too_large: "Skipped, because the request would be too large",
   unknown: "Skipped, because it is unknown whether the key was written",
 };
 const PLANNED = { ...SKIPPED, moved_back: "To move back", restored: "To restore", deleted: "To delete" };
 const DONE = { ...SKIPPED, moved_back: "Moved back", restored: "Restored", deleted: "Deleted" };
 
-/** A name for a change, as its parameter "action". randomUUID would need a secure context. */
-export const newAction = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
-
 /** The separator that the tree shows. */
 export const separator = () => input("separator").value || "/";
 
-/** @param {string} title of the change @param {string} action its name */
-export const undoButton = (title, action) => element("p", {}, button("Undo", () => undo(title, action)));
+/**
+ * Makes a change that can be undone. If it fails and may have written keys, the notice offers the undo.
+ * @template T
+ * @param {string} title @param {(action: string) => Promise<T>} makeChange gets the parameter "action"
+ * @returns {Promise<{result: T, offer: HTMLElement}>} `offer` has the button for the notice
+ */
+export async function undoable(title, makeChange) {
+  const action = crypto.getRandomValues(new Uint32Array(4)).join("-"); // randomUUID needs a secure context
+  const offer = element("p", { "data-undoes": title }, button("Undo", () => undo(title, action)));
+  try {
+    return { result: await makeChange(action), offer };
+  } catch (error) {
+    if (isTemporary(error) || error instanceof Fault && error.message.includes("stopped halfway")) {
+      showNotice(element("strong", {}, markBlanks(title + ": not finished.")), offer);
+    }
+    throw error;
+  }
+}
 
 /** @param {Group[]} groups @param {Record<string, string>} titles */
 const listsOf = (groups, titles) => groups.map(group => listOf(group, titles, group.outcome in SKIPPED));

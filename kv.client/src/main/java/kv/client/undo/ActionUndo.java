@@ -17,6 +17,7 @@ import kv.client.copy.Outcome;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.WriteCheck;
+import kv.client.undo.Journal.Deletion;
 import kv.client.undo.Journal.Entry;
 
 /// Undoes the writes in a journal, in many transactions. It reads no other keys than those of the
@@ -25,7 +26,8 @@ import kv.client.undo.Journal.Entry;
 /// @param leaseExists asks the cluster whether a lease exists
 /// @param dryRun whether to find the effects without a change
 /// @param effects receives the effect on each key, after its transaction. A renamed key has its new
-///     name. If the keys of a deleted range cannot be listed, it receives the range's start
+///     name. If the keys of a deleted range cannot be listed, it receives the range's start.
+///     Each run has the same order
 public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExists, boolean dryRun,
         BiConsumer<UndoEffect, ByteString> effects) {
 
@@ -44,11 +46,12 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
     /// @throws KvException if the cluster fails; a second run undoes the rest
     public void run() {
         undoInBatches(journal.entries());
-        journal.deletedRanges().forEach(this::undoDeletion);
+        journal.deletions().forEach(this::undoDeletion);
     }
 
-    private void undoDeletion(KeyRange range) {
-        long before = journal.deletionRevision() - 1;
+    private void undoDeletion(Deletion deletion) {
+        KeyRange range = deletion.range();
+        long before = deletion.revision() - 1;
         RangeRequest.Builder request =
                 range.request().setRevision(before).setKeysOnly(true).setLimit(PAGE_KEYS);
         while (true) {
@@ -57,6 +60,11 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
                 page = keys.range(request.build());
             } catch (KvException refusal) {
                 effects.accept(effectOf(refusal), request.getKey());
+                return;
+            }
+            // After a restore of the cluster, the revision may stand for other keys.
+            if (request.getKey().equals(range.start()) && page.getCount() != deletion.keyCount()) {
+                effects.accept(UndoEffect.CHANGED, range.start());
                 return;
             }
             undoInBatches(page.getKvsList().stream()

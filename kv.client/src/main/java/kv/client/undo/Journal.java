@@ -1,6 +1,7 @@
 package kv.client.undo;
 
 import com.google.protobuf.ByteString;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +27,15 @@ public final class Journal {
     private static final int ENTRY_BYTES = 128;
 
     private final Optional<TreeCopy> copy;
-    private final List<KeyRange> deletedRanges;
-    private final long deletionRevision;
+    private final List<Deletion> deletions;
     private final Map<ByteString, Entry> entries = new LinkedHashMap<>();
+    /// The positions of the keys that an undo has changed, in the order of its effects.
+    private final BitSet undone = new BitSet();
     private long sizeBytes;
+
+    /// A range of which a transaction has deleted all keys.
+    public record Deletion(KeyRange range, long revision, long keyCount) {
+    }
 
     /// One key of the action.
     ///
@@ -39,26 +45,42 @@ public final class Journal {
     record Entry(ByteString key, Outcome outcome, long before, long revision) {
     }
 
-    private Journal(Optional<TreeCopy> copy, List<KeyRange> deletedRanges, long deletionRevision) {
+    private Journal(Optional<TreeCopy> copy, List<Deletion> deletions) {
         this.copy = copy;
-        this.deletedRanges = List.copyOf(deletedRanges);
-        this.deletionRevision = deletionRevision;
-        deletedRanges.forEach(range -> sizeBytes += bytesFor(range.start().concat(range.end())));
+        this.deletions = deletions.stream().filter(one -> one.keyCount() > 0).toList();
+        copy.ifPresent(names -> sizeBytes += names.from().size() + names.to().size());
+        this.deletions.forEach(one -> sizeBytes += bytesFor(one.range().start())
+                + one.range().end().size() + one.keyCount() / Byte.SIZE);
     }
 
     /// An empty journal for a copy or a rename.
     public static Journal of(TreeCopy copy) {
-        return new Journal(Optional.of(copy), List.of(), 0);
+        return new Journal(Optional.of(copy), List.of());
     }
 
     /// An empty journal for an import.
     public static Journal ofImport() {
-        return new Journal(Optional.empty(), List.of(), 0);
+        return new Journal(Optional.empty(), List.of());
     }
 
-    /// The journal of a transaction that has deleted all keys of these ranges.
-    public static Journal ofDeletion(List<KeyRange> ranges, long revision) {
-        return new Journal(Optional.empty(), ranges, revision);
+    /// The journal of a deletion.
+    public static Journal of(List<Deletion> deletions) {
+        return new Journal(Optional.empty(), deletions);
+    }
+
+    /// Joins this journal with that of a repetition, which has done the rest of the action.
+    /// Returns only the later journal if it belongs to another action.
+    public Journal followedBy(Journal later) {
+        if (!copy.equals(later.copy) || !deletions.isEmpty() || !later.deletions.isEmpty()) {
+            return later;
+        }
+        var both = new Journal(copy, List.of());
+        both.sizeBytes = sizeBytes + later.sizeBytes;
+        if (both.isComplete()) {
+            both.entries.putAll(entries);
+            both.entries.putAll(later.entries);
+        }
+        return both;
     }
 
     /// The memory that a journal needs for a key.
@@ -96,15 +118,32 @@ public final class Journal {
         return sizeBytes <= MAX_BYTES;
     }
 
-    /// The memory that the journal takes; 0 if the action has written nothing.
+    /// Whether the action has written nothing.
+    public boolean isEmpty() {
+        return isComplete() && entries.isEmpty() && deletions.isEmpty();
+    }
+
+    /// The memory that the journal takes.
     public long sizeBytes() {
-        return sizeBytes;
+        return isComplete() ? sizeBytes
+                : copy.map(names -> names.from().size() + names.to().size()).orElse(0);
     }
 
     /// The common beginning of all keys.
     public ByteString prefix() {
-        return Stream.concat(entries.keySet().stream(), deletedRanges.stream().map(KeyRange::start))
+        return Stream.concat(entries.keySet().stream(),
+                        deletions.stream().map(one -> one.range().start()))
                 .reduce(KeyPrefix::common).orElse(ByteString.EMPTY);
+    }
+
+    /// Notes that an undo has changed the key at a position among its effects. Any thread.
+    public synchronized void markUndone(int position) {
+        undone.set(position);
+    }
+
+    /// Whether an earlier run of the undo has changed the key at this position. Any thread.
+    public synchronized boolean wasUndone(int position) {
+        return undone.get(position);
     }
 
     Collection<Entry> entries() {
@@ -115,11 +154,7 @@ public final class Journal {
         return copy;
     }
 
-    List<KeyRange> deletedRanges() {
-        return deletedRanges;
-    }
-
-    long deletionRevision() {
-        return deletionRevision;
+    List<Deletion> deletions() {
+        return deletions;
     }
 }

@@ -12,7 +12,7 @@ public enum UndoEffect implements KeyOutcomeCounts.Worded {
     DELETED("deleted"),
     /// The key, or the old name of a renamed key, was written or deleted after the action.
     CHANGED("changed since"),
-    /// The source of the copy no longer exists.
+    /// The source of the copy no longer has the copied value.
     ONLY_COPY("only copy"),
     /// The lease of the earlier value has ended.
     LEASE_ENDED("lease ended"),
@@ -20,7 +20,7 @@ public enum UndoEffect implements KeyOutcomeCounts.Worded {
     DENIED("denied"),
     /// A compaction has removed the earlier value.
     COMPACTED("compacted"),
-    /// The renamed value and the value that it has replaced do not fit into one transaction.
+    /// The key's values do not fit into one transaction.
     TOO_LARGE("too large"),
     /// The action got no response to its write.
     UNKNOWN("unknown outcome");

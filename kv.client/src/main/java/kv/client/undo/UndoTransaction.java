@@ -3,6 +3,7 @@ package kv.client.undo;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class UndoTransaction {
     private final LongPredicate leaseExists;
     private final Map<Long, Boolean> knownLeases = new HashMap<>();
     private final Map<ByteString, UndoEffect> effects = new HashMap<>();
+    private final Map<ByteString, Long> sourceRevisions = new HashMap<>();
     private final TxnRequest.Builder request = TxnRequest.newBuilder();
     private long putBytes;
 
@@ -74,24 +76,37 @@ final class UndoTransaction {
     }
 
     private List<Untouched> readUntouched(List<Entry> entries) {
-        List<Long> sourceRevisions = new ArrayList<>();
-        copy.ifPresent(names -> BoundedReads.each(keys,
-                entries.stream().map(entry -> names.oldName(entry.key())).toList(),
-                source -> sourceRevisions.add(source.getModRevision())));
         List<Untouched> untouched = new ArrayList<>();
-        int[] next = {0};
+        Iterator<Entry> next = entries.iterator();
         BoundedReads.each(keys, entries.stream().map(Entry::key).toList(), now -> {
-            long source = copy.isEmpty() ? 0 : sourceRevisions.get(next[0]);
-            Entry entry = entries.get(next[0]++);
-            if (now.getModRevision() != entry.revision() || isMove() && source != 0) {
-                effects.put(entry.key(), UndoEffect.CHANGED);
-            } else if (copy.isPresent() && !isMove() && source == 0) {
-                effects.put(entry.key(), UndoEffect.ONLY_COPY);
-            } else {
+            Entry entry = next.next();
+            if (now.getModRevision() == entry.revision()) {
                 untouched.add(new Untouched(entry, now));
+            } else {
+                effects.put(entry.key(), UndoEffect.CHANGED);
             }
         });
-        return untouched;
+        return copy.map(names -> checkSources(names, untouched)).orElse(untouched);
+    }
+
+    /// The old name of a renamed key must be free, and the source of a copy must have its value.
+    private List<Untouched> checkSources(TreeCopy names, List<Untouched> targets) {
+        List<Untouched> passed = new ArrayList<>();
+        Iterator<Untouched> next = targets.iterator();
+        BoundedReads.each(keys, targets.stream().map(key -> names.oldName(key.entry().key()))
+                .toList(), source -> {
+                    Untouched target = next.next();
+                    boolean exists = source.getModRevision() != 0;
+                    if (isMove() ? !exists
+                            : exists && source.getValue().equals(target.now().getValue())) {
+                        sourceRevisions.put(target.entry().key(), source.getModRevision());
+                        passed.add(target);
+                    } else {
+                        effects.put(target.entry().key(),
+                                isMove() ? UndoEffect.CHANGED : UndoEffect.ONLY_COPY);
+                    }
+                });
+        return passed;
     }
 
     private void undoReplaced(List<Untouched> replaced, long before) {
@@ -116,10 +131,8 @@ final class UndoTransaction {
             effects.put(key, UndoEffect.LEASE_ENDED);
             return;
         }
-        require(key, Compare.CompareResult.EQUAL, untouched.entry().revision());
-        // The old name of a renamed key must be free, and the source of a copy must exist.
-        copy.ifPresent(names -> require(names.oldName(key),
-                isMove() ? Compare.CompareResult.EQUAL : Compare.CompareResult.GREATER, 0));
+        requireRevision(key, untouched.entry().revision());
+        copy.ifPresent(names -> requireRevision(names.oldName(key), sourceRevisions.get(key)));
         if (isMove()) {
             put(copy.orElseThrow().oldName(key), untouched.now());
         }
@@ -132,9 +145,9 @@ final class UndoTransaction {
                 : earlier.isPresent() ? UndoEffect.RESTORED : UndoEffect.DELETED);
     }
 
-    private void require(ByteString key, Compare.CompareResult result, long revision) {
+    private void requireRevision(ByteString key, long revision) {
         request.addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
-                .setResult(result).setModRevision(revision));
+                .setModRevision(revision));
     }
 
     private void put(ByteString key, KeyValue pair) {

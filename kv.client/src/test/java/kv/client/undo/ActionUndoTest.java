@@ -17,6 +17,7 @@ import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
 import kv.client.copy.TreeCopy;
 import kv.client.keys.KeyOutcomeCounts;
+import kv.client.keys.KeyRange;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class ActionUndoTest implements Outcomes {
             ByteString.copyFromUtf8("/a/"), ByteString.copyFromUtf8("/b/"), false, true);
 
     private final MemoryKeys keys = new MemoryKeys();
-    private final Journal journal = Journal.of(RENAME);
+    private Journal journal = Journal.of(RENAME);
 
     @Override
     public void add(Outcome outcome, ByteString key) {
@@ -98,6 +99,36 @@ class ActionUndoTest implements Outcomes {
 
         assertEquals("Keys: 2 moved back, 1 too large", undo());
         assertEquals(0, keys.get("/a/3").getModRevision());
+    }
+
+    @Test
+    void aRepetitionContinuesTheJournal() {
+        keys.put("/a/1=x");
+        rename();
+        Journal first = journal;
+        journal = Journal.of(RENAME);
+        keys.put("/a/2=y");
+        rename();
+
+        journal = first.followedBy(journal);
+
+        assertEquals("Keys: 2 moved back", undo());
+    }
+
+    @Test
+    void aDeletionIsNotUndoneInAnotherHistory() {
+        keys.put("/a/1=x");
+        rename();
+
+        journal = Journal.of(List.of(new Journal.Deletion(KeyRange.prefix(RENAME.from()), 3, 2)));
+        assertEquals("Keys: 1 changed since", undo());
+        assertEquals(List.of("/b/1=x"), keys.texts());
+    }
+
+    @Test
+    void aJournalCountsTheNamesOfItsCopy() {
+        var copy = new TreeCopy(ByteString.copyFrom(new byte[9_999]), RENAME.to(), true, false);
+        assertEquals(10_002, Journal.of(copy).sizeBytes());
     }
 
     @Test

@@ -15,6 +15,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmResponse;
+import kv.api.pb.etcdserverpb.AlarmType;
+import kv.harness.LinkedImage;
 import kv.harness.ProcessMember;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +118,24 @@ class BulkCallsIT {
         api.enableUsers();
         api.change("login", "{'name':'root','password':'root-password'}");
         assertResponse(410, "no writes", api.post("keys/undo", "{'action':'second'}"));
+    }
+
+    @Test
+    void aRepeatedRequestKeepsItsUndoAndAContinuedUndoBlamesNobody() throws IOException {
+        start();
+        api.change("keys/import", upload(RECORD, ",'action':'twice'"));
+        api.change("keys/import",
+                upload("{'key':'/a/1','value':'a b'}", ",'action':'twice','replaceUpTo':9"));
+        // The alarm lets the undo delete the first key, but not restore the second.
+        server.rpc().unary("etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE).setAlarm(AlarmType.NOSPACE)
+                .setMemberID(server.id()).build(), AlarmResponse.getDefaultInstance());
+        assertResponse(429, "halfway. Keys: 1 deleted",
+                api.post("keys/undo", "{'action':'twice'}"));
+
+        LinkedImage.BUILT.kvsh().succeed("--endpoints", server.clientUrl(), "alarm", "disarm");
+
+        assertResponse(200, "'changed':1,'skipped':0", api.post("keys/undo", "{'action':'twice'}"));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
 
 /// Judges an undo by the changes that the cluster has recorded. Shares no code with the undo.
@@ -68,14 +69,18 @@ record UndoJudge(boolean rename, UnaryOperator<String> sourceOf, List<Change> ch
             assertEquals(Optional.of(undo.revision()), undoOf(source).map(Change::revision),
                     () -> undo.key() + " has not moved back in one transaction");
         } else if (!source.equals(undo.key())) {
-            assertFalse(isDeletedAt(source, undo.revision()), undo.key() + " was the only copy");
+            assertFalse(changesOf(source).filter(one -> one.revision() <= undo.revision())
+                    .reduce((_, later) -> later).filter(last -> lacksValueOf(write, last))
+                    .isPresent(), undo.key() + " was the only copy");
         }
     }
 
-    private boolean isDeletedAt(String key, long revision) {
-        return changes.stream().filter(one -> one.key().equals(key) && one.revision() <= revision)
-                .reduce((_, later) -> later).filter(last -> last.after().getModRevision() == 0)
-                .isPresent();
+    private Stream<Change> changesOf(String key) {
+        return changes.stream().filter(change -> change.key().equals(key));
+    }
+
+    private static boolean lacksValueOf(Change copy, Change source) {
+        return !source.after().getValue().equals(copy.after().getValue());
     }
 
     /// A renamed key is named by its new name, and a deleted folder may be named as a whole.
@@ -91,8 +96,8 @@ record UndoJudge(boolean rename, UnaryOperator<String> sourceOf, List<Change> ch
         boolean confirmed = switch (reasons.get(name)) {
             case "changed" -> othersChanged(target, written.get(key).revision())
                     || rename && othersChanged(source, written.get(key).revision());
-            case "only_copy" -> !rename && changes.stream().anyMatch(one ->
-                    one.key().equals(source) && one.after().getModRevision() == 0);
+            case "only_copy" -> !rename
+                    && changesOf(source).anyMatch(one -> lacksValueOf(written.get(key), one));
             case "lease_ended" -> hindrances.endedLeases().contains(earlier.getLease());
             case "denied" -> hindrances.deniedPrefix().filter(prefix ->
                     target.startsWith(prefix) || source.startsWith(prefix)).isPresent();
