@@ -2,8 +2,11 @@ package kv.admin.bulk;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import kv.admin.frame.Call;
+import kv.admin.frame.Inline;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
@@ -28,6 +31,12 @@ public final class ImportCall {
     /// A record is parsed into a tree, in which an element of 2 bytes takes about 80.
     private static final int MAX_JSON_ELEMENTS = 200_000;
 
+    /// The result of an import, or its preview.
+    ///
+    /// @param warnings sentences about what the file has, but the import does not apply
+    record Imported(@Inline BulkWrite.Copied copied, List<String> warnings) {
+    }
+
     private ImportCall() {
     }
 
@@ -36,17 +45,23 @@ public final class ImportCall {
         return BulkWrite.call("keys/import", "Puts the keys of an export, or of `get -w json`.")
                 .needs("file", Type.VALUE, "The content of the file, at most 2 MiB.")
                 .takes("permanent", Type.BOOLEAN, "Whether to put all keys without a lease.")
-                .returns(BulkWrite.Copied.class, visit -> run(visit, masks, journals));
+                .returns(Imported.class, visit -> {
+                    List<String> warnings = new ArrayList<>();
+                    return new Imported(run(visit, masks, journals, warnings), warnings);
+                });
     }
 
-    private static BulkWrite.Copied run(Visit visit, Masks masks, Journals journals) {
+    private static BulkWrite.Copied run(
+            Visit visit, Masks masks, Journals journals, List<String> warnings) {
         ByteString file = visit.values().bytes("file");
         checkSize(file);
         var write = new BulkWrite(visit, masks, journals, Journal.ofImport());
         return write.run("import", "To continue, import the file again.", (keys, options) -> {
             try {
                 // A damaged file must change nothing.
-                reader(file).countRemainingKeys();
+                ExportReader checked = reader(file);
+                checked.countRemainingKeys();
+                warnings.addAll(checked.warnings());
                 new Import(keys, new UserLeases(visit), options, visit.values().flag("permanent"),
                         write).run(reader(file), false);
             } catch (IOException e) {

@@ -8,23 +8,31 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 
-/// How a JSON record of an import file encodes its fields `key` and `value`. kvsh and etcdctl use
-/// the same field names.
+/// How a JSON record of an import file encodes its fields `key` and `value`. kvsh, etcdctl and
+/// Consul use the same field names.
 public enum RecordEncoding {
 
     /// Plain text, as kvsh writes keys and values.
     TEXT,
     /// Base64, as `etcdctl get -w json` writes keys and values, with leases in decimal and without
     /// empty values.
-    BASE64;
+    BASE64,
+    /// Keys as text and values in base64, as `consul kv export` writes them.
+    CONSUL;
 
     private static final int BASE64_GROUP_CHARS = 4;
     private static final Set<String> KVSH_FIELDS = Set.of("key", "key_base64", "value");
+    private static final Set<String> CONSUL_FIELDS =
+            Set.of("key", "flags", "value", "namespace", "partition");
 
     /// Finds the encoding of a record; empty if it is ambiguous.
     ///
     /// @param earlier the encoding of the file's earlier records, which decides in case of doubt
     static Optional<RecordEncoding> of(JsonObject record, Optional<RecordEncoding> earlier) {
+        if (hasConsulFields(record)) {
+            return Optional.of(mayHaveEncodedValue(record) ? CONSUL
+                    : decoded(record.get("value")).isEmpty() ? TEXT : earlier.orElse(TEXT));
+        }
         Optional<ByteString> key = decoded(record.get("key")).filter(name -> !name.isEmpty());
         if (key.isEmpty() || record.has("value") && decoded(record.get("value")).isEmpty()
                 || isWrittenByKvsh(record)
@@ -40,6 +48,18 @@ public enum RecordEncoding {
                 ? earlier : earlier.or(() -> Optional.of(TEXT));
     }
 
+    /// Whether a record has the fields of Consul's export, and no others.
+    static boolean hasConsulFields(JsonObject record) {
+        return record.get("flags") instanceof JsonPrimitive flags && flags.isNumber()
+                && isText(record.get("key")) && isText(record.get("value"))
+                && CONSUL_FIELDS.containsAll(record.keySet());
+    }
+
+    /// Whether the key of a record is base64 of printable text.
+    static boolean hasEncodedKey(JsonObject record) {
+        return decoded(record.get("key")).filter(RecordEncoding::isPrintable).isPresent();
+    }
+
     /// Whether a record that seems to be text has fields of another tool, and a value that may be
     /// base64. Consul encodes only the value, and so does etcdctl once the keys are decoded.
     static boolean mayHaveEncodedValue(JsonObject record) {
@@ -47,7 +67,8 @@ public enum RecordEncoding {
                 && decoded(record.get("value")).filter(bytes -> !bytes.isEmpty())
                         // Four base64 characters are often a plain word, such as "true".
                         .filter(bytes -> bytes.size() != BASE64_GROUP_CHARS - 1
-                                || isPrintable(bytes))
+                                || isPrintable(bytes)
+                                || bytes.toStringUtf8().matches("[\\p{Print}\\s]*"))
                         .isPresent();
     }
 

@@ -70,13 +70,13 @@ class EtcdctlJsonTest {
             assertEquals(List.of(), read(none));
             assertEquals(List.of("/a= 0", "/bb=red 16"), read(none + WHOLE + none));
         }
-        assertRefused("no key", "{'header':{},'count':2}");
+        assertRefused("no field", "{'header':{},'count':2}");
     }
 
     @Test
     void refusesRecordsOfOtherToolsWhoseValueMayBeEncoded() throws IOException {
         for (String value : List.of("cmVk", "MQ==", "AAECAwQF")) {
-            for (String key : List.of("'app/db','flags':0", "'app/host','flags':0",
+            for (String key : List.of("'app/db','index':0", "'config/shop/data','index':0",
                     "'/bb'," + REVISIONS)) {
                 assertRefused("value_base64", "{'key':'a/b','flags':0,'value':''}"
                         + "{'key':" + key + ",'value':'" + value + "'}");

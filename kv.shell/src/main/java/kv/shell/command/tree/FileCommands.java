@@ -149,7 +149,7 @@ public final class FileCommands {
 
     /// The command `import FILE`.
     @Command(name = "import", description = {
-        "Puts the keys of a file that export or get -w json has written.",
+        "Puts the keys of a file that export, get -w json or consul kv export has written.",
         "Existing keys with other values are kept. After an interruption, the same command"
                 + " completes the import."},
             footer = "Example: import app.json --dry-run")
@@ -188,10 +188,13 @@ public final class FileCommands {
             try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, check(path));
                     InputStream file = Files.newInputStream(path);
                     ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
+                ExportReader records = reader(file);
                 new Import(keys, new ConnectedLeases(kvsh.connection()), writes.options(),
-                        permanent, report).run(reader(file), update);
-                return report.end("Existing keys with other values were kept: --overwrite replaces"
-                        + " all, --update those that have not changed since the export.");
+                        permanent, report).run(records, update);
+                int code = report.end("Existing keys with other values were kept: --overwrite"
+                        + " replaces all, --update those that have not changed since the export.");
+                records.warnings().forEach(warning -> kvsh.err().println("Warning: " + warning));
+                return code;
             } catch (IOException e) {
                 throw failed(arguments.getFirst(), e);
             }
