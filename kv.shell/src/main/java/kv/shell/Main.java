@@ -23,6 +23,7 @@ import kv.shell.flags.Arguments;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
+import kv.shell.session.MemoryShortage;
 import kv.shell.session.Progress;
 import kv.shell.session.SignalShutdown;
 import picocli.CommandLine;
@@ -88,6 +89,8 @@ public final class Main {
             }
             Session session = new Session(connection, defaults);
             return run(session, line.<Kvsh>getCommand().script(), output);
+        } catch (OutOfMemoryError e) {
+            return MemoryShortage.report(e, output.err());
         } finally {
             output.flush();
         }

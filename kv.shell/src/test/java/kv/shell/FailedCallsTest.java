@@ -82,6 +82,15 @@ class FailedCallsTest {
     }
 
     @Test
+    void aLackOfMemoryIsOneLineAndEndsOnlyTheCommand() {
+        shell.responses.put(RangeRequest.class, new OutOfMemoryError("Java heap space"));
+        assertEquals(1, shell.run("get a"));
+        shell.assertPrinted("KVSH_JVM_OPTS");
+        assertEquals(1, shell.printed().lines().count());
+        assertEquals(0, shell.run("put a 1"));
+    }
+
+    @Test
     void foldersCanBeReadFromASurvivor() {
         assertEquals(0, shell.run("ls /f --consistency s; export /f/ --consistency s"));
         assertTrue(shell.sentRequests.stream()

@@ -110,6 +110,9 @@ final class TestShell {
         timeouts.add(
                 Duration.ofNanos(((CallContext) arguments[0]).deadlineNs() - System.nanoTime()));
         Object chosen = failure != null ? failure : responses.get(arguments[1].getClass());
+        if (chosen instanceof Error error) {
+            throw error;
+        }
         if (chosen instanceof KvException refusal) {
             reply.fail(refusal);
             return null;

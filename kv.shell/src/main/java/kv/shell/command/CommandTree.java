@@ -39,6 +39,7 @@ import kv.shell.session.CommandFailure;
 import kv.shell.session.CommandTimeout;
 import kv.shell.session.Connection;
 import kv.shell.session.ExitCode;
+import kv.shell.session.MemoryShortage;
 import kv.shell.session.Place;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -191,14 +192,22 @@ public final class CommandTree {
     private static int execute(ParseResult parsed, Kvsh kvsh) {
         TextArguments.check(parsed);
         if (!kvsh.debug()) {
-            return new CommandLine.RunLast().execute(parsed);
+            return run(parsed, kvsh);
         }
         SharedFlags.describe(parsed.commandSpec()).forEach(kvsh.err()::println);
         long startNs = System.nanoTime();
         try {
-            return new CommandLine.RunLast().execute(parsed);
+            return run(parsed, kvsh);
         } finally {
             kvsh.err().println("took " + GoDuration.inOneUnit(System.nanoTime() - startNs));
+        }
+    }
+
+    private static int run(ParseResult parsed, Kvsh kvsh) {
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } catch (OutOfMemoryError e) {
+            return MemoryShortage.report(e, kvsh.err());
         }
     }
 
@@ -268,6 +277,9 @@ public final class CommandTree {
         if (failure instanceof InvalidPathException path) {
             err.println("Error: the name of a file must be text: " + path.getReason());
             return ExitCode.BAD_ARGUMENTS.number();
+        }
+        if (failure.getCause() instanceof OutOfMemoryError shortage) {
+            return MemoryShortage.report(shortage, err);
         }
         throw failure;
     }

@@ -1,40 +1,39 @@
 package kv.shell.render;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /// Prints records as comma-separated values, below one line with the names of the columns.
 final class CsvRecords {
 
     private final PrintStream out;
-    private final Gson gson;
     private final UnaryOperator<String> cells;
+    /// The part of the current row that is not yet printed, so that a warning comes before it.
+    private final StringBuilder row = new StringBuilder();
     private List<String> columns = List.of();
+    /// Whether the current cell has begun with a quote.
+    private boolean quoted;
 
     /// @param cells converts the text of each cell before it is quoted
-    CsvRecords(PrintStream out, Gson gson, UnaryOperator<String> cells) {
+    CsvRecords(PrintStream out, UnaryOperator<String> cells) {
         this.cells = cells;
         this.out = out;
-        this.gson = gson;
     }
 
     /// Prints all records of a result. Columns that only some records have are the last ones.
-    void print(List<JsonObject> records) {
+    void print(List<Map<String, Object>> records) {
         print(records, List.of());
     }
 
     /// Prints records that may be followed by others.
     ///
     /// @param others the columns that only later records may need
-    void print(List<JsonObject> records, List<String> others) {
+    void print(List<Map<String, Object>> records, List<String> others) {
         if (records.isEmpty()) {
             return;
         }
@@ -42,19 +41,27 @@ final class CsvRecords {
             columns = columns(records, others);
             out.println(String.join(",", columns));
         }
-        for (JsonObject record : records) {
-            out.println(columns.stream()
-                    .map(column -> record.has(column) ? cell(record.get(column)) : "")
-                    .collect(Collectors.joining(",")));
+        records.forEach(this::printRow);
+    }
+
+    private void printRow(Map<String, Object> record) {
+        String separator = "";
+        for (String column : columns) {
+            row.append(separator);
+            separator = ",";
+            if (record.containsKey(column)) {
+                addCell(record.get(column));
+            }
         }
+        out.println(takeRow());
     }
 
     /// Returns the columns so that those for text are at the same place whether or not there is
     /// other data.
-    private static List<String> columns(List<JsonObject> records, List<String> others) {
+    private static List<String> columns(List<Map<String, Object>> records, List<String> others) {
         List<String> columns = new ArrayList<>();
         Set<String> last = new TreeSet<>(others);
-        for (JsonObject record : records) {
+        for (Map<String, Object> record : records) {
             for (String name : record.keySet()) {
                 String text = name.replace(Records.BASE64, "");
                 if (!text.equals(name) || others.contains(name)) {
@@ -69,9 +76,32 @@ final class CsvRecords {
         return columns;
     }
 
-    private String cell(JsonElement value) {
-        String text =
-                cells.apply(value.isJsonPrimitive() ? value.getAsString() : gson.toJson(value));
-        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    private void addCell(Object value) {
+        if (value instanceof Map || value instanceof List) {
+            JsonText.write(value, this::addPiece);
+        } else {
+            addPiece(value.toString());
+        }
+        row.append(quoted ? "\"" : "");
+        quoted = false;
+    }
+
+    /// Adds text to the current cell. If there are several pieces, the first one needs quotes: it
+    /// is long JSON, which has a quote or a comma.
+    private void addPiece(String piece) {
+        String text = cells.apply(piece);
+        if (quoted) {
+            out.print(takeRow());
+        } else if (!text.matches("[^\",\r\n]*")) {
+            quoted = true;
+            row.append('"');
+        }
+        row.append(text.replace("\"", "\"\""));
+    }
+
+    private String takeRow() {
+        String text = row.toString();
+        row.setLength(0);
+        return text;
     }
 }

@@ -213,8 +213,8 @@ final class FieldsFormat implements Format {
 
     @Override
     public void list(Listing listing) {
-        listing.records().forEach(record -> record.entrySet()
-                .forEach(cell -> field(cell.getKey(), cell.getValue())));
+        listing.records().forEach(
+                record -> record.forEach((name, cell) -> field(name, JsonText.of(cell))));
     }
 
     private void header(ResponseHeader header) {

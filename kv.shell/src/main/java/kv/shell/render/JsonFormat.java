@@ -1,14 +1,11 @@
 package kv.shell.render;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -24,9 +21,6 @@ import kv.api.text.GoDuration;
 /// messages; bytes are base64, enums are numbers. Leases and watches have special layouts, as in
 /// etcdctl.
 final class JsonFormat extends MessageFormat {
-
-    private static final Gson GSON =
-            new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
 
     private final PrintStream out;
     private final boolean hex;
@@ -53,15 +47,13 @@ final class JsonFormat extends MessageFormat {
 
     @Override
     public void watch(WatchResponse answer) {
-        JsonArray events = new JsonArray();
-        answer.getEventsList().forEach(event -> events.add(MessageJson.of(event)));
-        JsonObject json = new JsonObject();
-        json.add("Header", MessageJson.of(answer.getHeader()));
-        json.add("Events", events);
-        json.addProperty("CompactRevision", answer.getCompactRevision());
-        json.addProperty("Canceled", answer.getCanceled());
-        json.addProperty("Created", answer.getCreated());
-        json.addProperty("CancelReason", answer.getCancelReason());
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("Header", MessageJson.of(answer.getHeader()));
+        json.put("Events", new MappedList<>(answer.getEventsList(), MessageJson::of));
+        json.put("CompactRevision", answer.getCompactRevision());
+        json.put("Canceled", answer.getCanceled());
+        json.put("Created", answer.getCreated());
+        json.put("CancelReason", answer.getCancelReason());
         print(json);
         out.flush();
     }
@@ -78,14 +70,14 @@ final class JsonFormat extends MessageFormat {
 
     @Override
     public void health(List<Health> endpoints) {
-        JsonArray all = new JsonArray();
+        List<Object> all = new ArrayList<>();
         for (Health health : endpoints) {
-            JsonObject one = new JsonObject();
-            one.addProperty("endpoint", health.endpoint());
-            one.addProperty("health", health.healthy());
-            one.addProperty("took", GoDuration.inOneUnit(health.tookNs()));
+            Map<String, Object> one = new LinkedHashMap<>();
+            one.put("endpoint", health.endpoint());
+            one.put("health", health.healthy());
+            one.put("took", GoDuration.inOneUnit(health.tookNs()));
             if (!health.error().isEmpty()) {
-                one.addProperty("error", health.error());
+                one.put("error", health.error());
             }
             all.add(one);
         }
@@ -94,65 +86,56 @@ final class JsonFormat extends MessageFormat {
 
     @Override
     public void granted(LeaseGrantResponse answer) {
-        JsonObject json = header(answer.getHeader());
-        json.addProperty("ID", answer.getID());
-        json.addProperty("TTL", answer.getTTL());
-        json.addProperty("Error", answer.getError());
+        Map<String, Object> json = header(answer.getHeader());
+        json.put("ID", answer.getID());
+        json.put("TTL", answer.getTTL());
+        json.put("Error", answer.getError());
         print(json);
     }
 
     @Override
     public void keptAlive(LeaseKeepAliveResponse answer) {
-        JsonObject json = header(answer.getHeader());
-        json.addProperty("ID", answer.getID());
-        json.addProperty("TTL", answer.getTTL());
+        Map<String, Object> json = header(answer.getHeader());
+        json.put("ID", answer.getID());
+        json.put("TTL", answer.getTTL());
         print(json);
         out.flush();
     }
 
     @Override
     public void timeToLive(LeaseTimeToLiveResponse answer, boolean withKeys) {
-        JsonObject json = header(answer.getHeader());
-        json.addProperty("id", answer.getID());
-        json.addProperty("ttl", answer.getTTL());
-        json.addProperty("granted-ttl", answer.getGrantedTTL());
-        json.add("keys", answer.getKeysCount() == 0
-                ? JsonNull.INSTANCE
-                : MessageJson.of(answer).get("keys"));
+        Map<String, Object> json = header(answer.getHeader());
+        json.put("id", answer.getID());
+        json.put("ttl", answer.getTTL());
+        json.put("granted-ttl", answer.getGrantedTTL());
+        json.put("keys", MessageJson.of(answer).get("keys"));
         print(json);
     }
 
     @Override
     public void leases(LeaseLeasesResponse answer) {
-        JsonArray leases = new JsonArray();
-        answer.getLeasesList().forEach(lease -> {
-            JsonObject one = new JsonObject();
-            one.addProperty("id", lease.getID());
-            leases.add(one);
-        });
-        JsonObject json = header(answer.getHeader());
-        json.add("leases", leases);
+        Map<String, Object> json = header(answer.getHeader());
+        json.put("leases",
+                new MappedList<>(answer.getLeasesList(), lease -> Map.of("id", lease.getID())));
         print(json);
     }
 
     @Override
     public void list(Listing listing) {
-        JsonArray all = new JsonArray();
-        listing.records().forEach(all::add);
-        print(all);
+        print(listing.records());
     }
 
     /// Formats the header of a lease response. Its fields are on the top level of the JSON object.
-    private static JsonObject header(ResponseHeader header) {
+    private static Map<String, Object> header(ResponseHeader header) {
         return MessageJson.of(header);
     }
 
-    private static <M extends Message> JsonArray answers(List<Answer<M>> answers, String name) {
-        JsonArray all = new JsonArray();
+    private static <M extends Message> List<Object> answers(List<Answer<M>> answers, String name) {
+        List<Object> all = new ArrayList<>();
         for (Answer<M> answer : answers) {
-            JsonObject one = new JsonObject();
-            one.addProperty("Endpoint", answer.endpoint());
-            one.add(name, MessageJson.of(answer.message()));
+            Map<String, Object> one = new LinkedHashMap<>();
+            one.put("Endpoint", answer.endpoint());
+            one.put(name, MessageJson.of(answer.message()));
             all.add(one);
         }
         return all;
@@ -163,7 +146,8 @@ final class JsonFormat extends MessageFormat {
         print(MessageJson.of(answer));
     }
 
-    private void print(JsonElement json) {
-        out.println(GSON.toJson(json));
+    private void print(Object json) {
+        JsonText.write(json, out::print);
+        out.println();
     }
 }

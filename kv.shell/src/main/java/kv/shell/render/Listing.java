@@ -1,10 +1,11 @@
 package kv.shell.render;
 
-import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /// The result of a command that etcdctl does not have, as a table. Every output format except
@@ -17,12 +18,12 @@ public record Listing(List<String> columns, List<List<Object>> rows) {
     private static final int GAP = 2;
 
     /// Creates a record for each row.
-    public List<JsonObject> records() {
-        return rows.stream().map(this::toRecord).toList();
+    public List<Map<String, Object>> records() {
+        return new MappedList<>(rows, this::toRecord);
     }
 
-    private JsonObject toRecord(List<Object> row) {
-        JsonObject record = new JsonObject();
+    private Map<String, Object> toRecord(List<Object> row) {
+        Map<String, Object> record = new LinkedHashMap<>();
         for (int column = 0; column < columns.size(); column++) {
             Records.add(record, columns.get(column), row.get(column));
         }
@@ -38,7 +39,7 @@ public record Listing(List<String> columns, List<List<Object>> rows) {
 
     /// Returns the cells as text.
     List<List<String>> cells() {
-        return rows.stream().map(row -> row.stream().map(Listing::text).toList()).toList();
+        return new MappedList<>(rows, row -> row.stream().map(Listing::text).toList());
     }
 
     private static String text(Object cell) {

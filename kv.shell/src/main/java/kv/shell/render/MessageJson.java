@@ -1,21 +1,19 @@
 package kv.shell.render;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.math.BigInteger;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Converts messages to etcdctl's JSON: only fields that are set, with the names and in the order
 /// of the `.proto` files, and 64-bit integers as numbers. Protobuf's own JSON format differs in all
-/// of these points.
+/// of these points. The result is for [JsonText].
 final class MessageJson {
 
     /// Fields that `--hex` prints in hexadecimal.
@@ -27,27 +25,27 @@ final class MessageJson {
         this.hexIds = hexIds;
     }
 
-    static JsonObject of(Message message) {
+    static Map<String, Object> of(Message message) {
         return new MessageJson(false).object(message);
     }
 
-    static JsonObject withHexIds(Message message) {
+    static Map<String, Object> withHexIds(Message message) {
         return new MessageJson(true).object(message);
     }
 
-    private JsonObject object(Message message) {
-        JsonObject json = new JsonObject();
+    private Map<String, Object> object(Message message) {
+        Map<String, Object> json = new LinkedHashMap<>();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             if (field.isRepeated()) {
                 addAll(json, field, (List<?>) message.getField(field));
             } else if (message.hasField(field)) {
-                JsonElement value = element(field, message.getField(field));
-                JsonObject in = json;
+                Object value = element(field, message.getField(field));
+                Map<String, Object> in = json;
                 if (field.getRealContainingOneof() != null) {
-                    in = new JsonObject();
-                    json.add(oneofName(field), in);
+                    in = new LinkedHashMap<>();
+                    json.put(oneofName(field), in);
                 }
-                in.add(field.getName(), value);
+                in.put(field.getName(), value);
             }
         }
         return json;
@@ -60,25 +58,20 @@ final class MessageJson {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    private void addAll(JsonObject json, FieldDescriptor field, List<?> values) {
+    private void addAll(Map<String, Object> json, FieldDescriptor field, List<?> values) {
         if (!values.isEmpty()) {
-            JsonArray array = new JsonArray();
-            values.forEach(value -> array.add(element(field, value)));
-            json.add(field.getName(), array);
+            json.put(field.getName(), new MappedList<>(values, value -> element(field, value)));
         }
     }
 
-    private JsonElement element(FieldDescriptor field, Object value) {
+    private Object element(FieldDescriptor field, Object value) {
         return switch (value) {
             case Message message -> object(message);
-            case ByteString bytes -> new JsonPrimitive(
-                    Base64.getEncoder().encodeToString(bytes.toByteArray()));
-            case EnumValueDescriptor constant -> new JsonPrimitive(constant.getNumber());
-            case Boolean flag -> new JsonPrimitive(flag);
-            case Long id when hexIds && IDS.contains(field.getName()) ->
-                    new JsonPrimitive(Long.toHexString(id));
-            case Number number -> new JsonPrimitive(unsigned(field, number));
-            default -> new JsonPrimitive(value.toString());
+            case ByteString bytes -> Base64.getEncoder().encodeToString(bytes.toByteArray());
+            case EnumValueDescriptor constant -> constant.getNumber();
+            case Long id when hexIds && IDS.contains(field.getName()) -> Long.toHexString(id);
+            case Number number -> unsigned(field, number);
+            default -> value;
         };
     }
 

@@ -1,7 +1,9 @@
 package kv.shell.render;
 
 import com.google.protobuf.Message;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseLeasesResponse;
@@ -60,6 +62,10 @@ final class ProtobufFormat extends MessageFormat {
 
     @Override
     void write(Message answer) {
-        out.writeBytes(answer.toByteArray());
+        try {
+            answer.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

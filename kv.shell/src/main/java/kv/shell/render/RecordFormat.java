@@ -1,18 +1,16 @@
 package kv.shell.render;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
+import com.google.gson.JsonNull;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -27,7 +25,6 @@ import kv.api.text.GoDuration;
 /// Prints [Records] for programs: as JSON lines, YAML or CSV. etcdctl does not have these formats.
 final class RecordFormat extends MessageFormat {
 
-    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     /// What JSON leaves as it is, but YAML forbids, or reads as a line break or a byte order mark.
     private static final Pattern NOT_YAML =
             Pattern.compile("[\\x7f-\\x9f\\x{feff}\\x{fffe}\\x{ffff}]");
@@ -38,30 +35,41 @@ final class RecordFormat extends MessageFormat {
 
     private final String name;
     private final PrintStream out;
-    private final Consumer<List<JsonObject>> results;
-    private final BiConsumer<List<JsonObject>, List<String>> parts;
+    private final Consumer<List<Map<String, Object>>> results;
+    private final BiConsumer<List<Map<String, Object>>, List<String>> parts;
 
     /// @param results prints all records of a result
     /// @param parts prints records that may be followed by others, with these further fields
-    private RecordFormat(String name, PrintStream out, Consumer<List<JsonObject>> results,
-            BiConsumer<List<JsonObject>, List<String>> parts) {
+    private RecordFormat(String name, PrintStream out,
+            Consumer<List<Map<String, Object>>> results,
+            BiConsumer<List<Map<String, Object>>, List<String>> parts) {
         this.name = name;
         this.out = out;
         this.results = results;
         this.parts = parts;
     }
 
-    /// Creates the format with one JSON object on each line.
+    /// Creates the format with one JSON object on each line. It leaves out fields that are null.
     static RecordFormat jsonLines(PrintStream out) {
-        return each("jsonl", out, GSON::toJson);
+        return each("jsonl", out, record -> {
+            record.values().removeIf(JsonNull.class::isInstance);
+            JsonText.write(record, out::print);
+            out.println();
+        });
     }
 
     /// Creates the YAML format, a list of mappings. JSON values are also YAML, except for some
     /// characters.
     static RecordFormat yaml(PrintStream out) {
-        return each("yaml", out, record -> record.entrySet().stream()
-                .map(field -> field.getKey() + ": " + yaml(GSON.toJson(field.getValue())))
-                .collect(Collectors.joining("\n  ", "- ", "")));
+        return each("yaml", out, record -> {
+            String indent = "- ";
+            for (Map.Entry<String, Object> field : record.entrySet()) {
+                out.print(indent + field.getKey() + ": ");
+                JsonText.write(field.getValue(), piece -> out.print(yaml(piece)));
+                indent = "\n  ";
+            }
+            out.println(record.isEmpty() ? indent : "");
+        });
     }
 
     private static String yaml(String json) {
@@ -70,10 +78,9 @@ final class RecordFormat extends MessageFormat {
     }
 
     private static RecordFormat each(
-            String name, PrintStream out, Function<JsonObject, String> text) {
-        Consumer<List<JsonObject>> print =
-                records -> records.forEach(record -> out.println(text.apply(record)));
-        return new RecordFormat(name, out, print, (records, _) -> print.accept(records));
+            String name, PrintStream out, Consumer<Map<String, Object>> print) {
+        return new RecordFormat(name, out, records -> records.forEach(print),
+                (records, _) -> records.forEach(print));
     }
 
     /// Creates the CSV format for programs, with keys and values as they are.
@@ -87,7 +94,7 @@ final class RecordFormat extends MessageFormat {
     }
 
     private static RecordFormat csv(String name, PrintStream out, UnaryOperator<String> cells) {
-        CsvRecords csv = new CsvRecords(out, GSON, cells);
+        CsvRecords csv = new CsvRecords(out, cells);
         return new RecordFormat(name, out, csv::print, csv::print);
     }
 
@@ -99,10 +106,11 @@ final class RecordFormat extends MessageFormat {
     /// An empty value would be imported as such.
     @Override
     public Format withoutValues() {
-        return new RecordFormat(name, out, records -> {
-            records.forEach(record -> record.remove("value"));
-            results.accept(records);
-        }, parts);
+        return new RecordFormat(name, out, records -> results.accept(
+                new MappedList<>(records, record -> {
+                    record.remove("value");
+                    return record;
+                })), parts);
     }
 
     @Override
@@ -112,7 +120,9 @@ final class RecordFormat extends MessageFormat {
 
     @Override
     public void ranges(List<RangeResponse> answers) {
-        results.accept(answers.stream().flatMap(part -> Records.of(part).stream()).toList());
+        results.accept(new MappedList<>(
+                answers.stream().flatMap(part -> part.getKvsList().stream()).toList(),
+                Records::record));
     }
 
     @Override
@@ -151,11 +161,10 @@ final class RecordFormat extends MessageFormat {
         results.accept(answers.stream().map(RecordFormat::endpoint).toList());
     }
 
-    private static JsonObject endpoint(Answer<? extends Message> answer) {
-        JsonObject record = new JsonObject();
-        record.addProperty("endpoint", answer.endpoint());
-        Records.record(answer.message()).entrySet()
-                .forEach(field -> record.add(field.getKey(), field.getValue()));
+    private static Map<String, Object> endpoint(Answer<? extends Message> answer) {
+        Map<String, Object> record = new LinkedHashMap<>();
+        record.put("endpoint", answer.endpoint());
+        record.putAll(Records.record(answer.message()));
         return record;
     }
 
@@ -164,12 +173,12 @@ final class RecordFormat extends MessageFormat {
         results.accept(endpoints.stream().map(RecordFormat::endpoint).toList());
     }
 
-    private static JsonObject endpoint(Health health) {
-        JsonObject record = new JsonObject();
-        record.addProperty("endpoint", health.endpoint());
-        record.addProperty("health", health.healthy());
-        record.addProperty("took", GoDuration.inOneUnit(health.tookNs()));
-        record.addProperty("error", health.error());
+    private static Map<String, Object> endpoint(Health health) {
+        Map<String, Object> record = new LinkedHashMap<>();
+        record.put("endpoint", health.endpoint());
+        record.put("health", health.healthy());
+        record.put("took", GoDuration.inOneUnit(health.tookNs()));
+        record.put("error", health.error());
         return record;
     }
 

@@ -167,12 +167,16 @@ final class SimpleFormat implements Format {
             out.println(lease + " already expired");
             return;
         }
-        String keys = withKeys
-                ? answer.getKeysList().stream().map(GoText::text)
-                        .collect(Collectors.joining(" ", ", attached keys([", "])"))
-                : "";
-        out.println(lease + " granted with TTL(" + answer.getGrantedTTL() + "s), remaining("
-                + answer.getTTL() + "s)" + keys);
+        out.print(lease + " granted with TTL(" + answer.getGrantedTTL() + "s), remaining("
+                + answer.getTTL() + "s)");
+        if (withKeys) {
+            out.print(", attached keys([");
+            for (int i = 0; i < answer.getKeysCount(); i++) {
+                out.print((i == 0 ? "" : " ") + GoText.text(answer.getKeys(i)));
+            }
+            out.print("])");
+        }
+        out.println();
     }
 
     @Override

@@ -5,6 +5,8 @@ import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.HorizontalAlign;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
@@ -21,6 +23,8 @@ final class TableFormat implements Format {
     };
 
     private static final int WIDEST = 1000;
+    /// The top border, the headers and the line below them.
+    private static final int HEAD_LINES = 3;
 
     private final PrintStream out;
     private final int width;
@@ -42,8 +46,8 @@ final class TableFormat implements Format {
             Format.super.range(answer);
         } else {
             list(new Listing(List.of("key", "value", "mod_revision", "version"),
-                    answer.getKvsList().stream().map(pair -> List.<Object>of(pair.getKey(),
-                            pair.getValue(), pair.getModRevision(), pair.getVersion())).toList()));
+                    new MappedList<>(answer.getKvsList(), pair -> List.of(pair.getKey(),
+                            pair.getValue(), pair.getModRevision(), pair.getVersion()))));
         }
     }
 
@@ -72,21 +76,42 @@ final class TableFormat implements Format {
         table(listing.headings(), listing.cells());
     }
 
+    /// The library builds a table in memory, so it gets one row at a time: first to find the widths
+    /// of the columns, and then to print.
     private void table(List<String> headers, List<List<String>> rows) {
-        Column[] columns = headers.stream()
-                .map(header -> new Column()
-                        .header(header)
+        int[] widths = new int[headers.size()];
+        for (List<String> row : rows) {
+            String top = render(headers, widths, row.toArray()).lines().findFirst().orElseThrow();
+            if (width > 0 && top.length() > width) {
+                rows.forEach(each -> vertical(headers, each));
+                return;
+            }
+            widths = Stream.of(top.substring(1, top.length() - 1).split("┬"))
+                    .mapToInt(String::length).toArray();
+        }
+        if (rows.isEmpty()) {
+            String table = render(headers, widths);
+            if (width == 0 || table.indexOf('\n') <= width) {
+                out.println(table);
+            }
+        }
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> lines =
+                    List.of(render(headers, widths, rows.get(i).toArray()).split("\n"));
+            lines.subList(i == 0 ? 0 : HEAD_LINES, lines.size() - (i == rows.size() - 1 ? 0 : 1))
+                    .forEach(out::println);
+        }
+    }
+
+    private static String render(List<String> headers, int[] minWidths, Object[]... rows) {
+        return AsciiTable.getTable(BOX, IntStream.range(0, headers.size())
+                .mapToObj(at -> new Column()
+                        .header(headers.get(at))
                         .headerAlign(HorizontalAlign.CENTER)
                         .dataAlign(HorizontalAlign.RIGHT)
+                        .minWidth(minWidths[at])
                         .maxWidth(WIDEST))
-                .toArray(Column[]::new);
-        Object[][] cells = rows.stream().map(List::toArray).toArray(Object[][]::new);
-        String table = AsciiTable.getTable(BOX, columns, cells);
-        if (width > 0 && table.indexOf('\n') > width) {
-            rows.forEach(row -> vertical(headers, row));
-        } else {
-            out.println(table);
-        }
+                .toArray(Column[]::new), rows);
     }
 
     /// Prints a line for each cell, because a table that the terminal wraps cannot be read.

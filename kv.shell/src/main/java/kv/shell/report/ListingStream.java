@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import kv.shell.render.Format;
+import kv.shell.render.JsonText;
 import kv.shell.render.Listing;
 
 /// Prints the rows of a [Listing] as soon as they are known, for results that are large or have no
@@ -45,8 +46,8 @@ public final class ListingStream implements AutoCloseable {
         switch (format.name()) {
             case "simple" -> out.println(line);
             case "table" -> table.add(row);
-            case "json" -> out.print((empty ? "[" : ",\n") + new Listing(columns, List.of(row))
-                    .records().getFirst());
+            case "json" -> out.print((empty ? "[" : ",\n")
+                    + JsonText.of(new Listing(columns, List.of(row)).records().getFirst()));
             case "csv", "spreadsheet" -> hold(row);
             default -> format.list(new Listing(columns, List.of(row)));
         }

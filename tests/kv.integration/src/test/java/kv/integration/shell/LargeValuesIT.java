@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
@@ -44,10 +46,38 @@ class LargeValuesIT {
             assertPrints("256", kvsh.run("mv", "--prefix", "/old/", "/copy/"));
 
             CommandResult unpaged = kvsh.run("get", "--prefix", "/");
-            assertTrue(unpaged.err().contains("ask for fewer keys"), unpaged.err());
+            assertTrue(unpaged.err().matches(".*ask for fewer keys.*KVSH_JVM_OPTS.*\n"),
+                    unpaged.err());
             CommandResult limited = kvsh.run("du", "/", "--max-recv-bytes=500000");
             assertTrue(limited.err().contains("500000"), limited.err());
         }
+    }
+
+    @Test
+    void everyFormatPrintsWhatWasReceived() throws IOException {
+        try (ProcessMember member = ProcessMember.kvd(folder).start()) {
+            byte[] binary = new byte[20_000];
+            Arrays.fill(binary, (byte) 1);
+            for (int i = 0; i < 800; i++) {
+                member.rpc().put("/" + i, binary);
+            }
+            ExternalCommand kvsh = LinkedImage.BUILT.kvsh().withEnv("KVSH_JVM_OPTS", "-Xmx64m")
+                    .with("--endpoints", member.clientUrl(), "--command-timeout=2m");
+            for (String format : List.of("json", "jsonl", "yaml", "csv", "protobuf")) {
+                assertPrintsAll(kvsh.run("get", "--prefix", "/", "-w", format));
+                assertPrintsAll(kvsh.withInput("\nget --prefix /\n\n\n").run("txn", "-w", format));
+            }
+            // This line of a script is read before any command runs.
+            CommandResult script = kvsh.withInput("x".repeat(70_000_000)).run();
+            assertTrue(script.err().matches("Error: out of memory.*KVSH_JVM_OPTS.*\n"),
+                    script.err());
+            assertEquals(1, script.exitCode());
+        }
+    }
+
+    private static void assertPrintsAll(CommandResult result) {
+        assertEquals("", result.err());
+        assertTrue(result.out().length() > 16_000_000);
     }
 
     @Test

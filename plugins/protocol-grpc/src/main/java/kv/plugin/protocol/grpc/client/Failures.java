@@ -36,7 +36,8 @@ final class Failures {
         }
         if (status.getCause() instanceof OutOfMemoryError) {
             return new KvException(StatusCode.RESOURCE_EXHAUSTED, "the response does not fit into"
-                    + " the client's memory: ask for fewer keys at once, or raise Java's -Xmx");
+                    + " the client's memory: ask for fewer keys at once, or raise Java's -Xmx"
+                    + " (for kvsh, in KVSH_JVM_OPTS)");
         }
         KvException failure = byCode(status);
         if (!failure.getMessage().isEmpty()) {
