@@ -8,7 +8,7 @@ import { shown } from "../frame/key.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
-/** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, undo?: object, tooLargeToUndo: boolean}} Result */
+/** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, undo?: object, tooLargeToUndo: boolean, warnings?: string[]}} Result */
 
 /** @type {Record<string, string>} */
 const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended" };
@@ -30,13 +30,14 @@ export function listOf({ outcome, keys, first }, titles, isOpen) {
  * @param {string} verb @param {string} subject @param {Result} plan
  * @returns {Promise<{replaceUpTo: number} | undefined>} parameters for the change; undefined if the user cancels
  */
-export async function approve(verb, subject, { groups, replaced, revision, tooLargeToUndo }) {
+export async function approve(verb, subject, { groups, replaced, revision, tooLargeToUndo, warnings = [] }) {
   const overwrite = element("input", { type: "checkbox", name: "overwrite" });
   const lists = groups.map(group => listOf(group, PLANNED, group.outcome === (replaced > 0 ? "replaced" : "created")));
   const choice = replaced === 0 ? [element("p", { class: "quiet" }, "No value will be overwritten.")] : [
     element("label", {}, overwrite, "Overwrite " + count(replaced, "key")),
     element("p", { class: "quiet" }, "A key that changes after this preview is never overwritten.")];
-  return await askUser(verb + " " + subject + "?", [...lists, ...choice, ...tooLargeToUndo ? [noUndo()] : []], { accept: verb })
+  return await askUser(verb + " " + subject + "?",
+    [...warnings.map(text => element("p", {}, text)), ...lists, ...choice, ...tooLargeToUndo ? [noUndo()] : []], { accept: verb })
     ? { replaceUpTo: overwrite.checked ? revision : 0 } : undefined;
 }
 

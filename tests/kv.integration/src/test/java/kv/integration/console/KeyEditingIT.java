@@ -1,10 +1,12 @@
 package kv.integration.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -268,6 +270,22 @@ class KeyEditingIT {
         tab.shows("#undo", "undone, except for 1 key");
         assertEquals(List.of("before", "written to the old name", "before", "was never renamed"),
                 Stream.of("/there/1", "/there/2", "/back/2", "/back/own").map(keys::get).toList());
+    }
+
+    @Test
+    void anImportWarnsOfATtlAndKeepsTheEarlierUndoIfItWritesNothing() {
+        open("/ttl/other", "");
+        for (String result : List.of("New: 1 key", "the earlier change: Import keys.json")) {
+            tab.click("Import a file");
+            at("[name=file]").setInputFiles(new FilePayload("keys.json", "application/json",
+                    "{\"key\":\"/ttl/1\",\"value\":\"a b\",\"ttl\":9}".getBytes(UTF_8)));
+            tab.click("Preview");
+            tab.shows("dialog:has(details)", "makes no key expire");
+            tab.click("Import");
+            tab.shows("#undo", result);
+        }
+        undo("1 key in /ttl/");
+        tab.shows("#undo", "Deleted: 1 key");
     }
 
     @Test
