@@ -70,7 +70,8 @@ class RestoreGoalTest {
         the lineage is in a snapshot | a S5; b FOUNDED t100 S5 damaged L6-6 | end \
         | ! does not continue
         # A time between two histories
-        writes are missing | a S5 L6-10; b GAP:a:10 S20 | time 15 | ! has a gap between
+        writes are missing | a S5 L6-10; b GAP:a:10 S20 | time 15 | ! or --history b --to-index 20
+        another cluster follows | a S5 L6-10; b FOUNDED S20 | time 15 | a from 5 to 10 warning
         the end of the first | a S5 L6-10; b GAP:a:10 S20 | time 10 | a from 5 to 10
         the start of the second | a S5 L6-10; b GAP:a:10 S20 | time 20 | b from 20 to 20
         no writes are missing | a S5 L6-10; b GAP:a:10 t100 S10 | time 50 | a from 5 to 10 warning
