@@ -2,6 +2,7 @@ package kv.store.engine;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
@@ -28,7 +29,10 @@ public final class KeptTombstones {
     }
 
     /// Reads the rows of the compact revision, because the key index lacks its tombstones.
-    public KeptTombstones(StorageEngine engine, long compactRevision, LongSupplier nowNs) {
+    ///
+    /// @param loaded receives each of these tombstones
+    public KeptTombstones(
+            StorageEngine engine, long compactRevision, LongSupplier nowNs, Consumer<Hit> loaded) {
         this.nowNs = nowNs;
         long[] bytes = {0};
         if (compactRevision > 0) {
@@ -36,8 +40,9 @@ public final class KeptTombstones {
                     RevisionKey.of(compactRevision + 1, 0), (key, value) -> {
                         if (RevisionKey.tombstone(key)) {
                             byte[] deleted = KeyValueCodec.key(value);
-                            bytes[0] += new Hit(deleted, compactRevision, 0, 0, 0, 0)
-                                    .weightBytes(deleted.length);
+                            Hit tombstone = new Hit(deleted, compactRevision, 0, 0, 0, 0);
+                            bytes[0] += tombstone.weightBytes(deleted.length);
+                            loaded.accept(tombstone);
                         }
                         return true;
                     });

@@ -1,10 +1,7 @@
 package kv.store.engine;
 
-import kv.api.spi.storage.StorageReads;
-import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
 import kv.store.index.IndexRoot;
-import kv.store.schema.RevisionKey;
 
 /// Estimates the size of a snapshot file, which is etcd's uncompressed database. Confined to
 /// kvd-apply.
@@ -27,20 +24,16 @@ public final class SnapshotSizeEstimate {
     private long countedBytes;
     private long writtenBytes;
 
-    /// Reads the tombstones at the compact revision, which the key index may lack.
-    ///
     /// @param revision the newest revision of the loaded state
-    public SnapshotSizeEstimate(StorageReads engine, long compactRevision, long revision) {
+    public SnapshotSizeEstimate(long compactRevision, long revision) {
         firstWalk = new CompactionIndexWalk(compactRevision, Long.MAX_VALUE, 0,
                 (version, endsAt, keyBytes) ->
                         countedBytes += version.main() <= revision ? sizeOf(version, keyBytes) : 0);
-        if (compactRevision > 0) {
-            engine.scan(Table.KEY, RevisionKey.of(compactRevision, 0),
-                    RevisionKey.of(compactRevision + 1, 0), (key, value) -> {
-                        countedBytes += RevisionKey.tombstone(key) ? ROW_BYTES + value.length : 0;
-                        return true;
-                    });
-        }
+    }
+
+    /// Adds a stored tombstone of the compact revision, which the key index may lack.
+    public void onLoadedTombstone(Hit tombstone) {
+        countedBytes += sizeOf(tombstone, tombstone.key().length);
     }
 
     /// The size of a version's row in the file.

@@ -54,9 +54,9 @@ final class Compactor {
         this.times = times;
         this.state = state;
         this.committer = committer;
-        tombstones = new KeptTombstones(committer.engine(), state.compactRevision, times::nowNs);
-        snapshotSize = new SnapshotSizeEstimate(
-                committer.engine(), state.compactRevision, state.revision);
+        snapshotSize = new SnapshotSizeEstimate(state.compactRevision, state.revision);
+        tombstones = new KeptTombstones(committer.engine(), state.compactRevision, times::nowNs,
+                snapshotSize::onLoadedTombstone);
     }
 
     SnapshotSizeEstimate snapshotSize() {

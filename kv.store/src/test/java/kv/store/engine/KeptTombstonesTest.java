@@ -11,7 +11,7 @@ class KeptTombstonesTest {
 
     private long nowNs;
     private final KeptTombstones tombstones =
-            new KeptTombstones(new EmptyEngine(), -1, () -> nowNs);
+            new KeptTombstones(new EmptyEngine(), -1, () -> nowNs, tombstone -> { });
 
     @Test
     void deletedOnesCountUntilTheirReleaseOrForAMinute() {

@@ -89,8 +89,7 @@ class LargeEntryTest {
         StoreState state = EngineState.open(new HeapEngine(HeapState.EMPTY), Optional.empty(),
                 options.withBatchBytes(1 << 30), Headers.REVISION_ONLY, null,
                 new QuotaCounter()).keys();
-        Changes changes = new Changes(state, new QuotaCounter(),
-                new SnapshotSizeEstimate(new HeapEngine(HeapState.EMPTY), -1, 1));
+        Changes changes = new Changes(state, new QuotaCounter(), new SnapshotSizeEstimate(-1, 1));
         changes.begin(1, 1, null);
         for (int i = 0; i < 5; i++) {
             changes.put(text("k".repeat(200_000) + i).toByteArray(), null, text(""), 0);
