@@ -12,6 +12,11 @@ import kv.api.pb.etcdserverpb.AlarmMember;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.Member;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
+import kv.api.pb.etcdserverpb.MemberAddResponse;
+import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -89,6 +94,24 @@ class ConfirmationsTest {
         }
         assertEquals(3, shell.questions.size());
         assertEquals(5, sentCount(request));
+    }
+
+    @Test
+    void aPeerWithoutTlsInASecureClusterIsRefusedButAScriptIsOnlyWarned() {
+        Member secure = Member.newBuilder().setID(1).addPeerURLs("https://b:1").build();
+        Member added = Member.newBuilder().setID(2).addPeerURLs("http://a:1").build();
+        shell.responses.put(MemberListRequest.class,
+                MemberListResponse.newBuilder().addMembers(secure).build());
+        shell.responses.put(MemberAddRequest.class, MemberAddResponse.newBuilder()
+                .setMember(added).addMembers(secure).addMembers(added).build());
+        shell.answer = "yes";
+        assertNotEquals(0, shell.run("member add a --learner --peer-urls http://a:1"));
+        shell.assertPrinted("give a peer URL with https://");
+        assertEquals(0, sentCount("MemberAdd"));
+
+        shell.source = Kvsh.Source.SCRIPT;
+        assertEquals(0, shell.run("member add a --learner --peer-urls http://a:1"));
+        shell.assertPrinted("Warning: all other members use TLS");
     }
 
     private long sentCount(String request) {

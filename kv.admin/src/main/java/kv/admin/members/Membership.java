@@ -8,7 +8,6 @@ import kv.admin.cluster.Readings;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Visit;
-import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
@@ -21,6 +20,7 @@ import kv.api.service.MaintenanceService;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 import kv.client.safety.GraveAction;
+import kv.client.safety.PeerSchemeCheck;
 
 /// Changes of the membership, made by the cluster with the rights of the user. Stateless.
 final class Membership {
@@ -59,22 +59,15 @@ final class Membership {
                 .filter(url -> !url.isEmpty()).toList();
         MemberListResponse present = visit.ask(ClusterService.class, ClusterService::memberList,
                 MemberListRequest.getDefaultInstance());
-        requireFittingScheme(urls, present.getMembersList());
+        if (PeerSchemeCheck.lacksTls(urls, present.getMembersList())) {
+            throw Refusal.invalid(PeerSchemeCheck.ADVICE);
+        }
         MemberAddResponse added = visit.ask(ClusterService.class, ClusterService::memberAdd,
                 MemberAddRequest.newBuilder().addAllPeerURLs(urls)
                         .setIsLearner(visit.values().flag("learner")).build());
         var steps = new StartSteps(name, added.getMember(), added.getMembersList());
         return new Added(Long.toHexString(added.getMember().getID()), steps.command(),
                 steps.preparation());
-    }
-
-    /// Refuses a member without TLS if all others have it: it would have no certificate for them.
-    static void requireFittingScheme(List<String> peerUrls, List<Member> members) {
-        if (peerUrls.stream().anyMatch(url -> url.startsWith("http://"))
-                && members.stream().flatMap(member -> member.getPeerURLsList().stream())
-                        .allMatch(StartSteps::isHttps)) {
-            throw Refusal.invalid("All members use TLS, so give a peer URL with https://.");
-        }
     }
 
     static Changed promote(Visit visit) {

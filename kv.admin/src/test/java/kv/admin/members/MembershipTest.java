@@ -1,11 +1,9 @@
 package kv.admin.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import kv.admin.frame.Refusal;
 import kv.api.pb.etcdserverpb.Member;
 import org.junit.jupiter.api.Test;
 
@@ -35,14 +33,5 @@ class MembershipTest {
             assertTrue(steps.command().contains(flag), steps.command());
         }
         assertTrue(steps.preparation().orElseThrow().contains("kvd init member a=a.test"));
-    }
-
-    @Test
-    void aPeerWithoutTlsIsRefusedOnlyIfAllOthersHaveIt() {
-        List<String> plain = List.of("http://a:1");
-        assertThrows(Refusal.class, () -> Membership.requireFittingScheme(plain, List.of(SECURE)));
-        Membership.requireFittingScheme(List.of("https://a:1"), List.of(SECURE));
-        Membership.requireFittingScheme(plain,
-                List.of(SECURE, Member.newBuilder().addPeerURLs("http://c:1").build()));
     }
 }

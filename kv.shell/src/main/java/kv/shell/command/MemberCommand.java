@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
+import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberPromoteResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
@@ -17,6 +18,7 @@ import kv.api.pb.etcdserverpb.MemberUpdateResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.service.ClusterService;
 import kv.client.safety.GraveAction;
+import kv.client.safety.PeerSchemeCheck;
 import kv.shell.flags.ConsistencyOption;
 import kv.shell.session.ConfirmationPrompt;
 import picocli.CommandLine.Command;
@@ -41,12 +43,15 @@ final class MemberCommand {
     int list(@Option(names = "--consistency", paramLabel = "l|s", defaultValue = "l",
             description = "linearizable, or serializable from one member")
             String consistency) {
-        MemberListRequest request = MemberListRequest.newBuilder()
-                .setLinearizable(!ConsistencyOption.serializable(consistency))
-                .build();
-        kvsh.format().members(kvsh.connection().call(ClusterService.class,
-                (service, call, reply) -> service.memberList(call, request, reply)));
+        kvsh.format().members(members(!ConsistencyOption.serializable(consistency)));
         return 0;
+    }
+
+    private MemberListResponse members(boolean linearizable) {
+        MemberListRequest request =
+                MemberListRequest.newBuilder().setLinearizable(linearizable).build();
+        return kvsh.connection().call(ClusterService.class,
+                (service, call, reply) -> service.memberList(call, request, reply));
     }
 
     @Command(name = "add", description = "Adds a member and prints how to start it.")
@@ -58,6 +63,9 @@ final class MemberCommand {
         String name = name(arguments);
         List<String> urls = urls(peerUrls);
         if (!meant && kvsh.interactive()) {
+            if (PeerSchemeCheck.lacksTls(urls, members(false).getMembersList())) {
+                throw Kvsh.badArguments(PeerSchemeCheck.ADVICE + " --yes adds it without TLS.");
+            }
             kvsh.confirm(false, learner ? GraveAction.ADD_LEARNER
                     : GraveAction.addingVoterTo(kvsh.cluster(STATUS_TIMEOUT)), name);
         }
@@ -70,6 +78,12 @@ final class MemberCommand {
                 answer.getHeader()), answer);
         if (kvsh.format().name().equals("simple")) {
             printStart(name, peerUrls, answer);
+        }
+        // Only a warning, because scripts that are written for etcdctl must keep working.
+        if (!meant && PeerSchemeCheck.lacksTls(urls, answer.getMembersList().stream()
+                .filter(member -> member.getID() != answer.getMember().getID()).toList())) {
+            kvsh.err().println("Warning: all other members use TLS, but this peer URL does not."
+                    + " To correct it, run member update with an https:// URL.");
         }
         return 0;
     }

@@ -1,0 +1,21 @@
+package kv.client.safety;
+
+import java.util.List;
+import kv.api.pb.etcdserverpb.Member;
+
+/// Finds a new member without TLS in a cluster whose members all have it. Such a member would have
+/// no certificate for the others. Stateless.
+public final class PeerSchemeCheck {
+    /// What users are told about such a member.
+    public static final String ADVICE = "All members use TLS, so give a peer URL with https://.";
+
+    private PeerSchemeCheck() {
+    }
+
+    /// Whether a new member's URLs lack the TLS that all other members use.
+    public static boolean lacksTls(List<String> peerUrls, List<Member> others) {
+        return peerUrls.stream().anyMatch(url -> url.startsWith("http://")) && !others.isEmpty()
+                && others.stream().flatMap(member -> member.getPeerURLsList().stream())
+                        .allMatch(url -> url.startsWith("https://"));
+    }
+}
