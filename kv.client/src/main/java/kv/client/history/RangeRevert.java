@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Compare;
@@ -25,6 +24,7 @@ import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.keys.PlannedWrite;
 import kv.client.keys.WriteCheck;
 
 /// Undoes the changes that a period of revisions has made to a range of keys. A key that was
@@ -129,7 +129,7 @@ public final class RangeRevert {
     ///
     /// @param outcomes receives each key's result after its transaction
     public void run(Consumer<KeyResult> outcomes) {
-        revertInBatches(this::commit, outcomes);
+        revertInBatches(request -> PlannedWrite.commit(keys, request), outcomes);
     }
 
     private void revertInBatches(Predicate<TxnRequest> write, Consumer<KeyResult> outcomes) {
@@ -209,17 +209,5 @@ public final class RangeRevert {
         request.addSuccess(undo).addCompare(Compare.newBuilder().setKey(difference.name())
                 .setTarget(Compare.CompareTarget.MOD).setModRevision(now.getModRevision()));
         return difference.added() ? Effect.DELETED : exists ? Effect.REVERTED : Effect.RESTORED;
-    }
-
-    /// Returns false if a key has changed or a lease has ended since the transaction was planned.
-    private boolean commit(TxnRequest request) {
-        try {
-            return keys.txn(request).getSucceeded();
-        } catch (KvException refusal) {
-            if (refusal.code().equals(Optional.of(ErrorCode.LEASE_NOT_FOUND))) {
-                return false;
-            }
-            throw refusal;
-        }
     }
 }

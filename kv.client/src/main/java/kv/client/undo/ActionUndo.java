@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import kv.api.ErrorCode;
@@ -16,6 +15,7 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.client.copy.Outcome;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
+import kv.client.keys.PlannedWrite;
 import kv.client.keys.WriteCheck;
 import kv.client.undo.Journal.Deletion;
 import kv.client.undo.Journal.Entry;
@@ -126,19 +126,11 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
                 + batch.getFirst().key().toStringUtf8() + " and the next ones");
     }
 
-    /// Returns false if a key has changed or a lease has ended since the transaction was planned.
     private boolean commit(TxnRequest request) {
         if (dryRun) {
             WriteCheck.run(request.getSuccessList(), keys::txn);
             return true;
         }
-        try {
-            return request.getSuccessCount() == 0 || keys.txn(request).getSucceeded();
-        } catch (KvException refusal) {
-            if (refusal.code().equals(Optional.of(ErrorCode.LEASE_NOT_FOUND))) {
-                return false;
-            }
-            throw refusal;
-        }
+        return request.getSuccessCount() == 0 || PlannedWrite.commit(keys, request);
     }
 }
