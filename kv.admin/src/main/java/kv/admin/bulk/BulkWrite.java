@@ -1,14 +1,11 @@
 package kv.admin.bulk;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import kv.admin.bulk.OutcomeGroups.OutcomeGroup;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Masks;
@@ -32,14 +29,12 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
 
     /// Servers' default limit on the operations in one transaction.
     static final int MAX_TXN_OPERATIONS = 128;
-    static final int MAX_NAMED_KEYS = 100;
 
     private final Visit visit;
     private final Masks masks;
     private final Journals journals;
     private final Journal journal;
-    private final KeyOutcomeCounts<Outcome> counts = new KeyOutcomeCounts<>();
-    private final Map<Outcome, List<Blob>> namedKeys = new EnumMap<>(Outcome.class);
+    private final OutcomeGroups<Outcome> groups = new OutcomeGroups<>();
     /// Null until a key has an outcome.
     private ByteString commonPrefix;
     private long firstReadRevision;
@@ -48,19 +43,13 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     private long writeCount;
     private long plannedJournalBytes;
 
-    /// The keys with the same outcome.
-    ///
-    /// @param outcome `created`, `replaced`, `same`, `kept` or `expired`
-    /// @param first the names of the first of these keys
-    record OutcomeGroup(String outcome, long keys, List<Blob> first) {
-    }
-
     /// What was done, or would be done.
     ///
     /// @param created the number of new keys
     /// @param replaced the number of keys that were overwritten
     /// @param same the number of keys that already had the value
     /// @param kept the number of keys that had another value, and still have it
+    /// @param groups with the outcomes `created`, `replaced`, `same`, `kept` and `expired`
     /// @param revision the revision at the start, for the parameter `replaceUpTo`
     /// @param undo missing if nothing was written
     /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`
@@ -89,6 +78,8 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param next tells the user how to continue after an error
     /// @param work must report its outcomes to this object
     Copied run(String verb, String next, BiConsumer<KeySpace, CopyOptions> work) {
+        Journals.checkName(visit);
+        KeyOutcomeCounts<Outcome> counts = groups.counts();
         long replaceUpTo = isPreview() ? Long.MAX_VALUE : visit.values().number("replaceUpTo", 0);
         try {
             work.accept(new ObservedKeys(KeySpace.of(visit.cluster()), this),
@@ -101,12 +92,9 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
         } finally {
             journals.remember(visit, journal);
         }
-        List<OutcomeGroup> groups = namedKeys.keySet().stream()
-                .map(outcome -> new OutcomeGroup(outcome.name().toLowerCase(Locale.ROOT),
-                        counts.count(outcome), namedKeys.get(outcome))).toList();
         return new Copied(counts.count(Outcome.CREATED), counts.count(Outcome.REPLACED),
-                counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups, firstReadRevision,
-                writeCount == 0 ? Optional.empty() : Optional.of(undo()),
+                counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups.list(),
+                firstReadRevision, writeCount == 0 ? Optional.empty() : Optional.of(undo()),
                 isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete());
     }
 
@@ -125,9 +113,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
         // A preview must not tell that a masked value equals a known value.
         Outcome shown = outcome == Outcome.SAME && isPreview() && masks.hide(key)
                 ? Outcome.REPLACED : outcome;
-        if (counts.add(shown) <= MAX_NAMED_KEYS) {
-            namedKeys.computeIfAbsent(shown, absent -> new ArrayList<>()).add(Blob.of(key));
-        }
+        groups.add(shown, key);
         commonPrefix = commonPrefix == null ? key : KeyPrefix.common(commonPrefix, key);
         plannedJournalBytes += Journal.bytesFor(key);
     }

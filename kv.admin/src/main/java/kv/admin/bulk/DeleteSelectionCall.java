@@ -70,6 +70,7 @@ public final class DeleteSelectionCall {
     /// @throws Refusal if one of the keys was written after the parameter `revision`
     public static TxnResponse deleteUnchanged(
             Visit visit, List<KeyRange> ranges, Journals journals) {
+        Journals.checkName(visit);
         TxnRequest.Builder request = TxnRequest.newBuilder();
         for (KeyRange range : ranges) {
             request.addCompare(Compare.newBuilder().setKey(range.start()).setRangeEnd(range.end())

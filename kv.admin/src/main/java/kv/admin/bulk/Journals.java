@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
+import kv.admin.frame.Refusal;
 import kv.admin.frame.Visit;
 import kv.client.undo.Journal;
 
@@ -36,10 +37,19 @@ public final class Journals {
                 "A random name of up to 64 characters, with which keys/undo undoes this change.");
     }
 
+    /// Must be called before an action writes.
+    ///
+    /// @throws Refusal if the name of the action is too long to be kept
+    static void checkName(Visit visit) {
+        if (visit.values().has(PARAMETER) && Id.of(visit).action().length() > MAX_NAME_CHARS) {
+            throw Refusal.invalid(
+                    "The parameter action may have at most " + MAX_NAME_CHARS + " characters.");
+        }
+    }
+
     /// Keeps the journal of a visit's action, and forgets the oldest ones if there is no room.
     synchronized void remember(Visit visit, Journal journal) {
-        if (!visit.values().has(PARAMETER) || Id.of(visit).action().length() > MAX_NAME_CHARS
-                || journal.isEmpty()) {
+        if (!visit.values().has(PARAMETER) || journal.isEmpty()) {
             return;
         }
         // A browser repeats its request after a new login.

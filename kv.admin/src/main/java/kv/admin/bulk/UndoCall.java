@@ -1,13 +1,10 @@
 package kv.admin.bulk;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import kv.admin.bulk.BulkWrite.OutcomeGroup;
+import kv.admin.bulk.OutcomeGroups.OutcomeGroup;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Parameter.Type;
@@ -34,8 +31,7 @@ public final class UndoCall {
     private final boolean preview;
     /// The folder that has all keys of the action.
     private final ByteString top;
-    private final KeyOutcomeCounts<UndoEffect> counts = new KeyOutcomeCounts<>();
-    private final Map<UndoEffect, List<Blob>> namedKeys = new EnumMap<>(UndoEffect.class);
+    private final OutcomeGroups<UndoEffect> groups = new OutcomeGroups<>();
     private final Map<ByteString, Long> keysByFolder =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
     private int nextPosition;
@@ -81,7 +77,7 @@ public final class UndoCall {
                     new LeaseReader(visit.cluster())::exists, preview, result::add).run();
         } catch (KvException refusal) {
             throw preview || result.keysByFolder.isEmpty() ? refusal : new UnfinishedChange(
-                    refusal, "undo", result.counts, "To continue, undo again.");
+                    refusal, "undo", result.groups.counts(), "To continue, undo again.");
         }
         if (!preview) {
             journals.forget(visit);
@@ -97,9 +93,7 @@ public final class UndoCall {
         if (effect.writes() && !preview) {
             journal.markUndone(position);
         }
-        if (counts.add(effect) <= BulkWrite.MAX_NAMED_KEYS) {
-            namedKeys.computeIfAbsent(effect, absent -> new ArrayList<>()).add(Blob.of(key));
-        }
+        groups.add(effect, key);
         if (effect.writes()) {
             ByteString level = separator.level(key, top.size());
             boolean listed = separator.continues(level, top.size())
@@ -109,12 +103,11 @@ public final class UndoCall {
     }
 
     private Undone undone() {
+        KeyOutcomeCounts<UndoEffect> counts = groups.counts();
         return new Undone(counts.sum(UndoEffect::writes), counts.sum(effect -> !effect.writes()),
                 keysByFolder.entrySet().stream()
                         .map(folder -> new Folder(Blob.of(folder.getKey()), folder.getValue()))
                         .toList(),
-                namedKeys.keySet().stream().map(effect -> new OutcomeGroup(
-                        effect.name().toLowerCase(Locale.ROOT), counts.count(effect),
-                        namedKeys.get(effect))).toList());
+                groups.list());
     }
 }

@@ -121,6 +121,17 @@ class BulkCallsIT {
     }
 
     @Test
+    void anActionWhoseNameCannotBeKeptIsRefused() throws IOException {
+        start();
+        String action = ",'action':'" + "n".repeat(65) + "'}";
+        assertResponse(400, "at most 64",
+                api.post("keys/rename", "{'prefix':'/a/','to':'/b/'" + action));
+        String deletion = "{'prefix':'/a/','revision':2" + action;
+        assertResponse(400, "at most 64", api.post("keys/delete-all", deletion,
+                "Confirmation", api.token("keys/delete-all", deletion)));
+    }
+
+    @Test
     void aRepeatedRequestKeepsItsUndoAndAContinuedUndoBlamesNobody() throws IOException {
         start();
         api.change("keys/import", upload(RECORD, ",'action':'twice'"));
