@@ -23,6 +23,7 @@ class EditRiskTest {
     @Test
     void aDamagedObjectIsStillOneOfKubernetes() {
         assertEquals(Optional.of(EditRisk.KUBERNETES), risk("k8s\0\nbroken"));
+        assertEquals(Optional.of(EditRisk.KUBERNETES), risk("k8s:enc:aescbc:v1:key1:\1"));
     }
 
     @Test
