@@ -58,8 +58,8 @@ public final class ExportReader {
     private boolean hasValues;
     /// Whether the file has a key, or the first object of an export.
     private boolean recognized;
-    /// Whether a record with Consul's fields was read as text.
-    private boolean hasUndecodedValues;
+    /// The warning if the records with Consul's fields may have been meant in another encoding.
+    private Optional<String> consulWarning = Optional.empty();
 
     /// What the first object of an export says.
     private record Origin(ByteString prefix, long revision, long cluster) {
@@ -125,10 +125,7 @@ public final class ExportReader {
     /// Returns sentences about what was read so far, but will not be imported as it may be meant.
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(ignored.warnings());
-        if (hasUndecodedValues) {
-            warnings.add("The records have Consul's fields, but their values are taken as text,"
-                    + " not as base64.");
-        }
+        consulWarning.ifPresent(warnings::add);
         return warnings;
     }
 
@@ -289,7 +286,9 @@ public final class ExportReader {
                     + " base64: if so, rename the fields value to value_base64; otherwise import"
                     + " with --base64=false");
         }
-        hasUndecodedValues |= consul && own.get() == RecordEncoding.TEXT;
+        if (consul) {
+            consulWarning = consulWarning.or(() -> own.get().warningAboutConsul(object));
+        }
         found = own;
         return own.get();
     }

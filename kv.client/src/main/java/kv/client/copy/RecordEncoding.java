@@ -48,6 +48,19 @@ public enum RecordEncoding {
                 ? earlier : earlier.or(() -> Optional.of(TEXT));
     }
 
+    /// Returns a warning if a record with Consul's fields may be misread in this encoding.
+    Optional<String> warningAboutConsul(JsonObject record) {
+        if (this == TEXT) {
+            return Optional.of("The records have Consul's fields, but their values are taken as"
+                    + " text, not as base64.");
+        }
+        // A word such as "postgres" is valid base64 too.
+        return decoded(record.get("value")).filter(bytes -> this == CONSUL && !bytes.isValidUtf8())
+                .map(binary -> "The records have Consul's fields, so their values are decoded"
+                        + " from base64, and some become binary. If the values are plain text,"
+                        + " remove the fields \"flags\".");
+    }
+
     /// Whether a record has the fields of Consul's export, and no others.
     static boolean hasConsulFields(JsonObject record) {
         return record.get("flags") instanceof JsonPrimitive flags && flags.isNumber()
@@ -67,8 +80,8 @@ public enum RecordEncoding {
                 && decoded(record.get("value")).filter(bytes -> !bytes.isEmpty())
                         // Four base64 characters are often a plain word, such as "true".
                         .filter(bytes -> bytes.size() != BASE64_GROUP_CHARS - 1
-                                || isPrintable(bytes)
-                                || bytes.toStringUtf8().matches("[\\p{Print}\\s]*"))
+                                || bytes.isValidUtf8()
+                                        && bytes.toStringUtf8().matches("[\\P{Cc}\\s]*"))
                         .isPresent();
     }
 

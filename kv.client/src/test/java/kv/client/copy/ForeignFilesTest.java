@@ -48,6 +48,8 @@ class ForeignFilesTest {
                         + ",{'key':'n','flags':0,'value':'YWIK'}"
                         + ",{'key':'z','flags':0,'value':'AAAA'}]"));
         assertEquals(List.of("n=ab\n"), read("{'key':'n','flags':0,'value':'YWIK'}"));
+        assertEquals(List.of("de=ä\n", "config/shop/data=port: 80"),
+                read("{'key':'de','flags':0,'value':'w6QK'}" + CONSUL));
         assertEquals(List.of("a=1", "The field \"flags\" (line 1) is ignored.",
                         "The field \"namespace\" (line 1) is ignored."),
                 read("{'key':'a','flags':42,'value':'MQ==','namespace':'shop'}"));
@@ -59,6 +61,9 @@ class ForeignFilesTest {
         assertEquals(List.of("a=port: 80", UNDECODED), read(plain));
         assertEquals(List.of("config/shop/data=cG9ydDogODA=", UNDECODED),
                 read(CONSUL, RecordEncoding.TEXT));
+        assertTrue(read("{'key':'db/user','flags':0,'value':'postgres'}").getLast()
+                .contains("some become binary"));
+        assertEquals(List.of("db/user=postgres"), read("{'key':'db/user','value':'postgres'}"));
         assertTrue(refusal(CONSUL, RecordEncoding.BASE64).contains("without --base64"));
         for (String mixed : List.of(CONSUL + plain, plain + CONSUL, CONSUL + "{'key':'name'}",
                 CONSUL + "{'key':'name','value':'true'}")) {

@@ -185,19 +185,22 @@ public final class FileCommands {
                 throw Invocation.badArguments("import needs one file");
             }
             Path path = Path.of(arguments.getFirst());
+            ExportReader records;
+            int code;
             try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, check(path));
                     InputStream file = Files.newInputStream(path);
                     ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
-                ExportReader records = reader(file);
+                records = reader(file);
                 new Import(keys, new ConnectedLeases(kvsh.connection()), writes.options(),
                         permanent, report).run(records, update);
-                int code = report.end("Existing keys with other values were kept: --overwrite"
+                code = report.end("Existing keys with other values were kept: --overwrite"
                         + " replaces all, --update those that have not changed since the export.");
-                records.warnings().forEach(warning -> kvsh.err().println("Warning: " + warning));
-                return code;
             } catch (IOException e) {
                 throw failed(arguments.getFirst(), e);
             }
+            // After the report is closed, so that a terminal shows no warning inside its JSON.
+            records.warnings().forEach(warning -> kvsh.err().println("Warning: " + warning));
+            return code;
         }
 
         private ExportReader reader(InputStream file) throws IOException {
