@@ -12,6 +12,7 @@ import kv.admin.frame.Refusal;
 import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Separator;
@@ -66,9 +67,7 @@ public final class UndoCall {
     }
 
     private static Undone run(Visit visit, Journals journals) {
-        Journal journal = journals.find(visit).orElseThrow(() -> new Refusal(410, "This console"
-                + " knows no writes of that change. It may have written nothing, still run, or be"
-                + " too large or too old. The page History shows what has changed."));
+        Journal journal = journals.find(visit).orElseThrow(() -> unknownAction(visit));
         boolean preview = visit.values().flag("preview");
         var result =
                 new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal, preview);
@@ -83,6 +82,19 @@ public final class UndoCall {
             journals.forget(visit);
         }
         return result.undone();
+    }
+
+    private static Refusal unknownAction(Visit visit) {
+        if (visit.user().isEmpty()) {
+            // A user whose session has ended is a guest. If the cluster has users, it refuses this
+            // read, and the page asks for the login under which the journal is kept.
+            KeySpace.of(visit.cluster()).range(RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(Journals.PARAMETER)).setCountOnly(true)
+                    .build());
+        }
+        return new Refusal(410, "This console knows no writes of that change. It may have written"
+                + " nothing, still run, or be too large or too old. The page History shows what"
+                + " has changed.");
     }
 
     private void add(UndoEffect effect, ByteString key) {

@@ -59,7 +59,7 @@ async function withLogin(call) {
     return await call();
   } catch (error) {
     if (!(error instanceof Fault) || error.status !== 401) throw error;
-    await logIn();
+    await logIn().catch(cancelled => { throw Object.assign(cancelled, { cause: error }); });
     return call();
   }
 }

@@ -117,11 +117,14 @@ const isChanged = ({ text, baseText, lease, base }) => text !== baseText || leas
 /** The revision of the value that the open editor changes. @returns {number | undefined} */
 export const editedRevision = () => draft?.base.modified;
 
+/** It is kept even if it equals its base, which the save replaces. @type {Draft | undefined} */
+let beingSaved;
+
 /** Takes the fields into the draft. */
 function update() {
   if (!draft) return;
   Object.assign(draft, { text: getText(), lease: input("lease").value.trim(), oneLine: input("one-line").checked });
-  if (isChanged(draft)) drafts.set(fragment(draft.key), draft);
+  if (isChanged(draft) || draft === beingSaved) drafts.set(fragment(draft.key), draft);
   else drafts.delete(fragment(draft.key));
   at("indent").hidden = at("layout").hidden = !isJson(draft.text);
   listDrafts();
@@ -148,7 +151,9 @@ async function store(modified) {
   const { key, text, lease, base } = edited;
   const value = edited.oneLine && isJson(text) ? compact(text) : text;
   const expected = modified ?? base.modified ?? 0;
-  const result = await change("keys/save", { ...parameter("key", key), lease, modified: expected, value });
+  beingSaved = edited;
+  const result = await change("keys/save", { ...parameter("key", key), lease, modified: expected, value })
+    .finally(() => { if (beingSaved === edited) beingSaved = undefined; });
   if (result.done) {
     onSaved(Object.assign(edited, { base: { text: value, lease, modified: result.revision }, baseText: text }));
   } else if (edited === draft) {

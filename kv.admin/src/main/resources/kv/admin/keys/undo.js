@@ -41,7 +41,8 @@ export async function undoable(title, makeChange) {
   try {
     return { result: await makeChange(action), offer };
   } catch (error) {
-    if (isTemporary(error) || error instanceof Fault && error.message.includes("stopped halfway")) {
+    // A fault has a cause if the login has ended during the change, and the user has not logged in again.
+    if (isTemporary(error) || error instanceof Fault && (error.cause || error.message.includes("stopped halfway"))) {
       showNotice(element("strong", {}, markBlanks(title + ": not finished.")), offer);
     }
     throw error;

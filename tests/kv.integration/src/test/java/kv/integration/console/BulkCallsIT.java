@@ -116,6 +116,7 @@ class BulkCallsIT {
         assertResponse(410, "no writes", api.post("keys/undo", "{'action':'first'}"));
 
         api.enableUsers();
+        assertResponse(401, "Log in", api.post("keys/undo", "{'action':'of a former session'}"));
         api.change("login", "{'name':'root','password':'root-password'}");
         assertResponse(410, "no writes", api.post("keys/undo", "{'action':'second'}"));
     }

@@ -138,6 +138,34 @@ class KeyEditingIT {
     }
 
     @Test
+    void keepsADraftThatReturnsToTheOldValueDuringASave() {
+        keys.put("other", "o");
+        edit("returned", "a");
+        typeAtTheEnd("b");
+        during("Save", "keys/save", () -> {
+            typeAtTheEnd("c");
+            press("Backspace");
+            press("Backspace");
+            at("#names a[href='#other']").click();
+        });
+        tab.shows("#done", "not saved yet");
+    }
+
+    @Test
+    void anActionWhoseLoginEndsAndIsNotRenewedOffersItsUndo() {
+        open("/ended/1", "v");
+        renameFolder("/ended/", "/new/");
+        tab.shows("dialog", "New: 1 key");
+        tab.page().route("**/keys/rename", route -> route.fulfill(new Route.FulfillOptions()
+                .setStatus(401).setContentType("application/json").setBody("{}")));
+        tab.click("Rename");
+        tab.shows("dialog", "With your name and password");
+        tab.click("Cancel");
+        tab.shows("#undo", "not finished");
+        assertEquals(List.of(true), tab.leave().stream().map(log -> log.contains("401")).toList());
+    }
+
+    @Test
     void keepsWhatIsTypedDuringAMerge() {
         edit("merged", "1\n2\n3\na");
         typeAtTheEnd("b");
