@@ -35,9 +35,16 @@ public final class FollowerRole implements WriterRole {
     private long confirmedMs;
     /// Whether the last known leader runs etcd.
     private boolean etcdLeads;
-    /// Stays true while the member is cut off, so that it reports the growing age of the backup.
-    private boolean writes;
-    private volatile boolean active;
+    private volatile State state = State.NOT_WRITER;
+
+    private enum State {
+        /// kvd leads, another member has the role, or this member is not current enough to take it.
+        NOT_WRITER,
+        /// The member has the role, and a recent read has proved that the member is current.
+        CURRENT_WRITER,
+        /// The member keeps the role, so that it reports the growing age of the backup.
+        CUT_OFF_WRITER
+    }
 
     /// @param leaderId returns the id of the leader, or 0 if none is known
     public FollowerRole(long selfId, MemberSurvey survey, LongSupplier leaderId,
@@ -52,9 +59,7 @@ public final class FollowerRole implements WriterRole {
     /// Takes or gives up the role. Called in each turn, before the applied state is read.
     public void update(long nowMs) {
         survey.lastProgram(leaderId.getAsLong()).ifPresent(leader -> etcdLeads = !leader.isKvd());
-        boolean current = etcdLeads && confirm(nowMs);
-        writes = etcdLeads && shouldWrite(current);
-        active = writes && current;
+        state = etcdLeads ? nextState(confirm(nowMs)) : State.NOT_WRITER;
     }
 
     /// Repeats the read, and returns whether a recent one has succeeded.
@@ -76,33 +81,39 @@ public final class FollowerRole implements WriterRole {
         return sinceMs <= nowMs && nowMs < sinceMs + spanMs;
     }
 
-    private boolean shouldWrite(boolean current) {
+    private State nextState(boolean current) {
         List<Long> claimants = survey.programs().byMemberId().entrySet().stream()
                 .filter(member -> member.getValue().writesBackup()).map(Map.Entry::getKey).toList();
-        if (claimants.isEmpty()) {
-            return writes || current;
+        boolean hasRole = state != State.NOT_WRITER;
+        if (!current) {
+            return hasRole && claimants.isEmpty() ? State.CUT_OFF_WRITER : State.NOT_WRITER;
         }
-        return writes && current && !contradicted.getAsBoolean()
+        return claimants.isEmpty() || hasRole && prevailsOver(claimants)
+                ? State.CURRENT_WRITER : State.NOT_WRITER;
+    }
+
+    private boolean prevailsOver(List<Long> claimants) {
+        return !contradicted.getAsBoolean()
                 && claimants.stream().allMatch(id -> Long.compareUnsigned(selfId, id) < 0);
     }
 
     /// Whether this member tells the others that it writes. Any thread.
     public boolean isClaimed() {
-        return active && !contradicted.getAsBoolean();
+        return isActive() && !contradicted.getAsBoolean();
     }
 
     @Override
     public boolean isActive() {
-        return active;
+        return state == State.CURRENT_WRITER;
     }
 
     @Override
     public boolean hasEnded() {
-        return !writes;
+        return state == State.NOT_WRITER;
     }
 
     @Override
     public OptionalLong completeUntilMs(long appliedTerm, long nowMs) {
-        return active ? OptionalLong.of(confirmedMs) : OptionalLong.empty();
+        return isActive() ? OptionalLong.of(confirmedMs) : OptionalLong.empty();
     }
 }
