@@ -3,14 +3,13 @@ package kv.daemon.init;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Collects the steps of one command, and prints them in their order: the check of the settings,
 /// the preparation, the copying of changed files, a rolling restart, the remaining steps, the check
 /// of the result, and the [WayBack].
 final class Procedure {
-
-    private static final String COPYING = "Copy the files to the members:";
 
     private final ShellCommands shell;
     private final WayBack wayBack;
@@ -34,12 +33,12 @@ final class Procedure {
     ///
     /// @param afterwards says why, or what the operator can still do
     Instruction irreversible(Instruction step, String afterwards) {
-        wayBack.endsAt(step.text(), afterwards);
+        wayBack.endsAt(step, afterwards);
         return step;
     }
 
     void copyingIsIrreversible(String afterwards) {
-        wayBack.endsAt(COPYING, afterwards);
+        wayBack.endsAtCopying(afterwards);
     }
 
     void beforeCopying(Instruction step) {
@@ -81,7 +80,8 @@ final class Procedure {
         List<Instruction> steps = new ArrayList<>();
         addSettingsCheck(steps);
         steps.addAll(beforeCopying);
-        addCopying(steps, changed);
+        Optional<Instruction> copying = copying(changed);
+        copying.ifPresent(steps::add);
         addRestarts(steps);
         steps.addAll(afterCopying);
         if (!changed.isEmpty()) {
@@ -94,7 +94,7 @@ final class Procedure {
                 They need rsync, SSH access as root, and this version's Debian package on the
                 members. For other setups, see "Other installations" in docs/reference/init.md.
                 """;
-        return "\n" + prerequisites + text + ending + wayBack.text(steps);
+        return "\n" + prerequisites + text + ending + wayBack.text(steps, copying);
     }
 
     /// Covers each member that a later step starts or restarts.
@@ -108,7 +108,7 @@ final class Procedure {
         }
     }
 
-    private void addCopying(List<Instruction> steps, Set<String> changed) {
+    private Optional<Instruction> copying(Set<String> changed) {
         List<String> commands = new ArrayList<>();
         for (MemberEntry member : shell.cluster().members()) {
             List<String> names = namesIn(ClusterDescription.memberFolder(member.name()), changed);
@@ -118,9 +118,8 @@ final class Procedure {
                 commands.add(shell.copyFiles(member, names));
             }
         }
-        if (!commands.isEmpty() && !shell.runsInFolder()) {
-            steps.add(new Instruction(COPYING, commands));
-        }
+        return commands.isEmpty() || shell.runsInFolder() ? Optional.empty()
+                : Optional.of(new Instruction("Copy the files to the members:", commands));
     }
 
     private void addRestarts(List<Instruction> steps) {

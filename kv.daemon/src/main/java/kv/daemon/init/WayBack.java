@@ -17,9 +17,10 @@ final class WayBack {
     private boolean stopsMembers;
     private Optional<Limit> limit = Optional.empty();
 
-    /// @param stepText identifies the first step that cannot be undone
+    /// @param step the first step that cannot be undone; empty for the copying of the files, whose
+    ///     step is made when the procedure is printed
     /// @param afterwards says why, or what the operator can still do
-    private record Limit(String stepText, String afterwards) {
+    private record Limit(Optional<Instruction> step, String afterwards) {
     }
 
     WayBack(ShellCommands shell) {
@@ -45,12 +46,18 @@ final class WayBack {
     }
 
     /// Only the first call counts, so callers name their steps in the order of the procedure.
-    void endsAt(String stepText, String afterwards) {
-        limit = limit.or(() -> Optional.of(new Limit(stepText, afterwards)));
+    void endsAt(Instruction step, String afterwards) {
+        limit = limit.or(() -> Optional.of(new Limit(Optional.of(step), afterwards)));
+    }
+
+    /// Like [#endsAt], for the step that copies the files.
+    void endsAtCopying(String afterwards) {
+        limit = limit.or(() -> Optional.of(new Limit(Optional.empty(), afterwards)));
     }
 
     /// @param procedure the numbered steps
-    String text(List<Instruction> procedure) {
+    /// @param copying the step among them that copies the files, if there is one
+    String text(List<Instruction> procedure, Optional<Instruction> copying) {
         List<Instruction> all = new ArrayList<>(steps);
         changeName.ifPresent(name -> all.addFirst(Instruction.of(
                 "Undo the change of the folder. If the undo is refused, stop here:",
@@ -61,7 +68,7 @@ final class WayBack {
         }
         all.add(Instruction.of(
                 "Check the cluster, and follow the advice of the check:", shell.init("check")));
-        var text = new StringBuilder("\n" + heading(procedure) + "\n");
+        var text = new StringBuilder("\n" + heading(procedure, copying) + "\n");
         for (Instruction step : all) {
             text.append("- ").append(step.text().replace("\n", "\n  ")).append('\n');
             step.commands().forEach(command -> text.append("    ").append(command).append('\n'));
@@ -69,15 +76,20 @@ final class WayBack {
         return text.toString();
     }
 
-    private String heading(List<Instruction> procedure) {
+    private String heading(List<Instruction> procedure, Optional<Instruction> copying) {
         if (limit.isEmpty()) {
             return "To go back, at any step:";
         }
-        // Members that run in the folder have no step for copying, and load the files at once.
-        int number = 1 + procedure.stream().map(Instruction::text).toList()
-                .indexOf(limit.get().stepText());
-        return number == 0 ? "To go back, unless a member has loaded the new files:"
-                : "Step " + number + " cannot be undone. " + limit.get().afterwards()
-                        + "\nTo go back before step " + number + " has taken effect:";
+        Optional<Instruction> step = limit.get().step().or(() -> copying);
+        if (step.isEmpty()) {
+            // Members that run in the folder have no step for copying, and load the files at once.
+            return "To go back, unless a member has loaded the new files:";
+        }
+        int number = 1 + procedure.indexOf(step.get());
+        if (number == 0) {
+            throw new IllegalStateException("the procedure lacks its irreversible step: " + step);
+        }
+        return "Step " + number + " cannot be undone. " + limit.get().afterwards()
+                + "\nTo go back before step " + number + " has taken effect:";
     }
 }
