@@ -18,7 +18,7 @@ module kv.daemon {
 
     // picocli reads the annotations of commands by reflection.
     opens kv.daemon.backup to info.picocli;
-    opens kv.daemon.backup.config to info.picocli;
+    opens kv.daemon.backup.restore to info.picocli;
     opens kv.daemon.offline to info.picocli;
     opens kv.daemon.recover to info.picocli;
     opens kv.daemon.rehearsal to info.picocli;

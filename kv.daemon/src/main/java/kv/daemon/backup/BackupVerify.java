@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.backup.BackupTarget;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupExpiry;
 import kv.member.backup.archive.BackupHistory;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
-import kv.daemon.backup.bump.BumpMarkers;
+import kv.daemon.backup.restore.BumpMarkers;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.EngineLoader.Row;
 import kv.store.schema.ConfStateRow;

@@ -19,7 +19,7 @@ import kv.api.spi.client.ClientSession;
 import kv.client.file.SnapshotFile;
 import kv.client.run.HealthyEndpoint;
 import kv.client.run.RunScript;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.client.run.RunScript;
-import kv.daemon.backup.rows.InvalidRowPolicy;
+import kv.daemon.backup.restore.InvalidRowPolicy;
 import kv.daemon.program.CommandFirst;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import kv.api.process.DurableFile;
 import kv.api.spi.storage.StorageReads;
 import kv.client.file.PrivateFile;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import kv.store.bolt.BoltStream;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.lease.RowsWithoutCheckpoints;

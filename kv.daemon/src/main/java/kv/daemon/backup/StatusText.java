@@ -2,7 +2,7 @@ package kv.daemon.backup;
 
 import java.util.List;
 import kv.api.text.SizeText;
-import kv.daemon.backup.table.TextTable;
+import kv.daemon.backup.output.TextTable;
 import kv.store.bolt.SnapshotStatus;
 
 /// Prints the status of a snapshot in the output formats of etcdutl.

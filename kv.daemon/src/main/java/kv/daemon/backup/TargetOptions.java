@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
-import kv.daemon.backup.progress.RetryingBackupTarget;
+import kv.daemon.backup.output.RetryingBackupTarget;
 import kv.member.backup.archive.BackupHistory;
 import kv.member.config.BackupConfig;
 import kv.member.loop.Clock;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import kv.api.pb.snappb.snapshot;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.RestoreGoalOptions;
-import kv.daemon.backup.bump.RevisionBump;
+import kv.daemon.backup.restore.RevisionBump;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.api.text.SizeText;
-import kv.daemon.backup.disk.RestoreSpace;
+import kv.daemon.backup.restore.RestoreSpace;
 import kv.store.file.StoreRefusal;
 
 /// The disk space and the quota that etcd needs for a member's data. kvd's own sizes say little

@@ -11,7 +11,7 @@ import kv.daemon.backup.EngineOptions;
 import kv.daemon.backup.Providers;
 import kv.daemon.backup.StateOptions;
 import kv.daemon.backup.StoppedDirectory;
-import kv.daemon.backup.table.TextTable;
+import kv.daemon.backup.output.TextTable;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
 import kv.daemon.backup.BackupEnd;
-import kv.daemon.backup.progress.RetryingBackupTarget;
+import kv.daemon.backup.output.RetryingBackupTarget;
 import kv.member.config.RefusedStart;
 import kv.member.loop.Clock;
 import kv.member.offline.StoppedMemberState;

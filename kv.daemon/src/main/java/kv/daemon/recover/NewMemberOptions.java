@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kv.daemon.backup.config.ConfigFileOption;
+import kv.daemon.backup.restore.ConfigFileOption;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.BackupConfig;
 import kv.server.flags.Flags;

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LongSummaryStatistics;
 import kv.api.spi.storage.Table;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberTables;
 import kv.member.cluster.Membership;

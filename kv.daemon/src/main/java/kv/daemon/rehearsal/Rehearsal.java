@@ -11,7 +11,7 @@ import java.util.Set;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageReads;
 import kv.api.text.SizeText;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import kv.daemon.offline.ExportedDatabase;
 import kv.member.cluster.version.ApplyDeviation.Feature;
 import kv.member.cluster.version.ApplyRules;

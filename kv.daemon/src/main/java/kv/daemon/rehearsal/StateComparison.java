@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import kv.store.schema.AuthRows;
 import kv.store.schema.KeyValueCodec;
 import kv.store.schema.LeaseRow;

@@ -26,7 +26,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.ToolFixtures;
-import kv.daemon.backup.bump.RevisionBump;
+import kv.daemon.backup.restore.RevisionBump;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.HistoryLineage;

@@ -30,7 +30,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.ToolFixtures;
-import kv.daemon.backup.disk.RestoreSpace;
+import kv.daemon.backup.restore.RestoreSpace;
 import kv.member.backup.archive.ApplySettings;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupMoment;

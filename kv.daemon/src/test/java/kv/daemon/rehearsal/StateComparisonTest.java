@@ -3,7 +3,7 @@ package kv.daemon.rehearsal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import kv.daemon.backup.progress.ProgressLines;
+import kv.daemon.backup.output.ProgressLines;
 import org.junit.jupiter.api.Test;
 
 class StateComparisonTest {

@@ -1,4 +1,4 @@
-package kv.daemon.backup.disk;
+package kv.daemon.backup.restore;
 
 import java.io.File;
 import java.io.IOException;

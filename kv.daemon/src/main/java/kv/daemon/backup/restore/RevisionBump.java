@@ -1,4 +1,4 @@
-package kv.daemon.backup.bump;
+package kv.daemon.backup.restore;
 
 import java.time.Duration;
 import java.time.Instant;

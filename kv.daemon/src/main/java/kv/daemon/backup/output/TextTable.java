@@ -1,4 +1,4 @@
-package kv.daemon.backup.table;
+package kv.daemon.backup.output;
 
 import java.util.List;
 

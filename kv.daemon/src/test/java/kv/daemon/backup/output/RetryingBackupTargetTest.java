@@ -1,4 +1,4 @@
-package kv.daemon.backup.progress;
+package kv.daemon.backup.output;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

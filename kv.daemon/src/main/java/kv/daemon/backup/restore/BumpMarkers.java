@@ -1,4 +1,4 @@
-package kv.daemon.backup.bump;
+package kv.daemon.backup.restore;
 
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;

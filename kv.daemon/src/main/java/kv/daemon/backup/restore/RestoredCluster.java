@@ -1,4 +1,4 @@
-package kv.daemon.backup.once;
+package kv.daemon.backup.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;

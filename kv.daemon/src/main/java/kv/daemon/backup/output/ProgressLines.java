@@ -1,4 +1,4 @@
-package kv.daemon.backup.progress;
+package kv.daemon.backup.output;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kv.daemon.backup.config;
+package kv.daemon.backup.restore;
 
 import java.net.URI;
 import java.nio.file.Path;

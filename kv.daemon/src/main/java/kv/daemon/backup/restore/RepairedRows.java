@@ -1,4 +1,4 @@
-package kv.daemon.backup.rows;
+package kv.daemon.backup.restore;
 
 import java.util.Optional;
 import kv.api.spi.storage.StorageReads;
