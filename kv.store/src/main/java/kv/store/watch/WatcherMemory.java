@@ -15,8 +15,7 @@ public record WatcherMemory(MemoryBudget budget, Holdings holdings) {
         long freeBytes = budget.limitBytes() - budget.usedBytes();
         // Below the budget's limit while the stored data occupies a part of the budget.
         long limitBytes = holdings.total() + freeBytes;
-        if (freeBytes - bytes < holdings.roomToLeave(holder, limitBytes)
-                || !budget.tryTake(bytes)) {
+        if (!holdings.admits(holder, freeBytes - bytes, limitBytes) || !budget.tryTake(bytes)) {
             holdings.refusals().record();
             return false;
         }

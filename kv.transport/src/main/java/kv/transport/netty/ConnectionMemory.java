@@ -69,8 +69,9 @@ public final class ConnectionMemory {
     ///
     /// @param freeCount the connections that fit into the listener, including the new connection
     public boolean leavesRoomForOthers(SocketAddress peer, long freeCount) {
-        long toLeave = holdings.roomToLeave(holder(peer), holdings.total() + freeCount);
-        return maxConnectionBytes == Long.MAX_VALUE || toLeave == 0 || freeCount > toLeave;
+        // A full listener is no reason to refuse a peer that has no connection yet.
+        return maxConnectionBytes == Long.MAX_VALUE || holdings.admits(
+                holder(peer), Math.max(0, freeCount - 1), holdings.total() + freeCount);
     }
 
     /// Whether a connection has the address that all programs on this machine get by default. To

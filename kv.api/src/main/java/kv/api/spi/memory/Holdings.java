@@ -34,6 +34,13 @@ public final class Holdings {
         return Math.min(amountOf(holder), limit / RESERVE_DIVISOR);
     }
 
+    /// Whether a client may take more, if that would leave so much room free.
+    ///
+    /// @param limit the used and the free room together
+    public boolean admits(String holder, long freeAfterwards, long limit) {
+        return freeAfterwards >= roomToLeave(holder, limit);
+    }
+
     /// Counts what a client has taken.
     ///
     /// @param holder names the client for an operator, such as `user shop`

@@ -14,7 +14,7 @@ class HoldingsTest {
 
     private long leak(String holder) {
         long before = holdings.total();
-        while (LIMIT - holdings.total() > holdings.roomToLeave(holder, LIMIT)) {
+        while (holdings.admits(holder, LIMIT - holdings.total() - 1, LIMIT)) {
             holdings.add(holder, 1);
         }
         return holdings.total() - before;

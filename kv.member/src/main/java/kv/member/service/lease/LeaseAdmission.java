@@ -60,7 +60,7 @@ public final class LeaseAdmission {
         long count = lessor.count();
         long limit = Math.min(maxCount(), count + freeBytes / Lessor.LEASE_BYTES);
         if (freeBytes <= bytesToLeave(holder, memory)
-                || limit - count <= holdings.roomToLeave(holder, limit)) {
+                || !holdings.admits(holder, limit - count - 1, limit)) {
             holdings.refusals().record();
             throw new KvException(ErrorCode.NO_SPACE.status(), ErrorCode.NO_SPACE.text()
                     + ": too many leases: " + count + " exist, and the remaining memory is for"
