@@ -77,13 +77,17 @@ class EtcdProxyIT {
         return CommandRun.embed(fixture, words);
     }
 
-    private static List<CommandUse> uses(String names) {
-        return CommandUse.ALL.stream().filter(use -> use.name().matches(names)).toList();
+    /// @param count the expected number of uses, so that a new name cannot leave a use out unseen
+    private static List<CommandUse> uses(int count, String names) {
+        List<CommandUse> found =
+                CommandUse.ALL.stream().filter(use -> use.name().matches(names)).toList();
+        assertEquals(count, found.size(), names);
+        return found;
     }
 
     @Test
     void watchesAndLocksContinueAfterARestartOfTheProxy() throws IOException {
-        for (CommandUse use : uses("watch|monitor|lock.*|elect.*")) {
+        for (CommandUse use : uses(8, "watch|monitor|lock.*|elect.*")) {
             try (CommandRun run = begin(use)) {
                 Await.until(use.name() + " begins", () -> use.startProbe().ask(run));
                 proxy.kill();
@@ -97,7 +101,7 @@ class EtcdProxyIT {
 
     @Test
     void aMirrorCopiesEachChangeOnce() throws IOException {
-        try (CommandRun run = begin(uses("make-mirror").getFirst())) {
+        try (CommandRun run = begin(uses(1, "make-mirror").getFirst())) {
             Await.until("the first copy", () -> run.fixture().has("copy", "first"));
             run.fixture().put("k", "second");
             Await.until("the watch works", () -> run.fixture().has("copy", "second"));
@@ -111,7 +115,7 @@ class EtcdProxyIT {
 
     @Test
     void shortCommandsSucceed() throws IOException {
-        for (CommandUse use : uses("put|get|del|txn|lease (grant|revoke|list|timetolive|.*once)"
+        for (CommandUse use : uses(33, "put|get|del|txn|lease (grant|revoke|list|timetolive|.*once)"
                 + "|endpoint .*|alarm list|defrag|snapshot save|ls|tree|find|cp|mv|export|import"
                 + "|log.*|status|advice|du.*|bigkeys|top|stat|latency|quota list")) {
             try (CommandRun run = begin(use)) {
