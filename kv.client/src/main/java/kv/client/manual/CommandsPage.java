@@ -1,7 +1,9 @@
 package kv.client.manual;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -9,6 +11,10 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /// Writes the manual's page with all commands of a program, in Markdown.
 final class CommandsPage {
+
+    /// An option that so many commands have is explained only once.
+    private static final int MIN_SHARING_COMMANDS = 10;
+    private static final String TABLE_HEAD = "\n| Argument | Meaning |\n|---|---|\n";
 
     private CommandsPage() {
     }
@@ -33,22 +39,39 @@ final class CommandsPage {
             page.append("\n## Options of all commands\n").append(table(root.shared()));
             page.append("\n## Options without a command\n").append(table(root.options()));
         }
-        commands.forEach(command -> page.append(section(program.name(), command)));
+        List<String> rows = commands.stream().flatMap(command -> arguments(command).stream())
+                .filter(ArgSpec::isOption).map(CommandsPage::row).toList();
+        List<String> sharedRows = rows.stream().distinct()
+                .filter(row -> Collections.frequency(rows, row) >= MIN_SHARING_COMMANDS).toList();
+        if (!sharedRows.isEmpty()) {
+            page.append("\n## Shared options\n" + TABLE_HEAD).append(String.join("", sharedRows));
+        }
+        commands.forEach(command -> page.append(section(program.name(), command, sharedRows)));
         return page.toString();
     }
 
-    private static String section(String program, Words command) {
+    private static String section(String program, Words command, List<String> sharedRows) {
         String level = command.path().contains(" ") ? "###" : "##";
         String aliases = List.of(command.spec().aliases()).stream().map(MarkdownText::code)
                 .collect(Collectors.joining(", "));
-        List<ArgSpec> arguments = command.spec().args().stream()
+        Map<Boolean, List<ArgSpec>> byIsShared = arguments(command).stream()
+                .collect(Collectors.partitioningBy(argument -> sharedRows.contains(row(argument))));
+        String shared = byIsShared.get(true).stream()
+                .map(option -> MarkdownText.code(((OptionSpec) option).longestName()))
+                .collect(Collectors.joining(", "));
+        return "\n%s %s %s\n\n`%s`\n\n%s%s\n%s%s".formatted(level, program, command.path(),
+                command.usage(), MarkdownText.of(Words.description(command.spec())),
+                aliases.isEmpty() ? "" : " Other names: " + aliases + ".",
+                table(byIsShared.get(false)),
+                shared.isEmpty() ? "" : "\n[Shared options](#shared-options): " + shared + ".\n");
+    }
+
+    private static List<ArgSpec> arguments(Words command) {
+        return command.spec().args().stream()
                 .filter(argument -> argument.isOption()
                         ? command.options().contains(argument) && !isHelpOrInherited(argument)
                         : !argument.hidden() && !Words.help(argument).isEmpty())
                 .toList();
-        return "\n%s %s %s\n\n`%s`\n\n%s%s\n%s".formatted(level, program, command.path(),
-                command.usage(), MarkdownText.of(Words.description(command.spec())),
-                aliases.isEmpty() ? "" : " Other names: " + aliases + ".", table(arguments));
     }
 
     private static boolean isHelpOrInherited(ArgSpec argument) {
@@ -59,10 +82,13 @@ final class CommandsPage {
         if (arguments.isEmpty()) {
             return "";
         }
-        return arguments.stream()
-                .map(argument -> "| " + MarkdownText.code(label(argument)) + " | "
-                        + MarkdownText.of(Words.help(argument)) + " |\n")
-                .collect(Collectors.joining("", "\n| Argument | Meaning |\n|---|---|\n", ""));
+        return arguments.stream().map(CommandsPage::row)
+                .collect(Collectors.joining("", TABLE_HEAD, ""));
+    }
+
+    private static String row(ArgSpec argument) {
+        return "| " + MarkdownText.code(label(argument)) + " | "
+                + MarkdownText.of(Words.help(argument)) + " |\n";
     }
 
     private static String label(ArgSpec argument) {

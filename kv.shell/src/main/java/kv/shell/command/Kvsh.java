@@ -282,7 +282,8 @@ public final class Kvsh implements Invocation {
         private Duration dial = Duration.ZERO;
 
         @Option(names = "--command-timeout", scope = ScopeType.INHERIT, paramLabel = "TIME",
-                description = "timeout of a command (default: 5s, and none for a snapshot)")
+                description = "timeout of a command (default: 5s, and none for work that grows"
+                        + " with the data, such as a snapshot or defrag)")
         private CommandTimeout command = CommandTimeout.DEFAULT;
 
         @Option(names = "--keepalive-time", scope = ScopeType.INHERIT, paramLabel = "TIME",
