@@ -150,6 +150,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          check-latest: true # the packages contain this Java, so it needs the newest security updates
       - run: sudo apt-get update && sudo apt-get install --yes buildah
       - run: ./mvnw -B -ntp -DskipTests -Ppackages -Dimage.incomplete=0 package
       - run: .ci/release build jlink/target/packages target/built
