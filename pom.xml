@@ -139,6 +139,7 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <ascii-table.version>1.13.0</ascii-table.version>
     <javalin.version>7.3.0</javalin.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <!-- Also in kv.admin.web.Files and tests/scripts/package.json. -->
     <uplot.version>1.6.30</uplot.version>
     <!-- Also in tests/scripts/package.json. -->
@@ -463,6 +464,9 @@
       <dependency><groupId>org.webjars.npm</groupId><artifactId>ace-builds</artifactId><version>${ace.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>${javalin.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><version>${simpleclient.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><version>${simpleclient.version}</version></dependency>

@@ -13,6 +13,10 @@ module kv.admin {
     requires com.google.protobuf;
     requires io.javalin;
     requires jakarta.servlet;
+    // Shows the manual.
+    requires org.commonmark;
+    requires org.commonmark.ext.gfm.tables;
+    requires org.commonmark.ext.heading.anchor;
     // The script that draws charts.
     requires uplot;
     // Javalin uses this module by reflection, and no other module requires it.

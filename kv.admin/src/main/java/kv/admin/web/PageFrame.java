@@ -15,6 +15,9 @@ import kv.api.spi.console.OwnMember;
 /// @param areas all pages, in the order of the navigation
 record PageFrame(ConsoleOptions options, List<Area> areas) {
 
+    private static final String MANUAL_LINK = "<a href=\"manual/" + ManualPages.INDEX
+            + "\"><svg aria-hidden=\"true\"><use href=\"#icon-manual\"/></svg>Manual</a>";
+
     /// Sends a page.
     void serve(Context context, Area area) {
         context.header("Cache-Control", "no-cache");
@@ -30,7 +33,8 @@ record PageFrame(ConsoleOptions options, List<Area> areas) {
                 .replace("{{modes}}", (options.readOnly() ? "read-only " : "")
                         + (options.own() == OwnMember.UNKNOWN ? "separate" : "in-member"))
                 .replace("{{navigation}}", areas.stream()
-                        .map(other -> link(other, other == area)).collect(Collectors.joining()))
+                        .map(other -> link(other, other == area)).collect(Collectors.joining())
+                        + (ManualPages.isInstalled() ? MANUAL_LINK : ""))
                 .replace("{{environment}}", environment())
                 .replace("{{content}}", content);
     }
@@ -56,7 +60,7 @@ record PageFrame(ConsoleOptions options, List<Area> areas) {
                 .replace("\"", "&quot;");
     }
 
-    private static String resource(String path) {
+    static String resource(String path) {
         return Files.read(path).map(content -> new String(content, StandardCharsets.UTF_8))
                 .orElseThrow(() -> new IllegalStateException("the console lacks " + path));
     }
