@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The kinds of cluster events that a member records. `docs/reference/events.md` describes each
-/// kind.
+/// The kinds of cluster events that a member records. `docs/reference/monitoring.md` describes
+/// each kind.
 public enum EventKind {
     ELECTION("election"),
     NO_LEADER("no-leader"),

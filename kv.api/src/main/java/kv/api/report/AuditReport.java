@@ -16,8 +16,8 @@ public record AuditReport(Long lost, List<Line> records) {
         Objects.requireNonNull(lost);
     }
 
-    /// One line of the audit file. Fields that do not apply are null; `docs/reference/audit.md`
-    /// describes them.
+    /// One line of the audit file. Fields that do not apply are null;
+    /// `docs/reference/monitoring.md` describes them.
     public record Line(String time, String member, String user, String address,
             @SerializedName("forwarded_for") String forwardedFor, String call, List<Keys> keys,
             String detail, Long changed, Long revision, String result) {
