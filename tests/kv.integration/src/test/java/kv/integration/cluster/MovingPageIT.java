@@ -40,7 +40,7 @@ class MovingPageIT {
     @Test
     void allCommandsWork() throws IOException {
         try (var commands = new PageCommands("docs/moving.md", folder)
-                        .with("docs/reference/moving.md", "To a new directory", "The guard")
+                .with("docs/reference/beside-etcd.md", "To a new directory", "The guard")
                 .with("docs/reference/old-releases.md", "Delete the guard")
                 .without("Size etcd first", "Go back by joining", "Go back by snapshot");
                 var cluster = new ProcessCluster(folder)) {
