@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Counts the syncs with which a member loads a snapshot, as docs/reference/clusters.md states
+/// Counts the syncs with which a member loads a snapshot, as docs/internals/performance.md says
 /// them.
 @Tag("long")
 class SnapshotSyncsIT {
