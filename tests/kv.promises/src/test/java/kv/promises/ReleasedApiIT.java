@@ -13,10 +13,12 @@ import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +30,8 @@ class ReleasedApiIT {
     /// The package of the interfaces that protoc generates. New fields add methods to them, which
     /// breaks no plugin, because only generated classes implement them.
     private static final String GENERATED = "kv.api.pb.";
+    /// Exported only for kv.junit, and no promise.
+    private static final String NEVER_RECORDED = "kv.bundle.loader.";
 
     private static final Set<JApiCompatibilityChangeType> NEW_DUTIES = Set.of(
             JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
@@ -53,13 +57,35 @@ class ReleasedApiIT {
     @ParameterizedTest
     @MethodSource("modules")
     void exportedTypesStillOfferAllThatTheyDid(String module) {
+        assertEquals(List.of(), compare(module).stream().flatMap(ReleasedApiIT::breaks).toList());
+    }
+
+    /// A release makes each of these types a promise, so somebody must have looked at them.
+    @Test
+    void newPublicTypesAreListed() throws IOException {
+        List<String> found = modules().stream().flatMap(ReleasedApiIT::newTypes).sorted().toList();
+        assertEquals(String.join("\n", Released.lines("api/new-types.txt")),
+                String.join("\n", found), "list a type that programs or plugins need in"
+                        + " new-types.txt; move any other to a package with a qualified export");
+    }
+
+    private static Stream<String> newTypes(String module) {
+        Set<String> exported = ApiJar.exports(Released.onClassPath(module));
+        return compare(module).stream()
+                .filter(type -> type.getOldClass().isEmpty())
+                .filter(type -> type.getNewClass()
+                        .filter(added -> exported.contains(added.getPackageName())).isPresent())
+                .map(JApiClass::getFullyQualifiedName)
+                .filter(name -> !name.startsWith(GENERATED) && !name.startsWith(NEVER_RECORDED));
+    }
+
+    private static List<JApiClass> compare(String module) {
         Options options = Options.newDefault();
         options.setIgnoreMissingClasses(true);
         options.setAccessModifier(AccessModifier.PROTECTED);
-        List<JApiClass> types = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
+        return new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                 .compare(new JApiCmpArchive(released(module).toFile(), "released"),
                         new JApiCmpArchive(Released.onClassPath(module).toFile(), "built"));
-        assertEquals(List.of(), types.stream().flatMap(ReleasedApiIT::breaks).toList());
     }
 
     /// Returns a line `type member CHANGE` for each change of the type that breaks compiled
