@@ -8,6 +8,10 @@ updates:
     directory: /tests/scripts
     schedule:
       interval: weekly
+  - package-ecosystem: npm
+    directory: /docs-site
+    schedule:
+      interval: monthly
   - package-ecosystem: pip
     directory: /docs-site
     schedule:
