@@ -14,8 +14,10 @@ public final class PeerSchemeCheck {
 
     /// Whether a new member's URLs lack the TLS that all other members use.
     public static boolean lacksTls(List<String> peerUrls, List<Member> others) {
-        return peerUrls.stream().anyMatch(url -> url.startsWith("http://")) && !others.isEmpty()
-                && others.stream().flatMap(member -> member.getPeerURLsList().stream())
-                        .allMatch(url -> url.startsWith("https://"));
+        // A proxy lists itself as the only member, without a peer URL.
+        List<String> otherUrls =
+                others.stream().flatMap(member -> member.getPeerURLsList().stream()).toList();
+        return peerUrls.stream().anyMatch(url -> url.startsWith("http://")) && !otherUrls.isEmpty()
+                && otherUrls.stream().allMatch(url -> url.startsWith("https://"));
     }
 }

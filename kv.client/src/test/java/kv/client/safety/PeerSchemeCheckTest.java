@@ -15,6 +15,7 @@ class PeerSchemeCheckTest {
         List<String> plain = List.of("http://a:1");
         assertTrue(PeerSchemeCheck.lacksTls(plain, List.of(SECURE)));
         assertFalse(PeerSchemeCheck.lacksTls(List.of("https://a:1"), List.of(SECURE)));
+        assertFalse(PeerSchemeCheck.lacksTls(plain, List.of(Member.getDefaultInstance())));
         assertFalse(PeerSchemeCheck.lacksTls(plain,
                 List.of(SECURE, Member.newBuilder().addPeerURLs("http://c:1").build())));
     }
