@@ -15,6 +15,7 @@ import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.client.syntax.Syntax;
 import kv.client.syntax.SyntaxError;
 import kv.client.values.EditRisk;
+import kv.client.values.ValueForms;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.Replacement;
 import kv.shell.line.TypedBytes;
@@ -61,7 +62,7 @@ public final class EditCommand implements Callable<Integer> {
         ByteString before = now.getKvsCount() == 0
                 ? ByteString.EMPTY : now.getKvs(0).getValue();
         if (!force) {
-            EditRisk.of(before).ifPresent(this::refuseOrWarn);
+            EditRisk.of(before).ifPresent(risk -> refuseOrWarn(risk, before));
         }
         Syntax syntax = Syntax.of(name, before);
         // Only the user can read temporary files of this method.
@@ -83,10 +84,12 @@ public final class EditCommand implements Callable<Integer> {
     }
 
     /// Returns only if the value is to be opened in spite of the risk.
-    private void refuseOrWarn(EditRisk risk) {
+    private void refuseOrWarn(EditRisk risk, ByteString value) {
         if (risk == EditRisk.KUBERNETES) {
+            boolean decodable = ValueForms.kubernetesTitle(value).isPresent();
             throw new CommandFailure(ExitCode.ERROR, "nothing was changed. " + risk.explanation()
-                    + "\nget -w decoded shows the object, and edit --force opens its bytes.");
+                    + (decodable ? "\nget -w decoded shows the object, and " : "\n")
+                    + "edit --force opens its bytes.");
         }
         kvsh.err().println("Warning: " + risk.explanation());
         if (canAsk() && kvsh.input().answer("Edit it anyway? (yes/no) ")

@@ -74,6 +74,16 @@ class KvshIT {
     }
 
     @Test
+    void editAdvisesDecodingOnlyForAnObjectThatKvshCanDecode() throws Exception {
+        server.rpc().put("pod", "k8s\0\n\11\n\2v1\22\3Pod\22\5\n\3\n\1a");
+        server.rpc().put("secret", "k8s:enc:aescbc:v1:key1:blue");
+        String pod = editBlueToGreen("edit", "pod").err();
+        assertTrue(pod.contains("\nget -w decoded shows the object"), pod);
+        String secret = editBlueToGreen("edit", "secret").err();
+        assertTrue(secret.endsWith("kubectl edit.\nedit --force opens its bytes.\n"), secret);
+    }
+
+    @Test
     void editWarnsOfABinaryValueWithoutATerminal() throws Exception {
         server.rpc().put("binary", "\4blue");
         assertEquals(new CommandResult(0, "OK\n",
