@@ -69,8 +69,8 @@ public final class ConnectionMemory {
     ///
     /// @param freeCount the connections that fit into the listener, including the new connection
     public boolean leavesRoomForOthers(SocketAddress peer, long freeCount) {
-        // The free room must not be negative here: an address without connections has to leave
-        // no room, so it passes this check even if the listener is full.
+        // The free room must not be negative here: an address without connections need not leave
+        // any room, so it passes this check even if the listener is full.
         return maxConnectionBytes == Long.MAX_VALUE || holdings.admits(
                 holder(peer), Math.max(0, freeCount - 1), holdings.total() + freeCount);
     }
