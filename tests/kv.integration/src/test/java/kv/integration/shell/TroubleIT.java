@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dkvd.troubles=PATTERN` runs all commands with the faults that match, and `-Dkvd.uses` selects
 /// commands. Without these properties, a short round runs.
-@Tag("long")
 class TroubleIT {
 
     private static final Map<CommandFault, String> SHORT_ROUND = Map.of(
@@ -87,6 +86,7 @@ class TroubleIT {
                 assertTrue(manual.contains(rule.reason()), rule.reason()));
     }
 
+    @Tag("long")
     @Test
     void kvshDoesWhatEtcdctlDoes() throws IOException {
         ExpectedResults record = ExpectedResults.read();
