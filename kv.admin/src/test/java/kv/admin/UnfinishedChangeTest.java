@@ -135,6 +135,14 @@ class UnfinishedChangeTest {
     }
 
     @Test
+    void aChangeWithoutAnAnswerMayStillTakeEffect() throws IOException {
+        writesLeft = 0;
+        failure = ErrorCode.TIMEOUT;
+        assertEquals("The cluster does not respond: request timed out. The change may still take"
+                + " effect. Check that before you repeat it.", copy());
+    }
+
+    @Test
     void aRevertCannotContinueAfterACompaction() throws IOException {
         failure = ErrorCode.COMPACTED;
         assertEquals("A compaction has removed this revision. Choose a newer one. The revert"

@@ -79,7 +79,7 @@ public final class DeleteSelectionCall {
             request.addSuccess(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest
                     .newBuilder().setKey(range.start()).setRangeEnd(range.end())));
         }
-        TxnResponse response = KeySpace.of(visit.cluster()).txn(request.build());
+        TxnResponse response = KeySpace.of(visit.patientCluster()).txn(request.build());
         if (!response.getSucceeded()) {
             throw new Refusal(409, "Somebody has written such a key in the meantime, so nothing was"
                     + " deleted. Look at the keys again.");

@@ -22,7 +22,7 @@ public record Visit(Values values, ClientSession session, Credentials credential
         UnaryOperator<ClientCall> cancellable) {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
-    private static final Duration HISTORY_TIME_LIMIT = Duration.ofMinutes(5);
+    private static final Duration LONG_TIME_LIMIT = Duration.ofMinutes(5);
 
     /// Creates a visit whose calls go on when the browser leaves.
     public Visit(Values values, ClientSession session, Credentials credentials, String user) {
@@ -44,10 +44,10 @@ public record Visit(Values values, ClientSession session, Credentials credential
         return new Caller(session.services(), () -> cancellable.apply(call()));
     }
 
-    /// Like [#cluster()], with enough time to read a long history.
+    /// Like [#cluster()], with enough time to read a long history or to delete a large folder.
     public Caller patientCluster() {
         return new Caller(session.services(),
-                () -> cancellable.apply(signed(ClientCall.within(HISTORY_TIME_LIMIT))));
+                () -> cancellable.apply(signed(ClientCall.within(LONG_TIME_LIMIT))));
     }
 
     /// Like [#cluster()], without a time limit, for maintenance whose time grows with the data.

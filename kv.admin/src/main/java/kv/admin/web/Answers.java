@@ -73,6 +73,22 @@ final class Answers {
         return new Fault(refusal.getMessage(), refusal.status());
     }
 
+    /// Like [#explain], for a change. The cluster may apply a change that it has not answered.
+    static Refusal explainChange(KvException refusal) {
+        Refusal why = explain(refusal);
+        boolean unanswered = refusal.status() == StatusCode.DEADLINE_EXCEEDED
+                || refusal.status() == StatusCode.UNAVAILABLE;
+        return unanswered && !refusal.wasNeverSent()
+                ? append(why, "The change may still take effect. Check that before you repeat it.")
+                : why;
+    }
+
+    /// Adds a sentence to the message of a refusal.
+    static Refusal append(Refusal refusal, String sentence) {
+        return new Refusal(refusal.status(),
+                refusal.getMessage().replaceFirst("[^.]$", "$0.") + " " + sentence);
+    }
+
     /// Returns the console's response to an error of the cluster.
     static Refusal explain(KvException refusal) {
         if (Logins.needed(refusal)) {

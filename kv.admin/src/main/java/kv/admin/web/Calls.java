@@ -75,12 +75,11 @@ final class Calls {
             return answer;
         } catch (KvException | Refusal refusal) {
             result = "failed: " + refusal.getMessage();
-            throw refusal;
+            throw refusal instanceof KvException failure && call.signature().kind() == Kind.CHANGE
+                    ? Answers.explainChange(failure) : refusal;
         } catch (UnfinishedChange halfway) {
-            Refusal why = Answers.explain(halfway.refusal());
             result = "failed: " + halfway.refusal().getMessage() + ". " + halfway.getMessage();
-            throw new Refusal(why.status(), why.getMessage().replaceFirst("[^.]$", "$0.") + " "
-                    + halfway.getMessage());
+            throw Answers.append(Answers.explain(halfway.refusal()), halfway.getMessage());
         } finally {
             AuditLog.write(session.user(), context.ip(),
                     call.signature().path() + " " + values.summary(), result);
