@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -39,6 +40,8 @@ class SpaceBoundsIT {
     /// entries.
     private static final long MAX_LOG_BYTES = (256 + CATCH_UP_ENTRIES) * MB;
     private static final long BACKUP_LOG_BYTES = 512 * MB;
+    /// A verification or restore reads more than a gigabyte in the larger rounds.
+    private static final Duration BACKUP_READ_TIMEOUT = Duration.ofMinutes(10);
     private static final List<DataKind> CHANGING_KINDS =
             List.of(DataKind.RANDOM, DataKind.JSON, DataKind.LONG_KEYS, DataKind.LEASED);
 
@@ -227,11 +230,12 @@ class SpaceBoundsIT {
         private void assertRestores() throws IOException {
             Await.until("the backup is complete",
                     () -> member.metric("kvd_backup_revision") >= model.revision());
-            LinkedImage.BUILT.kvd().succeed("backup", "verify", backup.toUri());
+            LinkedImage.BUILT.kvd().withTimeout(BACKUP_READ_TIMEOUT)
+                    .succeed("backup", "verify", backup.toUri());
             long revision = random.nextLong(model.revision() / 2, model.revision() + 1);
             try (ProcessMember restored = newMember("restored");
                     var files = new FolderSizePoller(restored.directory())) {
-                LinkedImage.BUILT.kvd().succeed(
+                LinkedImage.BUILT.kvd().withTimeout(BACKUP_READ_TIMEOUT).succeed(
                         "backup", "restore", backup.toUri(), restored.identityFlags(),
                         "--storage-engine", engine, "--to-revision", revision, "--bump-revision=0");
                 if (usesRocksDb) {
