@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -21,7 +24,7 @@ import kv.fuzz.rig.Wire;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.OwnCertificate;
 
-/// The first bytes of a connection to a port with Java's TLS. If Java accepts a hello in one
+/// The first bytes of a connection to a port with Java's TLS. If Java accepts a valid hello in one
 /// record, [ClientHello] must have read the same offer from it. No buffer may leak.
 public final class ClientHelloTarget implements Target {
 
@@ -64,7 +67,7 @@ public final class ClientHelloTarget implements Target {
         if (response.length == 0 || response[0] != HANDSHAKE_RECORD) {
             return false;
         }
-        if (beginsWithWholeMessage(bytes)) {
+        if (beginsWithWholeMessage(bytes) && hasValidExtensions(bytes)) {
             int suite = response[SESSION_ID_OFFSET + 1 + response[SESSION_ID_OFFSET]];
             assertEquals(suite == TLS_13_SUITES, offersTls13, "whether TLS 1.3 is offered");
             assertFalse(offersTls13 && needsHybrid, "Java has found a key exchange");
@@ -87,11 +90,41 @@ public final class ClientHelloTarget implements Target {
                 == MESSAGE_HEADER_BYTES + bytes.getUnsignedMedium(RECORD_HEADER_BYTES + 1);
     }
 
+    /// Java also accepts a repeated extension, and one that ends after the list of extensions.
+    /// RFC 8446 §4.2 allows neither, so it does not matter which TLS library gets such a hello.
+    private static boolean hasValidExtensions(ByteBuf bytes) {
+        try {
+            ByteBuf hello = bytes.slice().skipBytes(SESSION_ID_OFFSET);
+            hello.skipBytes(hello.readUnsignedByte()); // session id
+            hello.skipBytes(hello.readUnsignedShort()); // cipher suites
+            hello.skipBytes(hello.readUnsignedByte()); // compression methods
+            ByteBuf extensions = hello.readSlice(hello.readUnsignedShort());
+            Set<Integer> types = new HashSet<>();
+            while (extensions.isReadable()) {
+                if (!types.add(extensions.readUnsignedShort())) {
+                    return false;
+                }
+                extensions.skipBytes(extensions.readUnsignedShort());
+            }
+            return true;
+        } catch (IndexOutOfBoundsException e) {
+            return false;
+        }
+    }
+
     @Override
     public List<byte[]> seeds() throws IOException {
         return List.of(Bytes.withMode(0, hello("TLSv1.3", "x25519")),
                 Bytes.withMode(7, hello("TLSv1.3", "secp256r1", "secp521r1")),
-                Bytes.withMode(0, hello("TLSv1.2", "x25519", "secp256r1", "secp521r1")));
+                Bytes.withMode(0, hello("TLSv1.2", "x25519", "secp256r1", "secp521r1")),
+                Bytes.withMode(0, withTwoListsOfVersions(hello("TLSv1.3", "x25519"))));
+    }
+
+    /// Changes the type of the extension `status_request` to that of `supported_versions`.
+    private static byte[] withTwoListsOfVersions(byte[] hello) {
+        HexFormat hex = HexFormat.of();
+        return hex.parseHex(
+                hex.formatHex(hello).replace("000500050100000000", "002b00050100000000"));
     }
 
     private byte[] hello(String version, String... groups) throws IOException {
